@@ -1,0 +1,1 @@
+export { findServer, installServer, prerequisitesOf, type ServerName } from './installation.js';

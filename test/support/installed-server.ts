@@ -1,0 +1,23 @@
+import { findServer, prerequisitesOf, type ServerName } from 'local-servers';
+
+export interface InstalledServer {
+  /** Whether its tests are skipped. Never true in CI, where they fail instead. */
+  readonly mayLack: boolean;
+  /** Its jars or its conda prefix. Throws when it is not installed. */
+  folder(): string;
+}
+
+/** A server that `npm test` installs before the tests start. */
+export function installedServer(name: ServerName): InstalledServer {
+  const folder = findServer(name);
+  const advice = `Install ${prerequisitesOf(name)}, then run npm test.`;
+  const mayLack = folder === undefined && !process.env.CI;
+  if (mayLack) console.warn(`\n${name} IS NOT INSTALLED: its tests are SKIPPED. ${advice}\n`);
+  return {
+    mayLack,
+    folder() {
+      if (folder === undefined) throw new Error(`${name} is not installed. ${advice}`);
+      return folder;
+    },
+  };
+}
