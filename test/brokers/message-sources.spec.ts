@@ -5,7 +5,12 @@ import { describe, expect, it } from 'vitest';
 import { kafkaSource } from '../../libs/outbox/src/inbox/broker/kafka-source.js';
 import { rabbitmqSource } from '../../libs/outbox/src/inbox/broker/rabbitmq-source.js';
 import { InProcessHandlers } from '../../libs/outbox/src/inbox/in-process/in-process-handlers.js';
-import { type ConsumedMessage, MessageServer, readParts } from '../../libs/outbox/src/transports/consuming/index.js';
+import {
+  type ConsumedMessage,
+  MessageServer,
+  readParts,
+  resolveLimits,
+} from '../../libs/outbox/src/transports/consuming/index.js';
 import { orderPlaced } from '../integration/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
 import { Arrivals } from '../transports/held-events.js';
@@ -86,11 +91,17 @@ it('a handler in the process that was called around the inbox does not count as 
 class UnacknowledgingServer extends MessageServer {
   asked = 0;
 
-  listen = (callback: () => void): void => callback();
-  close = (): void => undefined;
+  constructor() {
+    super(resolveLimits('UnacknowledgingServer', {}, 1));
+  }
+
+  protected open = async () => [];
+  protected renew = async () => undefined;
+  protected disconnect = async () => undefined;
+  protected redeliveryTimeoutMs = () => 60_000;
   unwrap = <T>(): T => undefined as T; // there is no client
 
-  receive(body: string): Promise<void> {
+  receive(body: string): Promise<boolean> {
     const message: ConsumedMessage = {
       source: 'a test',
       contentType: 'application/cloudevents+json',

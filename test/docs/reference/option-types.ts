@@ -9,7 +9,7 @@ import { resolveNatsOptions } from '../../../libs/outbox/src/transports/nats/nat
 import { JetStreamServer } from '../../../libs/outbox/src/transports/nats/server/index.js';
 import { resolveRabbitmqOptions } from '../../../libs/outbox/src/transports/rabbitmq/rabbitmq-transport-options.js';
 import { resolveRedisStreamsOptions } from '../../../libs/outbox/src/transports/redis-streams/redis-streams-transport-options.js';
-import { resolveRedisStreamsServerOptions } from '../../../libs/outbox/src/transports/redis-streams/server/redis-streams-server-options.js';
+import { RedisStreamsServer } from '../../../libs/outbox/src/transports/redis-streams/server/index.js';
 import { SqsServer } from '../../../libs/outbox/src/transports/sqs/server/index.js';
 import { resolveSqsOptions } from '../../../libs/outbox/src/transports/sqs/sqs-transport-options.js';
 
@@ -33,8 +33,13 @@ const inbox = (written: Written) => resolveInboxOptions({ allowUnsigned: true, .
 const client = { connect: async () => undefined, emit: () => undefined, send: () => undefined };
 const QUEUE_URL = 'https://sqs.eu-central-1.amazonaws.com/123456789012/orders';
 
-/** Servers keep what they go by to themselves, in fields or in one called `settings`. */
-const settingsOf = (server: object): object => ({ ...server, ...Reflect.get(server, 'settings') });
+/** Servers keep their resolved options in private fields. */
+const settingsOf = (server: object): object => ({
+  ...server,
+  ...Reflect.get(server, 'settings'),
+  ...Reflect.get(server, 'limits'),
+  ackWaitMs: Reflect.get(server, 'durable')?.ackWaitMs,
+});
 
 export const OPTION_TYPES: readonly OptionType[] = [
   { name: 'OutboxModuleOptions', where: 'OutboxModule.forRoot(options)', resolve: outbox },
@@ -77,7 +82,9 @@ export const OPTION_TYPES: readonly OptionType[] = [
     name: 'RedisStreamsServerOptions',
     where: 'new RedisStreamsServer(options)',
     resolve: (written) =>
-      resolveRedisStreamsServerOptions({ redis: 'redis://127.0.0.1', streams: ['a'], group: 'a', ...written } as never),
+      settingsOf(
+        new RedisStreamsServer({ redis: 'redis://127.0.0.1', streams: ['a'], group: 'a', ...written } as never),
+      ),
   },
   {
     name: 'RabbitmqTransportOptions',

@@ -1,7 +1,13 @@
 import { describeError } from '../errors/index.js';
+import { waitFor } from '../runtime/index.js';
 import { held, type PublishOutcome } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 import { untilAborted } from './until-aborted.js';
+import { withDeadline } from './with-deadline.js';
+
+/** Upper bounds for clients that have no timeout, or retry indefinitely. */
+const OPEN_TIMEOUT_MS = 30_000;
+const CLOSE_TIMEOUT_MS = 5000;
 
 /** Opens and closes what a transport speaks through: a connection, a channel. */
 export interface LinkActions<T> {
@@ -20,11 +26,26 @@ export class Link<T> {
 
   constructor(private readonly actions: LinkActions<T>) {}
 
-  /** Rejects with what went wrong when it cannot be opened. */
-  get(): Promise<T> {
-    if (this.opened !== undefined) return Promise.resolve(this.opened);
-    this.opening ??= this.open();
-    return this.opening;
+  /** Undefined while it is not open. */
+  get current(): T | undefined {
+    return this.opened;
+  }
+
+  /** Rejects when it cannot be opened in time, or when `signal` aborts first. */
+  async get(signal?: AbortSignal): Promise<T> {
+    if (this.opened !== undefined) return this.opened;
+    this.opening ??= this.open().finally(() => {
+      this.opening = undefined;
+    });
+    if (signal === undefined) return this.opening;
+    return untilAborted(this.opening, signal, () => Promise.reject<T>(signal.reason));
+  }
+
+  /** Drops the current connection and closes it in the background. Does nothing if it has been replaced. */
+  discard(broken: T): void {
+    if (this.opened !== broken) return;
+    this.opened = undefined;
+    this.actions.close(broken).catch(() => undefined); // it is already unusable
   }
 
   /** Forgets what was lost or is not to be used any more; somebody's newer one stays. */
@@ -54,6 +75,13 @@ export class Link<T> {
   /** Also closes what is still being opened. Nothing is opened any more. */
   async close(): Promise<void> {
     this.isClosed = true;
+    const finished = new AbortController();
+    await Promise.race([this.closeWhenOpen(), waitFor(CLOSE_TIMEOUT_MS, finished.signal)]).finally(() =>
+      finished.abort(),
+    );
+  }
+
+  private async closeWhenOpen(): Promise<void> {
     await this.opening?.catch(() => undefined); // nobody waits for it any more
     const { opened } = this;
     this.opened = undefined;
@@ -61,12 +89,14 @@ export class Link<T> {
   }
 
   private async open(): Promise<T> {
+    if (this.isClosed) throw new Error('the transport was closed.');
+    const attempt = this.actions.open();
     try {
-      if (this.isClosed) throw new Error('the transport was closed.');
-      this.opened = await this.actions.open();
+      this.opened = await withDeadline('The broker', OPEN_TIMEOUT_MS, attempt);
       return this.opened;
-    } finally {
-      this.opening = undefined;
+    } catch (error) {
+      attempt.then((late) => this.actions.close(late)).catch(() => undefined); // the caller gets the first error
+      throw error;
     }
   }
 }

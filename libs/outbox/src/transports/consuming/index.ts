@@ -1,3 +1,5 @@
 export { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
-export { MessageServer, type ReadMessage } from './message-server.js';
+export { MessageServer, type MessageServerHealth, type ReadMessage } from './message-server.js';
+export { type MessageServerOptions, resolveLimits } from './message-server-options.js';
 export { readParts } from './read-parts.js';
+export type { Activity } from './server-activities.js';

@@ -22,10 +22,13 @@ export interface Settlement {
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
+  #acknowledgement: Promise<void> | undefined;
 
   constructor(
     message: ConsumedMessage,
     private readonly settlement: Settlement,
+    /** Aborts when the server starts closing. A handler that is waiting should then throw or call `deliverAgain()`. */
+    readonly signal: AbortSignal = new AbortController().signal,
   ) {
     super([message]);
   }
@@ -40,12 +43,22 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     return this.#isSettled;
   }
 
+  /** Acknowledges the message, unless it is already settled. */
   async accept(): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
-    await this.settlement.accept();
+    this.#acknowledgement = this.settlement.accept();
+    await this.#acknowledgement;
   }
 
+  /** Whether `accept()` was called and the broker confirmed it. */
+  async wasAcknowledged(): Promise<boolean> {
+    if (this.#acknowledgement === undefined) return false;
+    const [{ status }] = await Promise.allSettled([this.#acknowledgement]);
+    return status === 'fulfilled';
+  }
+
+  /** Requests a redelivery after `delayMs`, unless the message is already settled. */
   async deliverAgain(delayMs: number): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;

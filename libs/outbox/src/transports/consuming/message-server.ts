@@ -1,89 +1,189 @@
+import { setMaxListeners } from 'node:events';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
 import { describeError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
+import { untilAborted } from '../until-aborted.js';
+import { withDeadline } from '../with-deadline.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
+import type { MessageServerLimits } from './message-server-options.js';
+import { type Activity, ServerActivities } from './server-activities.js';
+import { Workload } from './workload.js';
 
-/** Where nobody says better: a message of which the handler failed comes again after so long. */
+/** The redelivery delay after a handler failed without specifying one. */
 const REDELIVERY_MS = 5000;
-
-/** How long `close()` waits for handlers that run. */
+/** Longer, because only a deployment or an operator can resolve it. */
+const UNREADABLE_REDELIVERY_MS = 60_000;
+/** How long `close()` waits for running handlers. */
 const CLOSE_TIMEOUT_MS = 30_000;
+/** Leaves time to repeat a renewal that failed. */
+const RENEWALS_PER_TIMEOUT = 3;
+const PROCESSING = 'processing messages';
 
-/** What stands in a message before anybody has decided about it. */
+/** The parts of a message that select its handler and are passed to it. */
 export interface ReadMessage {
-  /** Whether it says of itself that it is an event; what does not is nobody's by mistake only. */
+  /** Whether it has a non-empty event type. */
   readonly isEvent: boolean;
-  /** Patterns by which a handler is looked for; the first that one has. */
+  /** The first pattern that has a handler is used. */
   readonly patterns: readonly string[];
   /** What the handler gets by `@Payload()`. */
   readonly data: unknown;
 }
 
+/** Whether a server is consuming. */
+export interface MessageServerHealth {
+  /** `down` when the server is not listening, its requests to the broker fail or time out, or its handlers have stalled. */
+  readonly state: 'up' | 'down';
+  /** Why it is down. */
+  readonly reason?: string;
+  /** Messages acknowledged since startup because no handler subscribes to their event type. */
+  readonly ignored: number;
+}
+
 /**
- * A server for Nest's microservices on a broker with acknowledgements. A message is accepted when its handlers have ended
- * well, and comes again when one of them failed; with InboxGuard, its rules decide. Messages that no handler takes are
- * accepted: others may take them from a place of their own.
+ * A NestJS microservice server for a broker with acknowledgements. A message is acknowledged only when its handlers
+ * succeeded, or when it has an event type that no handler subscribes to. While it runs or waits for its turn it is renewed,
+ * so the broker does not redeliver it.
  */
 export abstract class MessageServer extends Server implements CustomTransportStrategy {
   /** Nest would report an error of a handler and swallow it. */
   override readonly propagatesEventHandlerErrors: boolean = true;
-  private readonly running = new Set<Promise<void>>();
+  private readonly stopping = new AbortController();
+  private readonly stopped = new AbortController();
+  private readonly activities = new ServerActivities(this.logger);
+  private readonly workload: Workload;
+  private receiving: Promise<unknown> | undefined;
+  private stallTimer: NodeJS.Timeout | undefined;
+  private ignored = 0;
 
-  /** How many messages are being processed. */
-  protected get runningCount(): number {
-    return this.running.size;
+  protected constructor(protected readonly limits: MessageServerLimits) {
+    super();
+    this.workload = new Workload(limits.concurrency);
+    setMaxListeners(0, this.closing); // every message may listen
+    this.initializeSerializer({});
+    this.initializeDeserializer({});
   }
 
-  /** Resolves when the message is settled. Never rejects. */
-  protected take(message: ConsumedMessage, read: ReadMessage, settlement: Settlement): Promise<void> {
-    const taking = this.process(message, read, settlement).finally(() => this.running.delete(taking));
-    this.running.add(taking);
-    return taking;
+  /** Calls back when the broker is ready for consuming, or with the error that prevents it. */
+  async listen(callback: (error?: unknown) => void): Promise<void> {
+    let receivers: readonly Activity[];
+    try {
+      receivers = await this.open();
+    } catch (error) {
+      callback(error);
+      return;
+    }
+    this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
+    const renewal: Activity = {
+      name: 'renewing received messages',
+      step: () => this.renew(),
+      intervalMs: () => this.redeliveryTimeoutMs() / RENEWALS_PER_TIMEOUT,
+    };
+    void this.activities.repeat(renewal, this.stopped.signal);
+    callback();
   }
 
-  /** Resolves when one of those that are being processed is settled. */
-  protected async untilOneEnds(): Promise<void> {
-    await Promise.race(this.running);
-  }
-
-  /** Resolves when nothing is being processed any more, or the time is over. */
-  protected async untilIdle(): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, CLOSE_TIMEOUT_MS);
+  /** Stops receiving, aborts the `signal` of every message, waits up to 30 seconds for running handlers, and disconnects. */
+  async close(): Promise<void> {
+    this.stopping.abort();
+    clearTimeout(this.stallTimer);
+    await this.receiving;
+    await withDeadline('A handler', CLOSE_TIMEOUT_MS, this.workload.untilEmpty(), this.stopped.signal).catch(() => {
+      if (!this.workload.isEmpty) this.logger.warn('closing with unfinished messages; the broker will redeliver them');
     });
-    await Promise.race([Promise.all([...this.running]), timeout]);
-    clearTimeout(timer);
+    this.stopped.abort();
+    await this.disconnect();
+  }
+
+  /** The current state. Sends no request to the broker. */
+  health(): MessageServerHealth {
+    const isListening = this.receiving !== undefined && !this.closing.aborted;
+    const reason = isListening ? this.activities.problem : 'the server is not listening';
+    const { ignored } = this;
+    return reason === undefined ? { state: 'up', ignored } : { state: 'down', reason, ignored };
   }
 
   on(): never {
     throw new Error(`${this.constructor.name} has no events to listen to.`);
   }
 
-  private async process(message: ConsumedMessage, read: ReadMessage, settlement: Settlement): Promise<void> {
-    const context = new MessageContext(message, settlement);
-    try {
-      await this.callHandlers(read, context);
-      await context.accept();
-    } catch (error) {
-      this.logger.error(logLine('message not processed', { source: message.source, error: describeError(error) }));
-      await context.deliverAgain(REDELIVERY_MS).catch(() => undefined); // the connection is lost, so it comes again anyway
-    }
+  /** Connects and returns the activities that receive messages. Their steps must end promptly when `closing` aborts. */
+  protected abstract open(): Promise<readonly Activity[]>;
+
+  /** Restarts the broker's redelivery timeout for every unsettled message. */
+  protected abstract renew(): Promise<void>;
+
+  /** How long the broker waits before it redelivers a message that is neither settled nor renewed. */
+  protected abstract redeliveryTimeoutMs(): number;
+
+  protected abstract disconnect(): Promise<void>;
+
+  /** Aborts when the server starts closing. */
+  protected get closing(): AbortSignal {
+    return this.stopping.signal;
   }
 
-  /** Nest calls what else is subscribed to the pattern along with the first. */
+  /** Waits until more messages may be received, and returns how many. Rejects when the server starts closing. */
+  protected async capacity(): Promise<number> {
+    const capacity = await untilAborted(this.workload.capacity(), this.closing, () => 0);
+    this.closing.throwIfAborted();
+    return capacity;
+  }
+
+  /**
+   * Processes and settles a message in its turn. Resolves with whether it was acknowledged; never rejects.
+   *
+   * @param predecessor the result for a message that must be acknowledged first. If it is not, this one is released.
+   */
+  protected take(
+    message: ConsumedMessage,
+    read: ReadMessage,
+    settlement: Settlement,
+    predecessor?: Promise<boolean>,
+  ): Promise<boolean> {
+    const context = new MessageContext(message, settlement, this.closing);
+    return this.workload.add(async () => {
+      this.noteProgress();
+      try {
+        if ((await predecessor) === false || this.closing.aborted) await context.deliverAgain(0);
+        else await this.callHandlers(read, context);
+      } catch (error) {
+        const phrase = context.isSettled ? 'message failed during or after settlement' : 'message not processed';
+        this.logger.error(logLine(phrase, { source: message.source, error: describeError(error) }));
+        await context.deliverAgain(REDELIVERY_MS).catch(() => undefined); // the broker's timeout redelivers it
+      }
+      this.noteProgress();
+      return context.wasAcknowledged();
+    }, predecessor);
+  }
+
+  /** Nest calls the other handlers of a pattern along with the first. */
   private async callHandlers({ patterns, data, isEvent }: ReadMessage, context: MessageContext): Promise<void> {
-    const pattern = patterns.find((one) => this.messageHandlers.has(one));
-    const handler = pattern === undefined ? undefined : this.messageHandlers.get(pattern);
+    const handler = patterns.map((pattern) => this.messageHandlers.get(pattern)).find((one) => one !== undefined);
     if (handler !== undefined) {
       await lastValueFrom(this.transformToObservable(await handler(data, context)), { defaultValue: undefined });
-    } else if (!isEvent) {
+      await context.accept();
+    } else if (isEvent) {
+      await context.accept();
+      this.ignored += 1;
+    } else {
       this.logger.error(
-        logLine('message dropped: it is no event, and no handler has the pattern "unreadable"', {
+        logLine('message has no event type and stays in the broker; add the pattern "unreadable" to an inbox handler', {
           source: context.getMessage().source,
         }),
       );
+      await context.deliverAgain(UNREADABLE_REDELIVERY_MS);
     }
+  }
+
+  private noteProgress(): void {
+    if (this.closing.aborted) return;
+    const { stalledAfterMs } = this.limits;
+    this.activities.succeeded(PROCESSING);
+    clearTimeout(this.stallTimer);
+    this.stallTimer = setTimeout(() => {
+      if (!this.workload.isEmpty)
+        this.activities.failed(PROCESSING, `no handler has finished for ${stalledAfterMs} ms`);
+    }, stalledAfterMs).unref();
   }
 }

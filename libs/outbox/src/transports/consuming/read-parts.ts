@@ -5,9 +5,10 @@ import type { ReadMessage } from './message-server.js';
  * By which patterns a handler is looked for: the event's type, then the place that it came from; last `unreadable`, so that
  * a message that is no event comes to somebody who parks it.
  *
- * @param type as the broker's headers say it.
+ * @param typeHeader as the broker's headers say it.
  */
-export function readParts({ body }: ConsumedMessage, type: string | undefined, place: string): ReadMessage {
+export function readParts({ body }: ConsumedMessage, typeHeader: string | undefined, place: string): ReadMessage {
+  const type = nonBlank(typeHeader);
   const parsed = parse(body);
   const structured = typeOf(parsed);
   const patterns = [type, structured, place].filter((one) => one !== undefined);
@@ -29,7 +30,11 @@ function parse(body: Buffer): unknown {
 
 function typeOf(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || !('specversion' in value) || !('type' in value)) return undefined;
-  return typeof value.type === 'string' ? value.type : undefined;
+  return nonBlank(value.type);
+}
+
+function nonBlank(type: unknown): string | undefined {
+  return typeof type === 'string' && type.trim() !== '' ? type : undefined;
 }
 
 function dataOf(event: unknown): unknown {

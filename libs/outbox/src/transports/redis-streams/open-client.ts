@@ -1,21 +1,42 @@
 import type { Cluster, Redis } from 'ioredis';
+import { withDeadline } from '../with-deadline.js';
 
 /**
- * Connects a client, unless making it has done so already. Its errors are for whoever waits for an answer: without a
- * listener ioredis prints them.
+ * Waits until a client is ready, then turns off its reconnection: ioredis would resend unanswered and queued commands on
+ * the new connection, long after their deadline. The caller replaces a client that has closed.
  *
- * @throws the reason, of which the rejection of ioredis often says only that the connection is closed.
+ * @throws the client's last error; ioredis itself often rejects only with "Connection is closed".
  */
-export async function openClient<T extends Redis | Cluster>(client: T): Promise<T> {
+export async function openClient<T extends Redis | Cluster>(client: T, timeoutMs = 10_000): Promise<T> {
   let reason: unknown;
+  // Without a listener, ioredis prints every error.
   client.on('error', (error) => {
     reason = error;
   });
   try {
-    if (client.status === 'wait') await client.connect();
-    return client;
+    await withDeadline('Redis', timeoutMs, untilReady(client));
   } catch (error) {
-    client.disconnect();
+    await closeClient(client);
     throw reason ?? error;
   }
+  disableReconnection(client);
+  return client;
+}
+
+export async function closeClient(client: Redis | Cluster): Promise<void> {
+  disableReconnection(client);
+  if (client.status !== 'end') client.disconnect();
+}
+
+function disableReconnection(client: Redis | Cluster): void {
+  Object.assign(client.options, { [client.isCluster ? 'clusterRetryStrategy' : 'retryStrategy']: () => null });
+}
+
+async function untilReady(client: Redis | Cluster): Promise<void> {
+  if (client.status === 'wait' || client.status === 'end') await client.connect();
+  if (client.status === 'ready') return;
+  await new Promise((resolve, reject) => {
+    client.once('ready', resolve);
+    client.once('end', () => reject(new Error('The connection to Redis was closed.')));
+  });
 }

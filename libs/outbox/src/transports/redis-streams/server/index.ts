@@ -1,2 +1,3 @@
+export type { ConsumedMessage, MessageContext, MessageServerHealth } from '../../consuming/index.js';
 export { RedisStreamsServer } from './redis-streams-server.js';
 export type { RedisStreamsServerOptions } from './redis-streams-server-options.js';

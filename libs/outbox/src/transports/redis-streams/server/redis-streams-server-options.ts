@@ -2,11 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
 import { ConfigurationError } from '../../../errors/index.js';
+import type { MessageServerOptions } from '../../consuming/index.js';
 import { requireWhole } from '../../require-whole.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';
 
 /** Which streams are consumed, and by whom. */
-export interface RedisStreamsServerOptions {
+export interface RedisStreamsServerOptions extends MessageServerOptions {
   /** As of RedisStreamsTransport. */
   readonly redis: RedisStreamsTransportOptions['redis'];
   /** Names of the streams to read, for example `outbox.event.order`. */
@@ -29,7 +30,6 @@ export interface ResolvedRedisStreamsServerOptions {
   readonly group: string;
   readonly consumer: string;
   readonly startAt: '0' | '$';
-  readonly concurrency: number;
   readonly takeOverAfterMs: number;
 }
 
@@ -53,7 +53,6 @@ export function resolveRedisStreamsServerOptions(
     group,
     consumer: options.consumer ?? `${hostname()}-${process.pid}-${randomUUID().slice(0, 8)}`,
     startAt,
-    concurrency: requireWhole('RedisStreamsServer', 'concurrency', options.concurrency ?? 1, { max: 1000 }),
     takeOverAfterMs: requireWhole('RedisStreamsServer', 'takeOverAfterMs', options.takeOverAfterMs ?? 60_000, {
       min: 100,
     }),

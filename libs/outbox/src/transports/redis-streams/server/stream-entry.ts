@@ -1,13 +1,16 @@
 import type { ConsumedMessage } from '../../consuming/index.js';
 
-/** An entry as Redis gives it: its id, and fields and values in turn; no fields when it was deleted meanwhile. */
-export type RawEntry = readonly [id: string, fields: readonly Buffer[] | null];
+export interface StreamEntry {
+  readonly stream: string;
+  readonly id: string;
+  /** Names and values, alternating. */
+  readonly fields: readonly Buffer[];
+}
 
-/** @param stream name of the stream, for people. */
-export function toConsumedMessage(stream: string, [id, fields]: RawEntry): ConsumedMessage {
+export function toConsumedMessage({ stream, id, fields }: StreamEntry): ConsumedMessage {
   const headers: Record<string, string> = {};
   let body = Buffer.alloc(0);
-  for (let index = 0; fields !== null && index + 1 < fields.length; index += 2) {
+  for (let index = 0; index + 1 < fields.length; index += 2) {
     const [name, value] = [String(fields[index]), fields[index + 1] ?? Buffer.alloc(0)];
     if (name === 'data') body = Buffer.from(value);
     else headers[name] = value.toString('utf8');

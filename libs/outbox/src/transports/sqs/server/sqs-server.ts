@@ -5,14 +5,20 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import { describeError } from '../../../errors/index.js';
-import { fullJitterMs, logLine, systemRandom, waitFor } from '../../../runtime/index.js';
-import { type ConsumedMessage, MessageServer, readParts } from '../../consuming/index.js';
+import {
+  type Activity,
+  type ConsumedMessage,
+  MessageServer,
+  type MessageServerOptions,
+  readParts,
+  resolveLimits,
+} from '../../consuming/index.js';
 import { requireWhole } from '../../require-whole.js';
+import { withDeadline } from '../../with-deadline.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../sqs-transport-options.js';
 
 /** Which queue is consumed, and how fast. */
-export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' | 'sqs'> {
+export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' | 'sqs'>, MessageServerOptions {
   /** Messages in work at once; default 10. A FIFO queue keeps the order of each group, however many there are. */
   readonly concurrency?: number;
   /** After so many seconds without a word of its process a message comes again; default 60, at most 43,200. */
@@ -24,9 +30,6 @@ export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' |
 const MAX_VISIBILITY_SECONDS = 43_200;
 /** Most messages that SQS gives for one request. */
 const MAX_BATCH = 10;
-const RETRY_BASE_MS = 200;
-const RETRY_CAP_MS = 5000;
-const SIGNS_OF_LIFE_PER_VISIBILITY = 3;
 
 /**
  * A server for Nest's microservices that polls a queue of Amazon SQS: each message is deleted after its handlers, and one of
@@ -39,109 +42,117 @@ export class SqsServer extends MessageServer {
   private readonly queue: string;
   private readonly client: SQSClient;
   private readonly closesClient: boolean;
-  private readonly concurrency: number;
+  private readonly isFifo: boolean;
   private readonly visibilitySeconds: number;
   private readonly waitSeconds: number;
-  private readonly stopping = new AbortController();
-  private polling: Promise<void> | undefined;
+  /** Messages that are running or waiting for their turn, each with its latest renewal. */
+  private readonly unsettled = new Map<Message, Promise<void> | undefined>();
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
   constructor(options: SqsServerOptions) {
-    super();
-    const { queueUrl, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
+    super(resolveLimits('SqsServer', options, options.concurrency ?? MAX_BATCH));
+    const { queueUrl, isFifo, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
     this.queueUrl = queueUrl;
     this.queue = new URL(queueUrl).pathname.split('/').at(-1) ?? '';
     this.client = createClient();
     this.closesClient = closesClient;
-    this.concurrency = requireWhole('SqsServer', 'concurrency', options.concurrency ?? MAX_BATCH, { max: 1000 });
+    this.isFifo = isFifo;
     this.visibilitySeconds = requireWhole('SqsServer', 'visibilitySeconds', options.visibilitySeconds ?? 60, {
       max: MAX_VISIBILITY_SECONDS,
     });
     this.waitSeconds = requireWhole('SqsServer', 'waitSeconds', options.waitSeconds ?? 20, { min: 0, max: 20 });
-    this.initializeSerializer({});
-    this.initializeDeserializer({});
-  }
-
-  /** Calls back when the queue has answered for the first time, or with the error when it cannot be reached. */
-  async listen(callback: (error?: unknown) => void): Promise<void> {
-    try {
-      this.handleAll(await this.receive(0));
-    } catch (error) {
-      callback(error);
-      return;
-    }
-    this.polling = this.poll();
-    callback();
-  }
-
-  /** Receives nothing more and waits for the handlers that run. */
-  async close(): Promise<void> {
-    this.stopping.abort();
-    await this.polling;
-    await this.untilIdle();
-    if (this.closesClient) this.client.destroy();
   }
 
   unwrap<T>(): T {
     return this.client as T;
   }
 
-  private async poll(): Promise<void> {
-    const { signal } = this.stopping;
-    for (let failures = 0; !signal.aborted; ) {
-      try {
-        while (this.runningCount >= this.concurrency) await this.untilOneEnds();
-        this.handleAll(await this.receive(this.waitSeconds));
-        failures = 0;
-      } catch (error) {
-        if (signal.aborted) return;
-        if (failures === 0)
-          this.logger.warn(logLine('SQS cannot be read, trying again', { error: describeError(error) }));
-        failures += 1;
-        await waitFor(fullJitterMs(failures, RETRY_BASE_MS, RETRY_CAP_MS, systemRandom), signal);
-      }
-    }
+  protected async open(): Promise<readonly Activity[]> {
+    await this.receive(0);
+    // After a failure, a short poll shows the recovery without delay.
+    const step = (failures: number): Promise<void> => this.receive(failures === 0 ? this.waitSeconds : 0);
+    return [{ name: `receiving from SQS queue ${this.queue}`, step }];
   }
 
-  private async receive(waitSeconds: number): Promise<readonly Message[]> {
+  protected async renew(): Promise<void> {
+    for (const message of this.unsettled.keys())
+      this.unsettled.set(message, this.hide(message, this.visibilitySeconds));
+    const results = await Promise.allSettled(this.unsettled.values());
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure !== undefined) throw failure.reason;
+  }
+
+  protected redeliveryTimeoutMs(): number {
+    return this.visibilitySeconds * 1000;
+  }
+
+  protected async disconnect(): Promise<void> {
+    if (this.closesClient) this.client.destroy();
+  }
+
+  private async receive(waitSeconds: number): Promise<void> {
     const command = new ReceiveMessageCommand({
       QueueUrl: this.queueUrl,
-      MaxNumberOfMessages: Math.min(MAX_BATCH, Math.max(1, this.concurrency - this.runningCount)),
+      MaxNumberOfMessages: Math.min(MAX_BATCH, await this.capacity()),
       WaitTimeSeconds: waitSeconds,
       VisibilityTimeout: this.visibilitySeconds,
       MessageAttributeNames: ['All'],
+      // Older SDK versions and emulators know only the first of these parameters.
+      ...(this.isFifo ? { AttributeNames: ['All'], MessageSystemAttributeNames: ['All'] } : {}),
     });
-    return (await this.client.send(command, { abortSignal: this.stopping.signal })).Messages ?? [];
+    const received = await this.request((options) => this.client.send(command, options), waitSeconds, this.closing);
+    // One response can contain several messages of a group. SQS returns no more of it until all of them are settled.
+    const lastOfGroup = new Map<string | undefined, Promise<boolean>>();
+    for (const message of received.Messages ?? []) {
+      const group = message.Attributes?.MessageGroupId;
+      const result = this.takeMessage(message, lastOfGroup.get(group));
+      if (this.isFifo) lastOfGroup.set(group, result);
+    }
   }
 
-  private handleAll(messages: readonly Message[]): void {
-    for (const message of messages) this.handle(message);
-  }
-
-  private handle(message: Message): void {
+  private takeMessage(message: Message, predecessor: Promise<boolean> | undefined): Promise<boolean> {
     const consumed = toConsumedMessage(this.queue, message);
-    const everyMs = (this.visibilitySeconds * 1000) / SIGNS_OF_LIFE_PER_VISIBILITY;
-    const life = setInterval(
-      () => void this.showAgainIn(message, this.visibilitySeconds).catch(() => undefined),
-      everyMs,
-    );
-    void this.take(consumed, readParts(consumed, undefined, this.queue), {
+    const settlement = {
       accept: async () => {
-        await this.client.send(
-          new DeleteMessageCommand({ QueueUrl: this.queueUrl, ReceiptHandle: message.ReceiptHandle }),
-        );
+        await this.stopRenewing(message);
+        const command = new DeleteMessageCommand({ QueueUrl: this.queueUrl, ReceiptHandle: message.ReceiptHandle });
+        await this.request((options) => this.client.send(command, options));
       },
-      deliverAgain: (delayMs) => {
-        clearInterval(life);
-        return this.showAgainIn(message, Math.min(MAX_VISIBILITY_SECONDS, Math.ceil(delayMs / 1000)));
+      deliverAgain: async (delayMs: number) => {
+        await this.stopRenewing(message);
+        await this.hide(message, Math.min(MAX_VISIBILITY_SECONDS, Math.ceil(delayMs / 1000)));
       },
-    }).finally(() => clearInterval(life));
+    };
+    this.unsettled.set(message, undefined);
+    return this.take(consumed, readParts(consumed, undefined, this.queue), settlement, predecessor);
   }
 
-  private async showAgainIn({ ReceiptHandle }: Message, seconds: number): Promise<void> {
-    await this.client.send(
-      new ChangeMessageVisibilityCommand({ QueueUrl: this.queueUrl, ReceiptHandle, VisibilityTimeout: seconds }),
-    );
+  /** Waits for a renewal in flight, which could otherwise overtake the settlement. */
+  private async stopRenewing(message: Message): Promise<void> {
+    const renewal = this.unsettled.get(message);
+    this.unsettled.delete(message);
+    await renewal?.catch(() => undefined); // renew() reports it
+  }
+
+  private async hide({ ReceiptHandle }: Message, seconds: number): Promise<void> {
+    const input = { QueueUrl: this.queueUrl, ReceiptHandle, VisibilityTimeout: seconds };
+    await this.request((options) => this.client.send(new ChangeMessageVisibilityCommand(input), options));
+  }
+
+  /** The SDK has no timeout by default, and its abort signal does not cover the lookup of credentials. */
+  private async request<T>(
+    send: (options: { abortSignal: AbortSignal }) => Promise<T>,
+    waitSeconds = 0,
+    signal?: AbortSignal,
+  ): Promise<T> {
+    const cancellation = new AbortController();
+    const timeoutMs = waitSeconds * 1000 + this.limits.requestTimeoutMs;
+    try {
+      return await withDeadline('SQS', timeoutMs, send({ abortSignal: cancellation.signal }), signal);
+    } catch (error) {
+      cancellation.abort();
+      throw error;
+    }
   }
 }
 

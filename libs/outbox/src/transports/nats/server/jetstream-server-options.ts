@@ -1,0 +1,18 @@
+import type { MessageServerOptions } from '../../consuming/index.js';
+import type { NatsTransportOptions } from '../nats-transport-options.js';
+
+/** Which stream is consumed, and by whom. */
+export interface JetStreamServerOptions extends MessageServerOptions {
+  /** As for NatsTransport. */
+  readonly nats: NatsTransportOptions['nats'];
+  /** Name of the stream; it must exist. */
+  readonly stream: string;
+  /** Name of the durable consumer, whose messages are shared by all processes that use it. Created if it is missing. */
+  readonly durable: string;
+  /** Which subjects of the stream; default all. Used only when the durable consumer is created. */
+  readonly filterSubject?: string;
+  /** Messages processed at once; default 1. */
+  readonly concurrency?: number;
+  /** Milliseconds until a dead process's messages are redelivered; default 30,000. Used only when the durable consumer is created. */
+  readonly ackWaitMs?: number;
+}
