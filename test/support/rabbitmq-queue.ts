@@ -11,9 +11,9 @@ export interface RabbitmqQueue {
   close(): Promise<void>;
 }
 
-export async function openRabbitmqQueue(options: Options.AssertQueue = {}): Promise<RabbitmqQueue> {
+export async function openRabbitmqQueue(options: Options.AssertQueue = {}, url = rabbitmq.url): Promise<RabbitmqQueue> {
   const name = `test-${randomUUID()}`;
-  const connection = await connect(rabbitmq.url);
+  const connection = await connect(url);
   const channel = await connection.createChannel();
   await channel.assertExchange(name, 'topic', { durable: false });
   await channel.assertQueue(name, { durable: false, ...options });

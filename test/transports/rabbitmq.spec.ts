@@ -57,7 +57,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     const batch = [1, 2, 3].map(() => outgoingEvent({ type: 'full' }));
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
     await transport.close();
-    expect(outcomes.map(({ kind }) => kind)).toEqual(['delivered', 'retry', 'retry']);
+    expect(outcomes.map(({ kind }) => kind)).toEqual(['delivered', 'unreachable', 'unreachable']);
     expect(outcomes[2]).toMatchObject({ error: expect.stringContaining('full') });
   });
 

@@ -1,8 +1,14 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
-import type { ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
+import { within } from '../../runtime/index.js';
+import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
 /** How long RabbitMQ may take to answer that a connection is closed; one that is dead would take as long as its heartbeat. */
 const CLOSE_TIMEOUT_MS = 1000;
+
+const ACCESS_REFUSED = 403;
+
+/** Declaring a topology takes many round trips, so it gets a multiple of the connection timeout. */
+const SETUP_TIMEOUT_FACTOR = 6;
 
 /** What RabbitMQ said of one message. */
 export type Confirmation =
@@ -11,6 +17,8 @@ export type Confirmation =
   | { readonly kind: 'unroutable'; readonly reply: string }
   /** A queue is full, or the broker failed on it. */
   | { readonly kind: 'refused' }
+  /** The user has no permission to publish, and RabbitMQ closed the channel. */
+  | { readonly kind: 'forbidden'; readonly error: unknown }
   /** The channel was lost before it said anything. */
   | { readonly kind: 'unknown'; readonly error: unknown };
 
@@ -21,6 +29,7 @@ export type Confirmation =
 export class ConfirmingChannel {
   private readonly returned = new Map<string, string>();
   private isOpen = true;
+  private failure: Confirmation | undefined;
   private blockedBy: string | undefined;
 
   /** Connects, declares the topology and makes sure that the exchange is there. Leaves nothing open when it fails. */
@@ -34,13 +43,9 @@ export class ConfirmingChannel {
     const connection = await connect(options.url, socketOptions);
     connection.on('error', () => undefined); // 'close' follows, and who waits is told
     try {
-      // A failed declaration closes the channel that it was made on.
-      const declaring = await connection.createChannel();
-      declaring.on('error', () => undefined);
-      await options.topology(declaring);
-      await declaring.checkExchange(options.exchange);
-      await declaring.close();
-      const channel = await connection.createConfirmChannel();
+      const timeoutMs = SETUP_TIMEOUT_FACTOR * (socketOptions.timeout || CONNECT_TIMEOUT_MS);
+      const complaint = `RabbitMQ did not declare the topology and open a channel within ${timeoutMs} ms.`;
+      const channel = await within(timeoutMs, complaint, setUp(connection, options), severing.signal);
       return new ConfirmingChannel(connection, channel, severing, onLost);
     } catch (error) {
       await close(connection, severing);
@@ -52,9 +57,11 @@ export class ConfirmingChannel {
     private readonly connection: ChannelModel,
     private readonly channel: ConfirmChannel,
     private readonly severing: AbortController,
-    onLost: (lost: ConfirmingChannel) => void,
+    private readonly onLost: (lost: ConfirmingChannel) => void,
   ) {
-    channel.on('error', () => undefined); // 'close' follows
+    channel.on('error', (error: Error & { code?: number }) => {
+      this.failure = { kind: error.code === ACCESS_REFUSED ? 'forbidden' : 'unknown', error }; // 'close' follows
+    });
     // Before amqplib's own, which answers for everything that was not confirmed.
     channel.prependListener('close', () => {
       this.isOpen = false;
@@ -88,18 +95,23 @@ export class ConfirmingChannel {
     messageId: string,
     properties: Options.Publish,
   ): Promise<Confirmation> {
+    if (this.failure !== undefined) return Promise.resolve(this.failure);
     return new Promise((resolve) => {
       const answer = (error: unknown): void => {
         const reply = this.returned.get(messageId);
         this.returned.delete(messageId);
         if (reply !== undefined) resolve({ kind: 'unroutable', reply });
         else if (error === null || error === undefined) resolve({ kind: 'accepted' });
-        else resolve(this.isOpen ? { kind: 'refused' } : { kind: 'unknown', error });
+        else resolve(this.isOpen ? { kind: 'refused' } : (this.failure ?? { kind: 'unknown', error }));
       };
       try {
         this.channel.publish(exchange, routingKey, body, { ...properties, messageId, mandatory: true }, answer);
       } catch (error) {
-        resolve({ kind: 'unknown', error });
+        // amqplib 0.10 has queued the callback already, and would give later messages each other's confirmations.
+        this.failure = { kind: 'unknown', error };
+        this.onLost(this);
+        void this.close();
+        resolve(this.failure);
       }
     });
   }
@@ -107,6 +119,16 @@ export class ConfirmingChannel {
   close(): Promise<void> {
     return close(this.connection, this.severing);
   }
+}
+
+async function setUp(connection: ChannelModel, options: ResolvedRabbitmqOptions): Promise<ConfirmChannel> {
+  // A failed declaration closes the channel that it was made on.
+  const declaring = await connection.createChannel();
+  declaring.on('error', () => undefined);
+  await options.topology(declaring);
+  await declaring.checkExchange(options.exchange);
+  await declaring.close();
+  return connection.createConfirmChannel();
 }
 
 /** Leaves no connection behind, whether RabbitMQ answers or not. Never rejects. */

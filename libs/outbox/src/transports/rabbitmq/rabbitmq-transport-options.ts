@@ -43,7 +43,10 @@ export interface ResolvedRabbitmqOptions {
 
 /** Longest name of an exchange or routing key: a short string of AMQP 0-9-1. */
 export const MAX_SHORT_STRING_BYTES = 255;
-const CONNECT_TIMEOUT_MS = 10_000;
+export const CONNECT_TIMEOUT_MS = 10_000;
+
+/** RabbitMQ's own default. Older versions of amqplib ask for 4,096 bytes, which RabbitMQ 4.1 and later reject. */
+const FRAME_MAX = 131_072;
 
 /** @throws ConfigurationError */
 export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): ResolvedRabbitmqOptions {
@@ -64,7 +67,7 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): Resol
     );
   }
   return {
-    url,
+    url: withFrameMax(url),
     socketOptions: { timeout: CONNECT_TIMEOUT_MS, ...options.socketOptions },
     exchange,
     routingKey: options.routingKey ?? (({ envelope }) => envelope.type),
@@ -73,4 +76,9 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): Resol
     maxMessageBytes: requireWhole('RabbitmqTransport', 'maxMessageBytes', options.maxMessageBytes ?? 16_777_216),
     source: requireSource('RabbitmqTransport', options.source),
   };
+}
+
+function withFrameMax(url: string | Options.Connect): string | Options.Connect {
+  if (typeof url !== 'string') return { ...url, frameMax: url.frameMax ?? FRAME_MAX };
+  return /[?&]frameMax=/.test(url) ? url : `${url}${url.includes('?') ? '&' : '?'}frameMax=${FRAME_MAX}`;
 }

@@ -17,6 +17,9 @@ import {
 /** Of the CloudEvents binding for AMQP 1.0, which is what others use with RabbitMQ's own protocol as well. */
 const ATTRIBUTE_PREFIX = 'cloudEvents_';
 
+/** amqplib encodes the properties of a message in a buffer of 64 KiB. */
+const MAX_HEADER_BYTES = 64_000;
+
 interface RoutedMessage extends CloudEventMessage {
   readonly routingKey: string;
 }
@@ -77,8 +80,12 @@ export class RabbitmqTransport implements Transport {
     const message = toCloudEventMessage(event, source);
     if (isDead(message)) return message;
     const routingKey = routingKeyOf(event);
+    if (typeof routingKey !== 'string') return { kind: 'dead', error: 'its routing key is not a string.' };
     if (Buffer.byteLength(routingKey) > MAX_SHORT_STRING_BYTES) {
       return { kind: 'dead', error: `its routing key has more than ${MAX_SHORT_STRING_BYTES} bytes.` };
+    }
+    if (Buffer.byteLength(Object.values(message.attributes).join('')) > MAX_HEADER_BYTES) {
+      return { kind: 'dead', error: `its headers have more than ${MAX_HEADER_BYTES} bytes.` };
     }
     if (message.body.length > maxMessageBytes) {
       return { kind: 'dead', error: `its payload has ${message.body.length} bytes, the limit is ${maxMessageBytes}.` };
@@ -98,7 +105,7 @@ export class RabbitmqTransport implements Transport {
       headers,
       contentType: JSON_TYPE,
       persistent: true,
-      type: envelope.type,
+      type: Buffer.byteLength(envelope.type) > MAX_SHORT_STRING_BYTES ? undefined : envelope.type,
       timestamp: Math.floor(envelope.createdAt.getTime() / 1000),
     });
   }
@@ -113,9 +120,11 @@ export class RabbitmqTransport implements Transport {
           kind: unroutable,
           error: `no queue of exchange "${exchange}" takes routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
         };
+      case 'forbidden':
+        return { kind: 'unreachable', error: describeError(confirmation.error) };
       case 'refused':
         return {
-          kind: 'retry',
+          kind: 'unreachable',
           error: `RabbitMQ refused the message: a queue behind "${exchange}" is full, or failed.`,
         };
       case 'unknown':
