@@ -3,6 +3,7 @@ import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { OutgoingEvent } from '../../libs/outbox/src/transports/index.js';
 import { outgoingEvent } from '../integration/transport-events.js';
+import { letInAgain, shutOut } from '../support/database-access.js';
 import { type InboxMicroservice, startInboxMicroservice } from './inbox-service.js';
 
 /** A broker that brings events to a microservice of Nest. */
@@ -144,6 +145,20 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       await expectAllAccepted();
     });
 
+    itWhereRedelivered('a database outage shows in health, and its events are processed afterwards', async () => {
+      await shutOut(service.database);
+      try {
+        for (let count = 0; count < 3; count += 1) await broker.publish(order());
+        await expect.poll(() => service.health().reasons.join(), PATIENT).toContain('cannot use its database');
+      } finally {
+        await letInAgain(service.database);
+      }
+      await expectEffects({ shipping: 3, inventory: 3 });
+      await expectAllAccepted();
+      await expect.poll(() => service.health().status, PATIENT).toBe('up');
+      expect(await service.parked.list()).toEqual([]);
+    });
+
     it('an event that its handler cannot process is parked with its reason, and those behind it go on', async () => {
       service.faults.left.set('shipping', 1000);
       const event = order();
@@ -210,11 +225,13 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
     });
 
     it('an event of a type that is not for its consumers is passed over', async () => {
+      const { ignored } = service.health();
       await broker.publish(outgoingEvent({ type: 'order.paid', payload: PAYLOAD }));
       await broker.publish(order());
       await expectEffects({ shipping: 1, inventory: 1 });
       await expectAllAccepted();
       expect(await service.parked.list()).toEqual([]);
+      if (broker.redelivers) await expect.poll(() => service.health().ignored, PATIENT).toBe(ignored + 1);
     });
 
     it('an event whose fields are wrong is parked at once', async () => {

@@ -1,9 +1,11 @@
-import { Controller, type INestMicroservice, Injectable } from '@nestjs/common';
+import { Controller, type INestMicroservice, Injectable, type Type } from '@nestjs/common';
 import { EventPattern, MessagePattern, type MicroserviceOptions } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import {
   Inbox,
   InboxEvent,
+  type InboxHealth,
+  InboxHealthService,
   type InboxModuleOptions,
   InboxTransaction,
   ParkedMessageService,
@@ -79,6 +81,7 @@ export class RequestHandlers {
 export interface InboxMicroservice {
   readonly faults: Faults;
   readonly parked: ParkedMessageService;
+  health(): InboxHealth;
   /** Of the application: what its filter for HTTP was given. */
   readonly filtered: readonly string[];
   readonly database: TestDatabase;
@@ -91,13 +94,14 @@ export interface InboxMicroservice {
 export async function startInboxMicroservice(
   options: MicroserviceOptions,
   inbox: Partial<InboxModuleOptions> = {},
+  controllers: Type[] = [ShippingHandlers, InventoryHandlers, RequestHandlers],
 ): Promise<InboxMicroservice> {
   const database = await createMigratedDatabase();
   const limits = { parkAfter: 3, redeliveryBaseMs: 20, redeliveryCapMs: 50, retryAfterSeconds: 1, waitMs: 200 };
   const filter = new HttpOnlyFilter();
   const module = await Test.createTestingModule({
     imports: inboxImports(database, { inbox: { ...limits, ...inbox } }) ?? [],
-    controllers: [ShippingHandlers, InventoryHandlers, RequestHandlers],
+    controllers,
     providers: [Faults],
   }).compile();
   const service: INestMicroservice = module.createNestMicroservice(options);
@@ -106,6 +110,7 @@ export async function startInboxMicroservice(
   return {
     faults: service.get(Faults),
     parked: service.get(ParkedMessageService),
+    health: () => service.get(InboxHealthService).check(),
     filtered: filter.seen,
     database,
     async effects(consumer) {

@@ -72,7 +72,7 @@ describe('what an inbox counts', () => {
 });
 
 describe.skipIf(rabbitmq.mayLack)('what an inbox counts of a broker', () => {
-  it('a message that is parked', async () => {
+  it('a message that is parked, and one that is ignored', async () => {
     const telemetry = new Telemetry().start();
     const receiver = await openRabbitmqReceiver();
     await publishOne(receiver.transport, outgoingEvent({ payload: { amountCents: 'no number' } }));
@@ -80,6 +80,8 @@ describe.skipIf(rabbitmq.mayLack)('what an inbox counts of a broker', () => {
       telemetry.value('inbox.parked.messages', { 'messaging.consumer.group.name': consumer });
     await expect.poll(() => parked('shipping')).toBe(1);
     await expect.poll(() => parked('inventory')).toBe(1);
+    await publishOne(receiver.transport, outgoingEvent({ type: 'order.archived' }));
+    await expect.poll(() => telemetry.value('inbox.ignored.messages', {})).toBe(1);
     await receiver.transport.close?.();
     await receiver.close();
     await telemetry.stop();

@@ -12,6 +12,7 @@ import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './confi
 import { EVENT_HANDLERS } from './event/index.js';
 import {
   BrokerProtocol,
+  ConsumerHealth,
   FailedMessages,
   GolevelupProtocol,
   HandlerCaller,
@@ -20,6 +21,7 @@ import {
   InboxBacklogService,
   InboxEntrance,
   InboxHandlers,
+  InboxHealthService,
   type InboxModuleExtras,
   type InboxModuleOptions,
   InboxRetentionLoop,
@@ -28,6 +30,7 @@ import {
   InProcessHandlers,
   inProcessSource,
   kafkaSource,
+  MessageHold,
   natsSource,
   ParkedMessageService,
   parkedSource,
@@ -35,6 +38,7 @@ import {
   rabbitmqSource,
   redisSource,
   resolveInboxOptions,
+  ServerSupervisor,
   settlingSource,
   tcpSource,
   WebhookVerifier,
@@ -77,8 +81,8 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
     global: isGlobal,
     imports: [...(definition.imports ?? []), DiscoveryModule],
     providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
-    exports: [InboxService, InboxBacklogService, InboxRetentionService, ParkedMessageService].map((service) =>
-      outboxToken(service, dataSource),
+    exports: [InboxService, InboxBacklogService, InboxHealthService, InboxRetentionService, ParkedMessageService].map(
+      (service) => outboxToken(service, dataSource),
     ),
   }))
   .build();
@@ -157,17 +161,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       ) => new InboxStarter(handlers, source, database, options, host, modules, telemetry),
       inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, InboxTelemetry],
     },
-    {
-      provide: FailedMessages,
-      useFactory: ({ failed }: InboxDatabase, options: ResolvedInboxOptions, telemetry: InboxTelemetry) =>
-        new FailedMessages(failed, options, systemRandom, telemetry),
-      inject: [DATABASE, OPTIONS, InboxTelemetry],
-    },
-    {
-      provide: GolevelupProtocol, // a provider, because it has to hear that the application stops
-      useFactory: (failures: FailedMessages) => new GolevelupProtocol(failures),
-      inject: [FailedMessages],
-    },
+    ...brokerProviders(dataSource),
     {
       provide: InboxEntrance,
       useFactory: (
@@ -176,17 +170,27 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         host: HttpAdapterHost,
         options: ResolvedInboxOptions,
         failures: FailedMessages,
-        golevelup: GolevelupProtocol,
+        health: ConsumerHealth,
+        hold: MessageHold,
         telemetry: InboxTelemetry,
       ) => {
         const protocols = new Map<string, InboundProtocol>([
           ['http', new HttpProtocol(host, new WebhookVerifier(options), options)],
-          ['rpc', new BrokerProtocol(SOURCES, failures)],
-          ['rmq', golevelup],
+          ['rpc', new BrokerProtocol(SOURCES, failures, health, hold)],
+          ['rmq', new GolevelupProtocol(failures, health, hold)],
         ]);
         return new InboxEntrance(handlers, inbox, protocols, telemetry);
       },
-      inject: [InboxHandlers, service, HttpAdapterHost, OPTIONS, FailedMessages, GolevelupProtocol, InboxTelemetry],
+      inject: [
+        InboxHandlers,
+        service,
+        HttpAdapterHost,
+        OPTIONS,
+        FailedMessages,
+        ConsumerHealth,
+        MessageHold,
+        InboxTelemetry,
+      ],
     },
     {
       provide: HandlerCaller,
@@ -203,6 +207,51 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       useFactory: ({ failed }: InboxDatabase, handlers: InboxHandlers, caller: HandlerCaller) =>
         new ParkedMessageService(failed, handlers, caller),
       inject: [DATABASE, InboxHandlers, HandlerCaller],
+    },
+  ];
+}
+
+function brokerProviders(dataSource: InjectionToken): Provider[] {
+  return [
+    {
+      provide: ConsumerHealth,
+      useFactory: ({ stalledAfterMs }: ResolvedInboxOptions, telemetry: InboxTelemetry) => {
+        const health = new ConsumerHealth(stalledAfterMs);
+        telemetry.observeIgnored(() => health.ignored);
+        return health;
+      },
+      inject: [OPTIONS, InboxTelemetry],
+    },
+    {
+      provide: outboxToken(InboxHealthService, dataSource),
+      useFactory: (health: ConsumerHealth) => new InboxHealthService(health),
+      inject: [ConsumerHealth],
+    },
+    { provide: MessageHold, useFactory: (health: ConsumerHealth) => new MessageHold(health), inject: [ConsumerHealth] },
+    {
+      provide: FailedMessages,
+      useFactory: (
+        { failed }: InboxDatabase,
+        options: ResolvedInboxOptions,
+        telemetry: InboxTelemetry,
+        health: ConsumerHealth,
+      ) => new FailedMessages(failed, options, systemRandom, telemetry, health),
+      inject: [DATABASE, OPTIONS, InboxTelemetry, ConsumerHealth],
+    },
+    {
+      provide: ServerSupervisor,
+      useFactory: (
+        failures: FailedMessages,
+        health: ConsumerHealth,
+        hold: MessageHold,
+        modules: ModulesContainer,
+        handlers: InboxHandlers,
+      ) => {
+        const supervisor = new ServerSupervisor(failures, health, hold);
+        supervisor.attach(modules, handlers);
+        return supervisor;
+      },
+      inject: [FailedMessages, ConsumerHealth, MessageHold, ModulesContainer, InboxHandlers],
     },
   ];
 }

@@ -63,6 +63,8 @@ export {
   InboxEnvelope,
   InboxEvent,
   InboxGuard,
+  type InboxHealth,
+  InboxHealthService,
   type InboxMessage,
   type InboxModuleExtras,
   type InboxModuleOptions,

@@ -1,4 +1,5 @@
 export { cloudEventToReceivedEvent, envelopeToCloudEvent } from './cloud-event.js';
+export { declaredType } from './declared-type.js';
 export type { EventEnvelope, EventHeaders } from './envelope.js';
 export {
   aggregateIdProperty,

@@ -37,7 +37,8 @@ export class RefusedDelivery implements Admitted {
 
   /** The handler is not called. */
   async apply(context: ExecutionContext): Promise<unknown> {
-    return this.protocol.refuse(context, this.refusal);
+    const attempt = async (): Promise<unknown> => this.protocol.refuse(context, this.refusal);
+    return this.protocol.repeat?.(this.refusal.handler, attempt) ?? attempt();
   }
 }
 
@@ -50,13 +51,14 @@ export class PassingDelivery implements Admitted {
 
   /** The handler is not called, and nothing recorded. */
   async apply(context: ExecutionContext): Promise<unknown> {
-    return this.protocol.settle(context, this.handler, { outcome: 'duplicate', result: undefined });
+    return this.protocol.ignore?.(context, this.handler);
   }
 }
 
 /** One message that the guard has let in, on its way to one handler. */
 export class Delivery implements Admitted {
   private running: RunningHandler | undefined;
+  private handlerError: unknown;
 
   constructor(
     readonly event: ReceivedEvent,
@@ -66,7 +68,12 @@ export class Delivery implements Admitted {
   ) {}
 
   /** Records the event and calls the handler in one transaction; after an error nothing is recorded. */
-  async apply(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {
+  apply(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {
+    const attempt = (): Promise<unknown> => this.attempt(context, callHandler);
+    return this.protocol.repeat?.(this.handler, attempt) ?? attempt();
+  }
+
+  private async attempt(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {
     const { consumer, keepResult } = this.handler;
     let result: InboxResult<unknown>;
     try {
@@ -75,7 +82,8 @@ export class Delivery implements Admitted {
       );
     } catch (error) {
       reportRefusal(error, this.handler, this.event);
-      return this.protocol.refuse(context, { error, handler: this.handler, event: this.event });
+      const isFromHandler = error === this.handlerError;
+      return this.protocol.refuse(context, { error, handler: this.handler, event: this.event, isFromHandler });
     }
     return this.protocol.settle(context, this.handler, result);
   }
@@ -102,6 +110,9 @@ export class Delivery implements Admitted {
       const answer = await callHandler();
       this.protocol.requireDone?.(answer);
       return answer;
+    } catch (error) {
+      this.handlerError = error;
+      throw error;
     } finally {
       this.running = undefined;
     }

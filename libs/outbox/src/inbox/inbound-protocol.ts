@@ -22,6 +22,12 @@ export interface InboundProtocol {
   /** Looks at what the handler returned, before the commit. @throws to undo what it did, when it says that it failed. */
   requireDone?(answer: unknown): void;
 
+  /** Runs the attempts at a message, for a protocol whose `refuse` can ask for another one. */
+  repeat?(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown>;
+
+  /** Settles an event of a type that the handler does not take. Absent where such an event is refused. */
+  ignore?(context: ExecutionContext, handler: GuardedHandler): unknown;
+
   /** Tells the sender that the event is processed, now or before; returns the answer. */
   settle(context: ExecutionContext, handler: GuardedHandler, result: InboxResult<unknown>): unknown;
 

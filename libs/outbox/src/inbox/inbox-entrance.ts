@@ -2,6 +2,7 @@ import type { ExecutionContext } from '@nestjs/common';
 import { ConfigurationError, InboxRefusedError } from '../errors/index.js';
 import type { ReceivedEvent } from '../event/index.js';
 import type { InboxTelemetry } from '../telemetry/index.js';
+import { isRealType } from './broker/read-message.js';
 import { Delivery, letIn, PassingDelivery, RefusedDelivery } from './delivery.js';
 import type { GuardedHandler, GuardedHandlers } from './guarded-handler.js';
 import type { InboundProtocol } from './inbound-protocol.js';
@@ -37,6 +38,7 @@ export class InboxEntrance {
       event = protocol.read(context);
       if (!takes(handler, event)) {
         if (protocol.refusesAtTheDoor) throw notTaken(handler, event);
+        if (!isRealType(event.type)) throw untyped();
         letIn(context, new PassingDelivery(handler, protocol));
         return;
       }
@@ -54,6 +56,13 @@ export class InboxEntrance {
 
 function takes({ types }: GuardedHandler, { type }: ReceivedEvent): boolean {
   return types === undefined || types.has(type);
+}
+
+function untyped(): InboxRefusedError {
+  return new InboxRefusedError(
+    'the message has no event type, and the handler takes only certain types. For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
+    400,
+  );
 }
 
 function notTaken({ consumer }: GuardedHandler, { type }: ReceivedEvent): InboxRefusedError {

@@ -1,7 +1,9 @@
 import type { InjectionToken } from '@nestjs/common';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
+import { DataSource } from 'typeorm';
 import { nameOfToken } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
+import { isRealType } from './broker/read-message.js';
 import { chooseInbox } from './choose-inbox.js';
 import { consumerOf, describeHandler } from './describe-handler.js';
 import type { GuardedHandler, GuardedHandlers } from './guarded-handler.js';
@@ -19,6 +21,8 @@ export class InboxHandlers implements GuardedHandlers {
   private readonly methods: readonly HandlerMethod[];
   private called: readonly { readonly method: HandlerMethod; readonly handler: GuardedHandler }[] = [];
   private readonly handlers = new Map<unknown, Map<unknown, GuardedHandler>>();
+  private isTaken = false;
+  private hasServer = false;
 
   constructor(
     private readonly discovery: DiscoveryService,
@@ -65,6 +69,12 @@ export class InboxHandlers implements GuardedHandlers {
       const ofClass = this.handlers.get(method.controller) ?? new Map<unknown, GuardedHandler>();
       this.handlers.set(method.controller, ofClass.set(method.method, handler));
     }
+    this.isTaken = true;
+  }
+
+  /** A server was connected after `putInterceptors()`. In a hybrid application it delivers before `onModuleInit`. */
+  expectMessages(): void {
+    this.hasServer = true;
   }
 
   /** Everybody who processes events here. */
@@ -75,6 +85,17 @@ export class InboxHandlers implements GuardedHandlers {
   /** Those that messages of brokers come to. */
   get subscribed(): readonly HandlerMethod[] {
     return this.called.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
+  }
+
+  /** The broker handlers of this inbox. Unlike `subscribed`, it is known before `takeHandlers()`. */
+  get candidates(): readonly HandlerMethod[] {
+    const unnamed = this.allInboxes().length > 1 ? DataSource : this.dataSource;
+    return this.methods.filter(
+      (method) =>
+        method.isGuarded &&
+        method.subscription !== undefined &&
+        (consumerOf(method)?.dataSource ?? unnamed) === this.dataSource,
+    );
   }
 
   /** Those that are called with events of the outbox of the same application. */
@@ -88,6 +109,7 @@ export class InboxHandlers implements GuardedHandlers {
   }
 
   find(controller: unknown, handler: object): GuardedHandler | undefined {
+    if (this.hasServer && !this.isTaken) this.takeHandlers();
     return this.handlers.get(controller)?.get(methodOf(handler));
   }
 
@@ -95,7 +117,11 @@ export class InboxHandlers implements GuardedHandlers {
   takerOf(consumer: string, eventType: string | undefined): HandlerMethod | undefined {
     const takes = ({ types, consumer: own }: GuardedHandler): boolean =>
       own === consumer && (types === undefined || (eventType !== undefined && types.has(eventType)));
-    return this.called.find(({ method, handler }) => method.subscription !== undefined && takes(handler))?.method;
+    const subscribed = this.called.filter(({ method }) => method.subscription !== undefined);
+    const taker = subscribed.find(({ handler }) => takes(handler));
+    if (taker !== undefined || isRealType(eventType)) return taker?.method;
+    // Any event handler of the consumer parks a message without a type again.
+    return subscribed.find(({ handler }) => handler.consumer === consumer && !handler.answersRequests)?.method;
   }
 
   /** The instance that Nest made of a class; undefined when there is one for each request, or none. */

@@ -7,4 +7,6 @@ export interface Refusal {
   readonly handler: GuardedHandler;
   /** Undefined when the message could not even be read. */
   readonly event: ReceivedEvent | undefined;
+  /** The handler threw this very error. */
+  readonly isFromHandler?: boolean;
 }

@@ -18,6 +18,7 @@ export interface ResolvedInboxOptions {
   readonly parkAfter: number;
   readonly redeliveryBaseMs: number;
   readonly redeliveryCapMs: number;
+  readonly stalledAfterMs: number;
   readonly retryAfterSeconds: number;
   readonly dedupeWindowMs: number;
   readonly retention: ResolvedInboxRetention | undefined;
@@ -59,6 +60,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     parkAfter: number(options, 'parkAfter', 10, 1, 1000),
     redeliveryBaseMs: number(options, 'redeliveryBaseMs', 1000, 1, HOUR_SECONDS * 1000),
     redeliveryCapMs: number(options, 'redeliveryCapMs', 60_000, 1, 24 * HOUR_SECONDS * 1000),
+    stalledAfterMs: number(options, 'stalledAfterMs', 300_000, 1, 24 * HOUR_SECONDS * 1000),
     retryAfterSeconds: number(options, 'retryAfterSeconds', 5, 1, 24 * HOUR_SECONDS),
     ...resolveDedupeWindow(options),
     retention: resolveRetention(options.retention),
@@ -122,6 +124,7 @@ type NumberKey =
   | 'parkAfter'
   | 'redeliveryBaseMs'
   | 'redeliveryCapMs'
+  | 'stalledAfterMs'
   | 'retryAfterSeconds'
   | 'dedupeWindowMs'
   | 'longestRedeliveryMs';

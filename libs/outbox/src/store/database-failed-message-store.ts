@@ -76,9 +76,9 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
     return Number(rows[0]?.attempts);
   }
 
-  async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<void> {
+  async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {
     const values = [...failureValues(failure), source, contentType, JSON.stringify(headers), body];
-    await this.query(this.dialect.park(this.names), values);
+    return (await this.query(this.dialect.park(this.names), values)).length > 0;
   }
 
   async list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]> {

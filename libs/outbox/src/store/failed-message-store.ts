@@ -42,8 +42,8 @@ export interface ParkedMessageFilter {
 export interface FailedMessageStore {
   /** Counts one more failure. @returns how many there are. */
   count(failure: MessageFailure): Promise<number>;
-  /** Keeps the message. @param attempts at least so many. */
-  park(failure: MessageFailure, message: RawMessage): Promise<void>;
+  /** Keeps the message. @returns false, and changes nothing, when another body is parked under its id. */
+  park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
   /** Oldest first. */
   list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]>;
   /** @returns how many parked messages were removed. */

@@ -1,4 +1,11 @@
-import { type Attributes, type Counter, context, type Histogram, trace } from '@opentelemetry/api';
+import {
+  type Attributes,
+  type Counter,
+  context,
+  type Histogram,
+  type ObservableResult,
+  trace,
+} from '@opentelemetry/api';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../errors/index.js';
 import { monotonicMs } from '../runtime/index.js';
 import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
@@ -15,6 +22,7 @@ export class InboxTelemetry {
   private readonly consumed: Counter;
   private readonly messages: Counter;
   private readonly parkedMessages: Counter;
+  private stopObserving: (() => void) | undefined;
 
   constructor() {
     const meter = libraryMeter();
@@ -80,6 +88,21 @@ export class InboxTelemetry {
   /** A message was turned away before it could be processed. */
   refused(consumer: string, error: unknown): void {
     this.messages.add(1, attributesOf(consumer, outcomeOf(error)));
+  }
+
+  /** Reports the number that `read` returns until the application closes. */
+  observeIgnored(read: () => number): void {
+    const counter = libraryMeter().createObservableCounter('inbox.ignored.messages', {
+      unit: '{message}',
+      description: 'Broker messages that were skipped because no handler subscribes to their type.',
+    });
+    const observe = (result: ObservableResult): void => result.observe(read());
+    counter.addCallback(observe);
+    this.stopObserving = () => counter.removeCallback(observe);
+  }
+
+  onApplicationShutdown(): void {
+    this.stopObserving?.();
   }
 
   parked(consumer: string): void {

@@ -8,6 +8,13 @@ export interface AmqpMessage {
   readonly properties: { readonly contentType?: string; readonly headers?: Readonly<Record<string, unknown>> };
 }
 
+/** Half of the default delivery limit of a RabbitMQ 4 quorum queue. The other half is left for restarts. */
+const MAX_REQUEUES = 10;
+
+export function isNearDeliveryLimit({ properties }: AmqpMessage): boolean {
+  return Number(properties.headers?.['x-delivery-count']) >= MAX_REQUEUES;
+}
+
 export function toRawMessage({ content, fields, properties }: AmqpMessage): RawMessage {
   return {
     source: `RabbitMQ exchange "${fields.exchange ?? ''}", routing key "${fields.routingKey ?? ''}"`,

@@ -7,12 +7,16 @@ import type { InboundProtocol } from '../inbound-protocol.js';
 import type { InboxResult } from '../inbox-message.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { Refusal } from '../refusal.js';
+import type { ConsumerHealth } from './consumer-health.js';
+import { type MessageHold, TRY_AGAIN } from './message-hold.js';
 import type { MessageSource } from './message-source.js';
 import { readMessage } from './read-message.js';
 
 /** A message that several handlers take is settled when the last of them has decided. */
 interface Settling {
   undecided: number;
+  /** How many handlers do not take its type. */
+  ignoredBy: number;
   againMs: number | undefined;
 }
 
@@ -29,6 +33,8 @@ export class BrokerProtocol implements InboundProtocol {
   constructor(
     private readonly sources: readonly MessageSource[],
     private readonly failures: FailedMessages,
+    private readonly health: ConsumerHealth,
+    private readonly held: MessageHold,
   ) {}
 
   read(context: ExecutionContext): ReceivedEvent {
@@ -38,8 +44,21 @@ export class BrokerProtocol implements InboundProtocol {
     return source.event?.(message) ?? readMessage(source.raw(message, rpc.getData()));
   }
 
+  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
+    return this.held.repeat(handler, attempt);
+  }
+
+  async ignore(context: ExecutionContext, handler: GuardedHandler): Promise<void> {
+    const message = context.switchToRpc().getContext<object>();
+    const settling = this.settlingOf(message, handler);
+    settling.ignoredBy += 1;
+    if (settling.ignoredBy === handler.takersOfItsPattern) this.health.countIgnored();
+    await this.decide(context, handler, undefined);
+  }
+
   async settle(context: ExecutionContext, handler: GuardedHandler, result: InboxResult<unknown>): Promise<unknown> {
     const message = context.switchToRpc().getContext<object>();
+    this.health.databaseResponded(handler.consumer);
     this.sourceOf(message).settled?.(message, result.outcome);
     await this.decide(context, handler, undefined);
     return result.result;
@@ -56,6 +75,8 @@ export class BrokerProtocol implements InboundProtocol {
     const message = rpc.getContext<object>();
     const source = this.sourceOf(message);
     const verdict = await this.failures.decide(refusal, source.raw(message, rpc.getData()), source.redelivers);
+    const isHeld = verdict.kind === 'again' && source.holds?.(message, verdict.isOutage);
+    if (isHeld && (await this.held.wait(verdict.delayMs, source.closing?.(message)))) return TRY_AGAIN;
     await this.decide(context, handler, verdict.kind === 'again' ? verdict.delayMs : undefined);
     return undefined;
   }
@@ -63,8 +84,7 @@ export class BrokerProtocol implements InboundProtocol {
   /** @param againMs undefined when the handler is through with the message. */
   private async decide(context: ExecutionContext, handler: GuardedHandler, againMs: number | undefined): Promise<void> {
     const message = context.switchToRpc().getContext<object>();
-    const settling = this.settling.get(message) ?? { undecided: handler.takersOfItsPattern, againMs: undefined };
-    this.settling.set(message, settling);
+    const settling = this.settlingOf(message, handler);
     settling.undecided -= 1;
     if (againMs !== undefined) settling.againMs = Math.max(againMs, settling.againMs ?? 0);
     if (settling.undecided > 0) return;
@@ -81,6 +101,12 @@ export class BrokerProtocol implements InboundProtocol {
         }),
       );
     }
+  }
+
+  private settlingOf(message: object, { takersOfItsPattern }: GuardedHandler): Settling {
+    const settling = this.settling.get(message) ?? { undecided: takersOfItsPattern, ignoredBy: 0, againMs: undefined };
+    this.settling.set(message, settling);
+    return settling;
   }
 
   private sourceOf(context: object): MessageSource {

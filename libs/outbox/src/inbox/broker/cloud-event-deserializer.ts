@@ -29,7 +29,7 @@ export class CloudEventDeserializer {
 }
 
 /** Pattern of messages that are neither CloudEvents nor packets of a Nest client; have a handler for it to see them. */
-const UNREADABLE = 'unreadable';
+export const UNREADABLE = 'unreadable';
 
 /** Of a CloudEvent in structured mode. */
 function typeOf(value: unknown): unknown {

@@ -1,12 +1,14 @@
-import { type BeforeApplicationShutdown, type ExecutionContext, Logger } from '@nestjs/common';
+import { type ExecutionContext, Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../event/index.js';
-import { logLine, pause, waitFor } from '../../runtime/index.js';
+import { logLine, pause } from '../../runtime/index.js';
 import type { GuardedHandler } from '../guarded-handler.js';
 import type { InboundProtocol } from '../inbound-protocol.js';
 import type { InboxResult } from '../inbox-message.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { Refusal } from '../refusal.js';
-import { type AmqpMessage, toRawMessage } from './amqp-message.js';
+import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
+import type { ConsumerHealth } from './consumer-health.js';
+import { type MessageHold, TRY_AGAIN } from './message-hold.js';
 import { readMessage } from './read-message.js';
 
 /** How long a message that has to come again is held at most while the application stops: its end waits for it. */
@@ -30,16 +32,15 @@ class HandedBack extends Error {
  * So a message that has to come again later is held here until then. The guard lets every message in, because a refusal
  * would be delivered without end.
  */
-export class GolevelupProtocol implements InboundProtocol, BeforeApplicationShutdown {
+export class GolevelupProtocol implements InboundProtocol {
   readonly refusesAtTheDoor = false;
   private readonly logger = new Logger('Inbox');
-  private readonly stopping = new AbortController();
 
-  constructor(private readonly failures: FailedMessages) {}
-
-  beforeApplicationShutdown(): void {
-    this.stopping.abort();
-  }
+  constructor(
+    private readonly failures: FailedMessages,
+    private readonly health: ConsumerHealth,
+    private readonly held: MessageHold,
+  ) {}
 
   read(context: ExecutionContext): ReceivedEvent {
     return readMessage(toRawMessage(messageOf(context)));
@@ -49,7 +50,16 @@ export class GolevelupProtocol implements InboundProtocol, BeforeApplicationShut
     if (isNack(answer)) throw new HandedBack(answer);
   }
 
-  settle(_: ExecutionContext, __: GuardedHandler, { result }: InboxResult<unknown>): unknown {
+  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
+    return this.held.repeat(handler, attempt);
+  }
+
+  ignore(): void {
+    this.health.countIgnored();
+  }
+
+  settle(_: ExecutionContext, { consumer }: GuardedHandler, { result }: InboxResult<unknown>): unknown {
+    this.health.databaseResponded(consumer);
     return result;
   }
 
@@ -62,15 +72,11 @@ export class GolevelupProtocol implements InboundProtocol, BeforeApplicationShut
     }
     const verdict = await this.failures.decide(refusal, toRawMessage(messageOf(context)), true);
     if (verdict.kind === 'parked') return undefined;
-    await this.hold(verdict.delayMs);
+    if (!(await this.held.wait(verdict.delayMs))) {
+      // What is given back while the application stops may be delivered to it once more, and must not spin then.
+      await pause(Math.min(verdict.delayMs, HOLD_WHILE_STOPPING_MS));
+    } else if (verdict.isOutage || isNearDeliveryLimit(messageOf(context))) return TRY_AGAIN;
     throw error;
-  }
-
-  /** What is given back while the application stops may be delivered to it once more, and must not spin then. */
-  private hold(delayMs: number): Promise<void> {
-    const { signal } = this.stopping;
-    if (!signal.aborted) return waitFor(delayMs, signal);
-    return pause(Math.min(delayMs, HOLD_WHILE_STOPPING_MS));
   }
 }
 

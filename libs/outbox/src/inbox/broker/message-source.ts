@@ -19,6 +19,10 @@ export interface MessageSource {
   settled?(context: object, outcome: 'processed' | 'duplicate'): void;
   /** The message as it came. @param data what a handler would get by `@Payload()`. */
   raw(context: object, data: unknown): RawMessage;
+  /** Whether to retry inside this process, because a redelivery would count toward a limit of the broker. */
+  holds?(context: object, isOutage: boolean): boolean;
+  /** Aborted when the message's server starts closing. */
+  closing?(context: object): AbortSignal | undefined;
   accept?(context: object): void | Promise<void>;
   deliverAgain?(context: object, delayMs: number): void | Promise<void>;
 }

@@ -1,4 +1,4 @@
-import { type AmqpMessage, toRawMessage } from './amqp-message.js';
+import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
 import type { MessageSource } from './message-source.js';
 
 /** What is used of `RmqContext`. */
@@ -18,6 +18,7 @@ export const rabbitmqSource: MessageSource = {
   redelivers: true,
   isSourceOf: (context) => 'getChannelRef' in context && 'getMessage' in context,
   raw: (context) => toRawMessage((context as RabbitmqContext).getMessage()),
+  holds: (context, isOutage) => isOutage || isNearDeliveryLimit((context as RabbitmqContext).getMessage()),
   accept(context) {
     const rabbitmq = context as RabbitmqContext;
     rabbitmq.getChannelRef().ack(rabbitmq.getMessage());

@@ -1,5 +1,5 @@
 import { InboxRefusedError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
+import { declaredType, type ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/index.js';
 import { mediaTypeOf } from '../cloud-event/media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
@@ -15,6 +15,14 @@ const PREFIXES = [
 
 const STRUCTURED_TYPE = 'application/cloudevents+json';
 const JSON_TYPE = 'application/json';
+
+/** The type of a Debezium record that declares none. */
+const UNTYPED = 'debezium.outbox';
+
+/** Whether the sender named a type. Only then can a consumer know that a message is not meant for it. */
+export function isRealType(type: string | undefined): type is string {
+  return type !== undefined && type !== UNTYPED && type.trim() !== '';
+}
 
 /**
  * Reads an event from a message of any broker: a CloudEvent in binary or structured mode, by itself or in the packet of a
@@ -69,7 +77,7 @@ function routedEvent({ headers, source }: RawMessage, id: string, body: string):
   return {
     id,
     source,
-    type: headers.eventType ?? headers.type ?? 'debezium.outbox',
+    type: declaredType(headers, undefined) ?? UNTYPED,
     payload,
     headers: {},
     version: 1,

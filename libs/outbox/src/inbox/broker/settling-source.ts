@@ -3,6 +3,8 @@ import type { MessageSource } from './message-source.js';
 
 /** What the contexts of this library's own servers have in common; a custom server may bring the same. */
 export interface SettlingContext {
+  /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
+  readonly signal?: AbortSignal;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
@@ -14,6 +16,8 @@ export const settlingSource: MessageSource = {
   redelivers: true,
   isSourceOf: (context) => 'accept' in context && 'deliverAgain' in context && 'getMessage' in context,
   raw: (context) => (context as SettlingContext).getMessage(),
+  holds: (context, isOutage) => isOutage && (context as SettlingContext).signal !== undefined,
+  closing: (context) => (context as SettlingContext).signal,
   accept: (context) => (context as SettlingContext).accept(),
   deliverAgain: (context, delayMs) => (context as SettlingContext).deliverAgain(delayMs),
 };

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import {
   ConfigurationError,
@@ -10,10 +9,22 @@ import {
 import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
+import type { ConsumerHealth } from '../broker/consumer-health.js';
 import type { Refusal } from '../refusal.js';
+import { contentId, storableMessage, storableName } from './parked-identity.js';
 
 /** What is to become of a message that failed: it was parked, or it comes again. */
-export type Verdict = { readonly kind: 'parked' } | { readonly kind: 'again'; readonly delayMs: number };
+export type Verdict = { readonly kind: 'parked' } | Again;
+
+export interface Again {
+  readonly kind: 'again';
+  readonly delayMs: number;
+  /** The inbox's database is at fault, not the message. */
+  readonly isOutage: boolean;
+}
+
+/** A message can fail before a handler is chosen, so only the consumer's name is required. */
+type Failed = Omit<Refusal, 'handler'> & { readonly handler: { readonly consumer: string } };
 
 export interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
@@ -35,23 +46,29 @@ export class FailedMessages {
     private readonly limits: RedeliveryLimits,
     private readonly random: Random,
     private readonly telemetry: InboxTelemetry,
+    private readonly health: ConsumerHealth,
   ) {}
 
   /**
    * @param redelivers false where nobody would deliver the message again; then it is parked whatever the reason.
    * @throws what the database says when the message could neither be parked nor will it come again: it is lost then.
    */
-  async decide(refusal: Refusal, message: RawMessage, redelivers: boolean): Promise<Verdict> {
+  async decide(refusal: Failed, message: RawMessage, redelivers: boolean): Promise<Verdict> {
     const failure = failureOf(refusal, message);
+    if (redelivers && refusal.error instanceof InboxUnavailableError && !refusal.isFromHandler) {
+      return this.outage(failure.consumer, refusal.error.cause ?? refusal.error);
+    }
     if (redelivers && isPassing(refusal.error)) return this.again(this.limits.retryAfterSeconds * 1000);
     try {
       const attempts = isFinal(refusal.error) ? undefined : await this.store.count(failure);
+      if (attempts !== undefined) this.health.databaseResponded(failure.consumer);
       this.report(refusal, failure, attempts);
       if (redelivers && attempts !== undefined && attempts < this.limits.parkAfter) {
         const { redeliveryBaseMs, redeliveryCapMs } = this.limits;
         return this.again(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random));
       }
-      await this.store.park(failure, message);
+      await this.park(failure, message);
+      this.health.databaseResponded(failure.consumer);
       this.telemetry.parked(failure.consumer);
       this.logger.error(logLine('message parked', { ...fieldsOf(failure), source: message.source }));
       return { kind: 'parked' };
@@ -64,16 +81,30 @@ export class FailedMessages {
       this.logger.error(
         logLine('the failure of a message could not be counted', { ...fields, cause: describeError(error) }),
       );
-      return this.again(this.limits.retryAfterSeconds * 1000);
+      return this.outage(failure.consumer, error);
     }
   }
 
-  private again(delayMs: number): Verdict {
-    return { kind: 'again', delayMs: Math.max(1, Math.round(delayMs)) };
+  /** When another body is already parked under this id, both are kept. */
+  private async park(failure: MessageFailure, message: RawMessage): Promise<void> {
+    const storable = storableMessage(message);
+    if (await this.store.park(failure, storable)) return;
+    if (await this.store.park({ ...failure, messageId: contentId(message) }, storable)) return;
+    throw new InboxConflictError(failure.consumer, failure.messageId);
+  }
+
+  private outage(consumer: string, cause: unknown): Again {
+    const again = this.again(this.limits.retryAfterSeconds * 1000);
+    this.health.databaseFailed(consumer, describeError(cause), again.delayMs);
+    return { ...again, isOutage: true };
+  }
+
+  private again(delayMs: number): Again {
+    return { kind: 'again', delayMs: Math.max(1, Math.round(delayMs)), isOutage: false };
   }
 
   /** What the inbox itself decided is reported already. */
-  private report({ error }: Refusal, failure: MessageFailure, attempts: number | undefined): void {
+  private report({ error }: Failed, failure: MessageFailure, attempts: number | undefined): void {
     if (attempts === undefined || error instanceof ConfigurationError) return;
     this.logger.error(logLine('handler failed', { ...fieldsOf(failure), attempts, error: failure.error }));
   }
@@ -89,10 +120,11 @@ function isFinal(error: unknown): boolean {
   return error instanceof InboxRefusedError || error instanceof InboxConflictError;
 }
 
-/** A message without an id is known by its bytes, so that the same one is parked once. */
-function failureOf({ error, handler, event }: Refusal, { body }: RawMessage): MessageFailure {
-  const messageId = event?.id ?? `sha256:${createHash('sha256').update(body).digest('hex')}`;
-  return { consumer: handler.consumer, messageId, eventType: event?.type, error: describeError(error) };
+/** A redriven message keeps the id of its row. */
+function failureOf({ error, handler, event }: Failed, message: RawMessage & { messageId?: string }): MessageFailure {
+  const parkedId = 'parkedAt' in message ? message.messageId : undefined;
+  const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
+  return { consumer: handler.consumer, messageId, eventType: storableName(event?.type), error: describeError(error) };
 }
 
 function fieldsOf({ consumer, messageId, eventType }: MessageFailure): Record<string, string | undefined> {

@@ -1,1 +1,2 @@
+export { InboxHealthIndicator } from './inbox-health.indicator.js';
 export { OutboxHealthIndicator } from './outbox-health.indicator.js';

@@ -16,7 +16,10 @@ const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $
 const PARKED_ON_SQLITE =
   'parked_at is not null and (?1 is null or consumer_name = ?1) and (?2 is null or id in (select value from json_each(?2)))';
 
-/** Parks a message. $1 to $4 as above, $5 source, $6 content type, $7 headers as JSON, $8 body. Locks that row. */
+/**
+ * Parks a message. $1 to $4 as above, $5 source, $6 content type, $7 headers as JSON, $8 body. Locks that row. Returns no
+ * row when another body is parked under the id.
+ */
 export function parkMessageSql(names: InboxNames): string {
   return parking(names, 'clock_timestamp()');
 }
@@ -31,7 +34,9 @@ function parking({ failed }: InboxNames, now: string): string {
 values ($1, $2, $3, $4, $5, $6, $7, $8, ${now})
 on conflict (consumer_name, message_id) do update
 set last_error = excluded.last_error, failed_at = excluded.failed_at, source = excluded.source,
-  content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at`;
+  content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at
+where f.body is null or f.body = excluded.body
+returning attempts`;
 }
 
 /** Parked messages, oldest first. $1 consumer or null for all, $2 ids or null for all, $3 most rows. Locks nothing. */

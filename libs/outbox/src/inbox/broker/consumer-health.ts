@@ -1,0 +1,91 @@
+import { Logger } from '@nestjs/common';
+import { logLine, monotonicMs } from '../../runtime/index.js';
+
+/** An outage that no message has confirmed for this long after its retry was due is forgotten. */
+const OUTAGE_EXPIRY_MS = 120_000;
+
+/** The state of one source of messages. */
+export interface ServerState {
+  readonly state: 'up' | 'down';
+  readonly reason?: string;
+  /** Messages that the server itself settled because no handler subscribes to their type. */
+  readonly ignored?: number;
+}
+
+interface Outage {
+  readonly reason: string;
+  readonly firstRetryAt: number;
+  readonly lastFailureAt: number;
+  readonly expiresAt: number;
+}
+
+/** Collects what keeps the broker consumers of this process from making progress. */
+export class ConsumerHealth {
+  private readonly logger = new Logger('Inbox');
+  private readonly servers: { readonly name: string; readonly read: () => ServerState }[] = [];
+  private readonly outages = new Map<string, Outage>();
+  private readonly stalls = new Set<{ readonly reason: string }>();
+  private ignoredByInbox = 0;
+
+  constructor(private readonly stalledAfterMs: number) {}
+
+  /** Includes a server in every later health check. */
+  watch(name: string, read: () => ServerState): void {
+    this.servers.push({ name, read });
+  }
+
+  /** Reports the handler as stalled while `work` runs longer than `stalledAfterMs`. */
+  async timed<T>(handler: string, work: () => Promise<T>): Promise<T> {
+    const stall = { reason: `${handler} has not finished a message within ${this.stalledAfterMs} ms` };
+    const timer = setTimeout(() => {
+      this.stalls.add(stall);
+      this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
+    }, this.stalledAfterMs).unref();
+    try {
+      return await work();
+    } finally {
+      clearTimeout(timer);
+      this.stalls.delete(stall);
+    }
+  }
+
+  databaseFailed(consumer: string, reason: string, retryInMs: number): void {
+    const now = monotonicMs();
+    const firstRetryAt = this.currentOutages().get(consumer)?.firstRetryAt ?? now + retryInMs;
+    const expiresAt = now + retryInMs + OUTAGE_EXPIRY_MS;
+    this.outages.set(consumer, { reason, firstRetryAt, lastFailureAt: now, expiresAt });
+  }
+
+  databaseResponded(consumer: string): void {
+    this.outages.delete(consumer);
+  }
+
+  countIgnored(): void {
+    this.ignoredByInbox += 1;
+  }
+
+  get isWaitingForDatabase(): boolean {
+    return this.currentOutages().size > 0;
+  }
+
+  get ignored(): number {
+    return this.servers.reduce((sum, { read }) => sum + (read().ignored ?? 0), this.ignoredByInbox);
+  }
+
+  /** A database failure is a problem only when a retry has failed too; a single deadlock is routine. */
+  get problems(): readonly string[] {
+    const servers = this.servers.flatMap(({ name, read }) => {
+      const { state, reason = 'not receiving' } = read();
+      return state === 'down' ? [`${name}: ${reason}`] : [];
+    });
+    const outages = [...this.currentOutages()]
+      .filter(([, { firstRetryAt, lastFailureAt }]) => lastFailureAt >= firstRetryAt)
+      .map(([consumer, { reason }]) => `consumer "${consumer}" cannot use its database: ${reason}`);
+    return [...servers, ...outages, ...new Set([...this.stalls].map(({ reason }) => reason))];
+  }
+
+  private currentOutages(): ReadonlyMap<string, Outage> {
+    for (const [consumer, { expiresAt }] of this.outages) if (expiresAt < monotonicMs()) this.outages.delete(consumer);
+    return this.outages;
+  }
+}

@@ -1,0 +1,68 @@
+import { Logger } from '@nestjs/common';
+import { describeError } from '../../errors/index.js';
+import { logLine } from '../../runtime/index.js';
+import type { ConsumerHealth } from './consumer-health.js';
+import type { MessageHold } from './message-hold.js';
+
+const OUTAGE_POLL_MS = 250;
+
+/** The members of an amqplib channel that are used here. */
+interface Channel {
+  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
+  checkQueue(queue: string): Promise<unknown>;
+}
+
+/** The members of Nest's `ServerRMQ` that set up its subscription. */
+export interface SubscribingServer {
+  readonly queue: string;
+  readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
+  readonly server: { readonly connection?: { close(): Promise<void> } } | null;
+  setupChannel(channel: Channel, onReady: () => void): Promise<void>;
+}
+
+/**
+ * Keeps Nest's RabbitMQ server subscribed. Nest subscribes once per connection and does not notice when RabbitMQ cancels
+ * the consumer or closes only the channel, as it does for a deleted queue or after `consumer_timeout`.
+ */
+export function superviseSubscription(server: SubscribingServer, health: ConsumerHealth, hold: MessageHold): void {
+  const logger = new Logger('Inbox');
+  const setUp = server.setupChannel.bind(server);
+  let problem: string | undefined = 'not subscribed yet';
+  let hasSubscribed = false;
+  health.watch(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
+
+  server.setupChannel = async (channel, onReady) => {
+    const connection = server.server?.connection;
+    let isOpen = true;
+    const reconnect = (reason: string): void => {
+      problem = reason;
+      logger.error(logLine('RabbitMQ subscription lost, reconnecting', { queue: server.queue, reason }));
+      connection?.close().catch(() => undefined); // Already closed; the connection manager reconnects either way.
+    };
+    channel.on('cancel', () => reconnect('the broker cancelled the consumer'));
+    channel.on('close', () => {
+      isOpen = false;
+      problem ??= 'the channel was closed';
+    });
+    const onError = (error: unknown): void => reconnect(describeError(error));
+    if (!hasSubscribed) {
+      await setUp(channel, onReady);
+      channel.on('error', onError);
+      hasSubscribed = true;
+      problem = undefined;
+      return;
+    }
+    channel.on('error', onError);
+    // Each lost channel counts as a delivery, so a long outage would reach the limit by `consumer_timeout` alone.
+    while (isOpen && health.isWaitingForDatabase) if (!(await hold.wait(OUTAGE_POLL_MS))) return;
+    try {
+      // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
+      const { noAssert = server.options.queueOptions?.noAssert } = server.options;
+      if (noAssert && server.queue !== '') await channel.checkQueue(server.queue);
+      await setUp(channel, onReady);
+      problem = undefined;
+    } catch (error) {
+      if (isOpen) onError(error);
+    }
+  };
+}

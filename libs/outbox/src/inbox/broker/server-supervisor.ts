@@ -1,0 +1,50 @@
+import type { ModulesContainer } from '@nestjs/core';
+import { consumerOf } from '../describe-handler.js';
+import type { InboxHandlers } from '../inbox-handlers.js';
+import type { FailedMessages } from '../parking/failed-messages.js';
+import type { ConsumerHealth, ServerState } from './consumer-health.js';
+import type { MessageHold } from './message-hold.js';
+import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
+import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
+
+interface MicroserviceServer {
+  readonly transportId?: unknown;
+  health?(): ServerState;
+}
+
+/** Attaches health reporting and loss prevention to each microservice server that delivers to a guarded handler. */
+export class ServerSupervisor {
+  constructor(
+    private readonly failures: FailedMessages,
+    private readonly health: ConsumerHealth,
+    private readonly hold: MessageHold,
+  ) {}
+
+  /** Call it before any lifecycle hook: a hybrid application starts its servers before `onModuleInit`. */
+  attach(modules: ModulesContainer, handlers: InboxHandlers): void {
+    let isReplaying = true;
+    // Early versions of Nest 11 have no registry.
+    modules.getRpcTargetRegistry?.<MicroserviceServer>().subscribe((server) => {
+      if (!isReplaying) handlers.expectMessages();
+      const consumer = handlers.candidates
+        .filter(({ subscription }) => [undefined, server.transportId].includes(subscription?.transportId))
+        .map((handler) => consumerOf(handler)?.consumer)
+        .find((name) => name !== undefined);
+      if (consumer !== undefined) this.supervise(server, consumer);
+    });
+    isReplaying = false;
+  }
+
+  private supervise(server: MicroserviceServer, consumer: string): void {
+    if (isRabbitmq(server)) {
+      new RabbitmqRouting(this.failures, this.health, this.hold).attach(server, consumer);
+      superviseSubscription(server, this.health, this.hold);
+    } else if (typeof server.health === 'function') {
+      this.health.watch(server.constructor.name, server.health.bind(server));
+    }
+  }
+}
+
+function isRabbitmq(server: object): server is RoutingServer & SubscribingServer {
+  return 'setupChannel' in server && 'noAck' in server && server.noAck === false;
+}
