@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { getRepositoryToken, TypeOrmModule } from '@nestjs/typeorm';
 import Database from 'libsql';
@@ -15,6 +16,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { Column, DataSource, Entity, PrimaryColumn, Repository } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { inboxDatabaseOf } from '../../libs/outbox/src/store/index.js';
+import { gate } from '../support/gate.js';
 
 @Entity()
 class Stock {
@@ -93,6 +96,48 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     const [row] = await module.get(DataSource).query('select count(*) as records from processed_events');
     return { quantity: (await stock.findOneByOrFail({ product: 'A' })).quantity, records: row.records };
   };
+
+  it('leaves nothing in the transaction of a caller that catches a failure', async () => {
+    await module.get(DataSource).transaction(async (manager) => {
+      const failing = inbox.process(message('E1', -3), () => move(-3).then(() => move(-1000)), { manager });
+      await expect(failing).rejects.toThrow('not enough');
+      await inbox.process(message('E2', -5), () => move(-5), { manager });
+    });
+    expect(await state()).toEqual({ quantity: 95, records: 1 });
+  });
+
+  it('waits for an unrelated transaction on the shared connection', async () => {
+    const runner = module.get(DataSource).createQueryRunner();
+    await runner.startTransaction();
+    await move(-50);
+    const rolledBack = setImmediate().then(() => runner.rollbackTransaction());
+    await Promise.all([deliver('E1', -3), rolledBack]);
+    expect(await state()).toEqual({ quantity: 97, records: 1 });
+  });
+
+  it('continues after SQLite rolled a transaction back automatically', async () => {
+    const conflict = () => stock.query("insert or rollback into stock values ('A', 1)");
+    await expect(inbox.process(message('E1', -3), conflict)).rejects.toThrow(/UNIQUE/);
+    await deliver('E1', -3);
+    expect(await state()).toEqual({ quantity: 97, records: 1 });
+  });
+
+  it('keeps a message that is parked while the transaction of another one rolls back', async () => {
+    const { failed } = inboxDatabaseOf(module.get(DataSource), {}, { preparesStatements: false });
+    const started = gate();
+    const failing = inbox.process(message('E1', -1000), async () => {
+      started.open();
+      await setImmediate();
+      await move(-1000);
+    });
+    await started.opened;
+    const parking = failed.park(
+      { consumer: 'inventory', messageId: 'E2', eventType: undefined, error: 'unreadable' },
+      { source: 'queue', contentType: 'text/plain', headers: {}, body: Buffer.from('?') },
+    );
+    await Promise.all([parking, expect(failing).rejects.toThrow('not enough')]);
+    expect(await failed.list({}, 10)).toHaveLength(1);
+  });
 
   for (const cut of ['after the record', 'after the effect', 'after the commit, before the answer'] as const) {
     it(`has one effect when the first delivery is cut off ${cut}`, async () => {

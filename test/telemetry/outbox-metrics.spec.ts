@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
 import { DeadLetterService, type PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -50,6 +51,21 @@ describe('what an outbox counts', () => {
     await queue.emit(noted(randomUUID()), noted(randomUUID()), step(randomUUID(), 1));
     await expect.poll(() => emitted('order.step')).toBe(1);
     expect(await emitted('order.noted')).toBe(2);
+  });
+
+  it('an event that was rolled back to a savepoint is not counted', async () => {
+    const before = (await emitted('order.noted')) ?? 0;
+    await queue.outbox.transaction(async (manager) => {
+      const emit = (): Promise<unknown> => queue.outbox.emit(noted(randomUUID()));
+      await expect(manager.transaction(() => emit().then(() => manager.query('select 1 / 0')))).rejects.toThrow();
+      await manager.transaction(emit);
+      await manager.query('savepoint Mine');
+      await manager.transaction(emit);
+      await manager.query('rollback to "mine"');
+      await emit();
+    });
+    await setImmediate();
+    expect(await emitted('order.noted')).toBe(before + 2);
   });
 
   it.each<[string, PublishOutcome]>([

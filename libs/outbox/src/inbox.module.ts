@@ -122,7 +122,13 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         { store }: InboxDatabase,
         options: ResolvedInboxOptions,
         telemetry: InboxTelemetry,
-      ) => new InboxService(new TransactionContext(source, label, options.currentManager), store, options, telemetry),
+      ) =>
+        new InboxService(
+          new TransactionContext(source, label, options.currentManager, options.databaseTimeoutMs),
+          store,
+          options,
+          telemetry,
+        ),
       inject: [DATA_SOURCE, DATABASE, OPTIONS, InboxTelemetry],
     },
     {

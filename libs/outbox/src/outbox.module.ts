@@ -107,8 +107,8 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     },
     {
       provide: CONTEXT,
-      useFactory: (source: DataSource, { currentManager }: ResolvedOptions) =>
-        new TransactionContext(source, label, currentManager),
+      useFactory: (source: DataSource, { currentManager, databaseTimeoutMs }: ResolvedOptions) =>
+        new TransactionContext(source, label, currentManager, databaseTimeoutMs),
       inject: [dataSource, OPTIONS],
     },
     {

@@ -14,6 +14,7 @@ export type {
   WalOptions,
 } from './module-options.js';
 export { wholeNumber } from './number-option.js';
+export { resolveDatabaseTimeout } from './resolve-database-timeout.js';
 export { resolveOptions } from './resolve-options.js';
 export { identifier, resolveSchema, resolveTables } from './resolve-tables.js';
 export type {

@@ -179,6 +179,11 @@ export interface OutboxModuleOptions {
   readonly wal?: WalOptions;
   /** Default none: then nothing is removed unless RetentionService is asked to. */
   readonly retention?: OutboxRetentionOptions;
+  /**
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
+   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   */
+  readonly databaseTimeoutMs?: number;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
   /**

@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { ConfigurationError } from '../errors/index.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
+import { resolveDatabaseTimeout } from './resolve-database-timeout.js';
 import { resolveDestination } from './resolve-destination.js';
 import { resolveRetention } from './resolve-retention.js';
 import { resolveRoutes } from './resolve-routes.js';
@@ -48,6 +49,7 @@ export function resolveOptions(options: OutboxModuleOptions): ResolvedOptions {
     relay: oneOf('relay', options.relay ?? 'poll', ['poll', 'wal', 'wal-only']),
     wal: resolveWal(options),
     retention: resolveRetention(options.retention, destinations.values()),
+    databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     currentManager: options.currentManager,
     expectEventsFor: options.expectEventsFor ?? [],
   };

@@ -50,6 +50,7 @@ export interface ResolvedOptions {
   readonly relay: Relay;
   readonly wal: ResolvedWal;
   readonly retention: ResolvedRetention | undefined;
+  readonly databaseTimeoutMs: number | undefined;
   readonly currentManager: CurrentManager | undefined;
   readonly expectEventsFor: readonly EntityTarget<ObjectLiteral>[];
 }

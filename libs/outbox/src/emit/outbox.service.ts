@@ -1,4 +1,4 @@
-import type { EntityManager } from 'typeorm';
+import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { EventNotStoredError, InvalidEventError, NoActiveTransactionError, OutboxError } from '../errors/index.js';
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
@@ -10,8 +10,8 @@ import type { EmitOptions } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 
-/** Conflicts that PostgreSQL asks to try again: serialization failure, deadlock, lock not available. */
-const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03']);
+/** Conflicts that PostgreSQL asks to try again: serialization failure, deadlock, lock not available, canceled wait. */
+const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
@@ -54,7 +54,7 @@ export class OutboxService {
 
   /**
    * Runs `work` in one transaction in which injected repositories, `dataSource.manager`, `dataSource.query` and emit()
-   * take part. Joins the transaction that is already there; else opens one that commits when `work` resolves.
+   * take part. Joins the ambient transaction with a savepoint; else opens one that commits when `work` resolves.
    *
    * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back.
    */
@@ -72,7 +72,7 @@ export class OutboxService {
    * @internal
    */
   runEmitting<T>(managers: readonly EntityManager[], work: () => Promise<EmittingResult<T>>): Promise<T> {
-    const joined = managers.find((manager) => this.context.isActive(manager));
+    const joined = managers.find((manager) => this.context.isActive(manager)) ?? this.context.joinable();
     return this.context.run(
       async (manager) => {
         const { result, emissions } = await work();
@@ -83,6 +83,15 @@ export class OutboxService {
       },
       { joinable: joined },
     );
+  }
+
+  /**
+   * Makes the runner's transaction the ambient one during `work`, without a savepoint.
+   *
+   * @internal
+   */
+  enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+    return this.context.enlist(runner, work);
   }
 
   private storeAll(ticket: BoundTicket, emissions: readonly Emission[]): Promise<string[]> {

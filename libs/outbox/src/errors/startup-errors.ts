@@ -25,10 +25,10 @@ export class SchemaVersionError extends OutboxError {
 }
 
 /**
- * PostgreSQL could not be asked at start.
+ * The database could not be queried at startup, or it or the pool did not respond within `databaseTimeoutMs`.
  *
- * What to do: see that PostgreSQL runs and takes connections from here, and look at `cause`. Starting the process
- * again is safe.
+ * What to do: check that PostgreSQL accepts connections from this host and that the pool is not exhausted; see `cause`.
+ * Restarting the process is safe. A commit that received no response may have succeeded.
  */
 export class DatabaseUnreachableError extends OutboxError {
   constructor(message: string, cause?: unknown) {

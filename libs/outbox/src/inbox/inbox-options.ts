@@ -64,6 +64,11 @@ export interface InboxModuleOptions {
   readonly preparedStatements?: boolean;
   /** Isolation of the transactions that the inbox opens; default the one of the database. */
   readonly isolation?: IsolationLevel;
+  /**
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
+   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   */
+  readonly databaseTimeoutMs?: number;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
 }

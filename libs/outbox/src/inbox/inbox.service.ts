@@ -1,16 +1,10 @@
 import type { EntityManager } from 'typeorm';
-import {
-  InboxConflictError,
-  InboxUnavailableError,
-  NoActiveTransactionError,
-  OutboxError,
-  TransactionNotCommittedError,
-} from '../errors/index.js';
+import { InboxConflictError, InboxUnavailableError, NoActiveTransactionError, OutboxError } from '../errors/index.js';
 import { toPayloadJson } from '../event/index.js';
 import { monotonicMs } from '../runtime/index.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../store/index.js';
+import { type InboxStore, isCanceled, type ProcessedEntry, type ProcessedEvent } from '../store/index.js';
 import type { InboxTelemetry } from '../telemetry/index.js';
-import type { TransactionContext } from '../transaction/index.js';
+import { hasLostConnection, type TransactionContext } from '../transaction/index.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 import { toProcessedEntry } from './processed-entry.js';
@@ -41,13 +35,13 @@ export class InboxService {
    * Runs the handler unless this consumer has processed the event before. Injected repositories, `dataSource.manager`
    * and emit() inside the handler take part in the same transaction: the ambient one or that of `manager` when there is
    * one, else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message
-   * only after its commit.
+   * only after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
    *
    * What the handler writes through any other connection is not protected.
    *
    * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is no
    *   JSON; InboxConflictError when the event was processed with other content; InboxUnavailableError when another
-   *   delivery of it takes longer than `waitMs`, or PostgreSQL asks to try again; TransactionNotCommittedError when the
+   *   delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError when the
    *   handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
    */
   process<T>(
@@ -61,7 +55,7 @@ export class InboxService {
       const outer = this.outerManager(options.manager);
       return outer === undefined
         ? this.inOwnTransaction(message, entry, apply)
-        : this.inOuterTransaction(outer, entry, apply);
+        : this.inOuterTransaction(message, outer, apply);
     };
     return this.telemetry.processing(message, () => this.translating(message, work));
   }
@@ -74,53 +68,51 @@ export class InboxService {
     const deadlineMs = monotonicMs() + this.limits.waitMs;
     const leave = await this.inFlight.enter(JSON.stringify([entry.consumer, entry.eventId]), deadlineMs);
     if (leave === undefined) throw this.unavailable(message);
-    let isOpen = false;
+    let opened: EntityManager | undefined;
     try {
       return await this.context.run(
         (manager) => {
-          isOpen = true;
+          opened = manager;
           return apply(manager, deadlineMs - monotonicMs());
         },
         { isolation: this.limits.isolation },
       );
     } catch (error) {
       // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
-      if (!isOpen && !(error instanceof OutboxError)) throw this.unavailable(message, error);
-      throw error;
+      if (opened === undefined && !(error instanceof OutboxError)) throw this.unavailable(message, error);
+      throw hasLostConnection(opened?.queryRunner) ? this.unavailable(message, error) : error;
     } finally {
       leave();
     }
   }
 
-  /**
-   * The caller commits, and TypeORM does not notice when PostgreSQL answers COMMIT with ROLLBACK. So look whether the
-   * record is still there: after a swallowed error the look itself fails.
-   */
   private async inOuterTransaction<T>(
+    message: InboxMessage,
     outer: EntityManager,
-    entry: ProcessedEntry,
     apply: Apply<T>,
   ): Promise<InboxResult<T>> {
-    const result = await this.context.run((manager) => apply(manager, this.limits.waitMs), { joinable: outer });
-    if (result.outcome === 'duplicate') return result;
-    const record = await this.store.find(outer, entry.consumer, entry.eventId).catch((error: unknown) => {
-      throw notCommittable(error);
-    });
-    if (record === undefined) throw notCommittable();
-    return result;
+    const runner = outer.queryRunner;
+    try {
+      return await this.context.run((manager) => apply(manager, this.limits.waitMs), { joinable: outer });
+    } catch (error) {
+      throw hasLostConnection(runner) ? this.unavailable(message, error) : error;
+    }
   }
 
   private async apply<T>(
     manager: EntityManager,
     entry: ProcessedEntry,
     waitMs: number,
-    { keepResult }: InboxMessage,
+    message: InboxMessage,
     handler: (manager: EntityManager) => Promise<T>,
   ): Promise<InboxResult<T>> {
-    const recorded = await this.store.record(manager, entry, waitMs);
+    const recorded = await this.store.record(manager, entry, waitMs).catch((error: unknown) => {
+      // Only here: a statement of the handler that times out may do so for this message every time.
+      throw isCanceled(error) ? this.unavailable(message, error) : error;
+    });
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
     const result = await handler(manager);
-    if (keepResult && result !== undefined) {
+    if (message.keepResult && result !== undefined) {
       const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');
       await this.store.keepResult(manager, entry.consumer, entry.eventId, text);
     }
@@ -165,22 +157,16 @@ export class InboxService {
     try {
       return await work();
     } catch (error) {
+      if (error instanceof InboxUnavailableError) throw error;
       throw this.store.isTransient(error) ? this.unavailable(message, error) : error;
     }
   }
 
   private unavailable({ consumer, event }: InboxMessage, cause?: unknown): InboxUnavailableError {
     return new InboxUnavailableError(
-      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database asks to try again. Deliver it again later.`,
+      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or asks to try again. Deliver it again later.`,
       this.limits.retryAfterSeconds,
       cause,
     );
   }
-}
-
-function notCommittable(cause?: unknown): TransactionNotCommittedError {
-  return new TransactionNotCommittedError(
-    'the surrounding transaction can no longer be committed: an error inside the handler was swallowed. Let database errors leave the handler, or catch them around a nested transaction.',
-    cause,
-  );
 }

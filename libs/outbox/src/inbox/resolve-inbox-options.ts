@@ -1,4 +1,4 @@
-import { type MigrateMode, wholeNumber } from '../config/index.js';
+import { type MigrateMode, resolveDatabaseTimeout, wholeNumber } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../store/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
@@ -25,6 +25,7 @@ export interface ResolvedInboxOptions {
   readonly longestRedeliveryMs: number;
   readonly preparesStatements: boolean;
   readonly isolation: IsolationLevel | undefined;
+  readonly databaseTimeoutMs: number | undefined;
   readonly currentManager: CurrentManager | undefined;
 }
 
@@ -66,6 +67,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     retention: resolveRetention(options.retention),
     preparesStatements: options.preparedStatements ?? true,
     isolation: options.isolation,
+    databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     currentManager: options.currentManager,
   };
 }

@@ -1,7 +1,8 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
+import { withConnection } from '../transaction/index.js';
 import type { SqlClient, SqlRow } from './sql-client.js';
 
-interface PgPool {
+interface PgClient {
   query(text: string, values: unknown[]): Promise<{ rows: SqlRow[] }>;
 }
 
@@ -14,8 +15,10 @@ export class ApplicationPool implements SqlClient {
 
   /** Rejects also when the DataSource is not initialized (any more). */
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    const { master } = this.dataSource.driver as unknown as { master: PgPool };
-    return master.query(text, [...values]);
+    return withConnection(this.dataSource, async (runner) => {
+      const client: PgClient = await runner.connect();
+      return client.query(text, [...values]);
+    });
   }
 }
 

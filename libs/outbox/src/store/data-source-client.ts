@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { outsideTransaction } from '../transaction/index.js';
+import { withConnection } from '../transaction/index.js';
 import type { SqlClient, SqlRow } from './sql-client.js';
 
 /** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */
@@ -7,7 +7,9 @@ export class DataSourceClient implements SqlClient {
   constructor(private readonly dataSource: DataSource) {}
 
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    const raw: unknown = await outsideTransaction(() => this.dataSource.query(text, [...values]));
+    const raw: unknown = await withConnection(this.dataSource, (runner) =>
+      this.dataSource.query(text, [...values], runner),
+    );
     return { rows: rowsOf(raw) };
   }
 }

@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
+import { withConnection } from '../transaction/index.js';
 import { DataSourceClient } from './data-source-client.js';
-import { detectPooler, type PostgresConnection } from './detect-pooler.js';
+import { detectPooler } from './detect-pooler.js';
 import { type LogLayout, readLogLayout } from './partitions/log-layout.js';
 import { isEmptySql } from './sql/convert-log.sql.js';
 import { queuedDestinationsSql } from './sql/queued-destinations.sql.js';
@@ -45,10 +46,6 @@ export interface Replication {
         readonly hasColumns: boolean;
       }
     | undefined;
-}
-
-interface LendingPool {
-  connect(): Promise<PostgresConnection & { release(): void }>;
 }
 
 /** What PostgreSQL says of itself and of the tables. Reads only, and writes down nothing. */
@@ -138,13 +135,7 @@ export class DatabaseInspection {
 
   /** Whether a pooler answers in the place of PostgreSQL. */
   async isPooled(): Promise<boolean> {
-    const { master } = this.dataSource.driver as unknown as { master: LendingPool };
-    const connection = await master.connect();
-    try {
-      return await detectPooler(connection);
-    } finally {
-      connection.release();
-    }
+    return withConnection(this.dataSource, async (runner) => detectPooler(await runner.connect()));
   }
 
   private async one<Row>(text: string): Promise<Row> {

@@ -108,7 +108,7 @@ export {
 } from './replication-inspection.js';
 export type { PrunedBatch, PrunedRows, PruneRequest, RetentionStore } from './retention-store.js';
 export type { SqlClient, SqlRow, SqlSteps } from './sql-client.js';
-export { isLockTimeout } from './sql-state.js';
+export { isCanceled, isLockTimeout } from './sql-state.js';
 export { type InboxNames, OUTBOX_NAMES, type OutboxNames, outboxNames } from './table-names.js';
 export { ownTables } from './table-ownership.js';
 export { type Turn, Turns } from './turns.js';

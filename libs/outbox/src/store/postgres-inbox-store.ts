@@ -4,14 +4,15 @@ import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from '
 import { findProcessedEventSql } from './sql/find-processed-event.sql.js';
 import { keepProcessedResultSql } from './sql/keep-processed-result.sql.js';
 import { recordProcessedEventSql } from './sql/record-processed-event.sql.js';
-import { sqlStateOf } from './sql-state.js';
 import { type Statement, statementOf } from './statement.js';
 import type { InboxNames } from './table-names.js';
+import { isTransientError } from './transient-error.js';
 
-/** Serialization failure, deadlock, lock not available. */
-const CONFLICTS: ReadonlySet<string> = new Set(['40001', '40P01', '55P03']);
-/** Connection exception, insufficient resources, operator intervention (shutdown, crash, cannot connect now). */
-const OUTAGE = /^(08|53|57P0[123])/;
+/**
+ * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
+ * system error. 08P01 is excluded: a statement with the wrong number of parameters raises it every time.
+ */
+const TRANSIENT = /^(40001|40P01|55P03|25006|080..|53...|57P0.|58...)$/;
 
 interface ProcessedRow {
   readonly content_digest: Buffer;
@@ -37,7 +38,7 @@ export class PostgresInboxStore implements InboxStore {
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
     const { consumer, eventId, eventType, contentDigest } = entry;
     const values = [consumer, eventId, eventType, contentDigest, String(Math.max(1, Math.ceil(waitMs)))];
-    const { rows } = await ticketOf(manager).query(() => ({ ...this.recordStatement, values }));
+    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
@@ -53,8 +54,7 @@ export class PostgresInboxStore implements InboxStore {
   }
 
   isTransient(error: unknown): boolean {
-    const state = sqlStateOf(error);
-    return state !== undefined && (CONFLICTS.has(state) || OUTAGE.test(state));
+    return isTransientError(error, TRANSIENT);
   }
 }
 

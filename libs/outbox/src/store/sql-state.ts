@@ -10,3 +10,8 @@ export function sqlStateOf(error: unknown): string | undefined {
 export function isLockTimeout(error: unknown): boolean {
   return ['55P03', '40P01'].includes(sqlStateOf(error) ?? '');
 }
+
+/** True for a statement that was canceled, by `statement_timeout` or on request. */
+export function isCanceled(error: unknown): boolean {
+  return sqlStateOf(error) === '57014';
+}

@@ -1,9 +1,10 @@
 import type { EntityManager } from 'typeorm';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 import type { InboxNames } from './table-names.js';
+import { isTransientError } from './transient-error.js';
 
-/** Another connection or process writes: SQLite lets one do so at a time, and gives up after its busy timeout. */
-const BUSY = /^SQLITE_(BUSY|LOCKED)/;
+/** Another connection held the write lock beyond the busy timeout, or the file cannot be written at present. */
+const TRANSIENT = /^SQLITE_(BUSY|LOCKED|READONLY|FULL|IOERR|CANTOPEN|NOMEM)/;
 
 /**
  * Processed events on SQLite, in the transaction of the TypeORM manager that it is given. SQLite lets one transaction
@@ -44,9 +45,6 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
   }
 
   isTransient(error: unknown): boolean {
-    if (typeof error !== 'object' || error === null) return false;
-    const { code, driverError } = error as { code?: unknown; driverError?: unknown };
-    if (typeof code === 'string' && BUSY.test(code)) return true;
-    return driverError !== error && this.isTransient(driverError);
+    return isTransientError(error, TRANSIENT);
   }
 }

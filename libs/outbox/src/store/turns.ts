@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { outsideTransaction } from '../transaction/index.js';
+import { outsideTransaction, runOwnTransaction } from '../transaction/index.js';
 import { rowsOf } from './data-source-client.js';
 import { TAKE_TURN_SQL } from './sql/take-turn.sql.js';
 import type { SqlClient } from './sql-client.js';
@@ -22,7 +22,7 @@ export class Turns {
   take<T>(lockTimeoutMs: number, work: (client: SqlClient) => Promise<T>): Promise<Turn<T>> {
     return outsideTransaction(() =>
       // Each statement is to see what was committed before it, whatever the database's default is.
-      this.dataSource.transaction('READ COMMITTED', async (manager): Promise<Turn<T>> => {
+      runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager): Promise<Turn<T>> => {
         const client: SqlClient = {
           query: async (text, values) => ({ rows: rowsOf(await manager.query(text, [...values])) }),
         };

@@ -19,10 +19,7 @@ export async function rollBackAfter<T>(
   const runner = dataSource.createQueryRunner();
   try {
     await runner.startTransaction();
-    return await service.runEmitting([runner.manager], async () => ({
-      result: await work(runner.manager),
-      emissions: [],
-    }));
+    return await service.enlist(runner, () => work(runner.manager));
   } finally {
     // More than one when a nested transaction was not awaited.
     while (runner.isTransactionActive && !runner.isReleased) await runner.rollbackTransaction();

@@ -1,5 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { type AmbientFrame, frames } from './ambient-state.js';
+import { outsidePlainTransaction } from './plain-transaction.js';
 
 /** The innermost frame of this DataSource, ended or not. */
 export function findFrame(dataSource: DataSource): AmbientFrame | undefined {
@@ -25,5 +26,5 @@ export function runInFrame<T>(frame: AmbientFrame, work: () => T): T {
 
 /** Runs `work` as if no transaction were open around it. */
 export function outsideTransaction<T>(work: () => T): T {
-  return frames.run(undefined, work);
+  return frames.run(undefined, () => outsidePlainTransaction(work));
 }

@@ -2,6 +2,7 @@ import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../errors/index.js';
 import { ambientRunner, outsideTransaction } from './ambient-frame.js';
 import { enlisted, ownRunners, patchedPrototypes } from './ambient-state.js';
+import { inPlainTransaction } from './plain-transaction.js';
 
 /**
  * Makes repositories, managers, query builders, `dataSource.query`, ActiveRecord statics and lazy relations of this
@@ -24,6 +25,7 @@ function patchPrototype(prototype: EntityManager): void {
   hideAmbientRunner(prototype, 'getRepository');
   hideAmbientRunner(prototype, 'getTreeRepository');
   hideAmbientRunner(prototype, 'release');
+  trackPlainTransactions(prototype);
   Object.defineProperty(prototype, 'queryRunner', {
     configurable: true,
     enumerable: false,
@@ -38,6 +40,19 @@ function patchPrototype(prototype: EntityManager): void {
       else ownRunners.set(this, runner);
     },
   });
+}
+
+function trackPlainTransactions(prototype: EntityManager): void {
+  const { transaction } = prototype;
+  prototype.transaction = function (this: EntityManager, ...args: unknown[]) {
+    const dataSource = dataSourceOf(this);
+    const tracked = args.map((argument) =>
+      typeof argument === 'function' && dataSource !== undefined && enlisted.has(dataSource)
+        ? (manager: EntityManager) => inPlainTransaction(dataSource, manager, () => argument(manager))
+        : argument,
+    );
+    return Reflect.apply(transaction, this, tracked);
+  };
 }
 
 function wrapDataSource(dataSource: DataSource): void {

@@ -40,7 +40,13 @@ export function nestedStillOpen(): TransactionNotCommittedError {
   );
 }
 
-function statementTooLate(): TransactionEndedError {
+export function commitRolledBack(answer: string | undefined): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    `PostgreSQL answered COMMIT with ${answer ?? 'nothing'}: an error inside the transaction was swallowed and nothing was stored. Let database errors leave the transaction, or catch them around a nested one.`,
+  );
+}
+
+export function statementTooLate(): TransactionEndedError {
   return new TransactionEndedError(
     'a statement was issued after its transaction had ended, and was not executed. Await everything that the method starts.',
   );

@@ -1,4 +1,7 @@
 import type { DataSource, EntitySubscriberInterface, QueryRunner } from 'typeorm';
+import { CommitCallbacks } from './commit-callbacks.js';
+
+const watches = new WeakMap<object, CommitWatch>();
 
 /** The part of TypeORM's AfterQueryEvent that is read here. */
 interface FinishedQuery {
@@ -15,7 +18,7 @@ interface FinishedQuery {
  */
 export class CommitWatch {
   private readonly answers = new WeakMap<QueryRunner, string>();
-  private readonly callbacks = new WeakMap<QueryRunner, Set<() => void>>();
+  private readonly callbacks = new WeakMap<QueryRunner, CommitCallbacks>();
   private readonly subscriber: EntitySubscriberInterface = {
     afterQuery: (event) => this.observe(event),
     afterTransactionRollback: (event) => {
@@ -23,11 +26,12 @@ export class CommitWatch {
     },
   };
 
-  constructor(private readonly dataSource: DataSource) {}
-
   /** To be called before each use: `destroy()` and `initialize()` of a DataSource give it a new list of subscribers. */
-  ensureInstalled(): void {
-    if (!this.dataSource.subscribers.includes(this.subscriber)) this.dataSource.subscribers.push(this.subscriber);
+  static of({ driver, subscribers }: DataSource): CommitWatch {
+    const watch = watches.get(driver) ?? new CommitWatch();
+    watches.set(driver, watch);
+    if (!subscribers.includes(watch.subscriber)) subscribers.push(watch.subscriber);
+    return watch;
   }
 
   /** Command tag with which the last COMMIT of this runner was answered; undefined while there was none. */
@@ -42,16 +46,17 @@ export class CommitWatch {
 
   /** Calls back on a later turn of the event loop, once per transaction and callback, only if it really committed. */
   afterCommit(runner: QueryRunner, callback: () => void): void {
-    const waiting = this.callbacks.get(runner);
-    if (waiting === undefined) this.callbacks.set(runner, new Set([callback]));
-    else waiting.add(callback);
+    const callbacks = this.callbacks.get(runner) ?? new CommitCallbacks();
+    this.callbacks.set(runner, callbacks);
+    callbacks.waiting.add(callback);
   }
 
   private observe(event: FinishedQuery): void {
+    if (event.success) this.callbacks.get(event.queryRunner)?.follow(event.query);
     if (!/^\s*(commit|end)\b/i.test(event.query)) return;
     const answer = event.success ? commandTag(event.rawResults) : undefined;
     if (answer !== undefined) this.answers.set(event.queryRunner, answer);
-    const waiting = this.callbacks.get(event.queryRunner);
+    const waiting = this.callbacks.get(event.queryRunner)?.waiting;
     this.callbacks.delete(event.queryRunner);
     if (answer !== 'COMMIT' || waiting === undefined) return;
     for (const callback of waiting) setImmediate(callback);

@@ -1,10 +1,12 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { TransactionNotCommittedError } from '../errors/index.js';
 import { openFrame, runInFrame } from './ambient-frame.js';
-import { closeAfterTransaction, nestedStillOpen } from './client-gate.js';
-import type { CommitWatch } from './commit-watch.js';
+import { checkOut } from './check-out.js';
+import { closeAfterTransaction, commitRolledBack, nestedStillOpen } from './client-gate.js';
+import { CommitWatch } from './commit-watch.js';
+import { ConnectionState } from './connection-state.js';
+import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
 import { inExclusiveTurn } from './exclusive-turn.js';
-import { destroyConnection, type PgClient } from './pg-client.js';
+import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './pg-client.js';
 
 /** Isolation of a transaction, as PostgreSQL names it. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
@@ -15,33 +17,29 @@ export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABL
  */
 export function runOwnTransaction<T>(
   dataSource: DataSource,
-  watch: CommitWatch,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  return inExclusiveTurn(dataSource, () => runOnOwnRunner(dataSource, watch, isolation, work));
+  return inExclusiveTurn(dataSource, () => runOnOwnRunner(dataSource, isolation, work));
 }
 
 async function runOnOwnRunner<T>(
   dataSource: DataSource,
-  watch: CommitWatch,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  watch.ensureInstalled();
-  const runner = dataSource.createQueryRunner();
+  const watch = CommitWatch.of(dataSource);
+  const runner = await checkOut(dataSource, (fresh) => orRollBack(fresh, () => fresh.startTransaction(isolation)));
   const frame = openFrame(dataSource, runner);
-  let openGate: (() => void) | undefined;
-  try {
-    const client: unknown = await runner.connect();
-    openGate = isGateable(client) ? closeAfterTransaction(client) : undefined;
-    await runner.startTransaction(isolation);
+  const client = clientOf(runner);
+  const openGate = client && closeAfterTransaction(client);
+  const workAndCommit = async (): Promise<T> => {
     const result = await runInFrame(frame, () => work(runner.manager));
     await commit(runner, watch);
     return result;
-  } catch (error) {
-    await rollBack(runner);
-    throw error;
+  };
+  try {
+    return await withWatchdog(runner, () => orRollBack(runner, workAndCommit), NO_LIMIT);
   } finally {
     // Not before COMMIT or ROLLBACK was answered: what was not awaited must still meet the gate, not auto-commit.
     frame.ended = true;
@@ -56,19 +54,20 @@ async function commit(runner: QueryRunner, watch: CommitWatch): Promise<void> {
   try {
     await runner.commitTransaction();
   } catch (error) {
-    throw refusalBehind(error) ?? error;
+    throw libraryErrorBehind(error);
   }
   const answer = watch.answerOf(runner);
   if (answer === 'COMMIT' || !isPostgres(runner)) return;
-  throw new TransactionNotCommittedError(
-    `PostgreSQL answered COMMIT with ${answer ?? 'nothing'}: an error inside the transaction was swallowed and nothing was stored. Let database errors leave the transaction, or catch them around a nested one.`,
-  );
+  throw commitRolledBack(answer);
 }
 
-/** TypeORM wraps what the gate says about COMMIT into an error of its own. */
-function refusalBehind(error: unknown): TransactionNotCommittedError | undefined {
-  const cause = typeof error === 'object' && error !== null && 'driverError' in error ? error.driverError : undefined;
-  return cause instanceof TransactionNotCommittedError ? cause : undefined;
+async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    await rollBack(runner);
+    throw error;
+  }
 }
 
 /** Ends every level that is still open. A failure here is not reported: the error that led here says more. */
@@ -77,6 +76,8 @@ async function rollBack(runner: QueryRunner): Promise<void> {
     try {
       await runner.rollbackTransaction();
     } catch (error) {
+      const client = clientOf(runner);
+      if (client !== undefined) ConnectionState.of(client).isLost = true;
       await destroyConnection(runner, error instanceof Error ? error : new Error('rollback failed'));
       return;
     }
@@ -87,15 +88,6 @@ async function giveBack(runner: QueryRunner): Promise<void> {
   if (!runner.isReleased) await runner.release();
 }
 
-/** TypeORM counts levels in a protected field; more than one at commit means an un-awaited nested transaction. */
-function depthOf(runner: QueryRunner): number {
-  return (runner as unknown as { transactionDepth?: number }).transactionDepth ?? 0;
-}
-
 function isPostgres(runner: QueryRunner): boolean {
   return (runner.manager.dataSource ?? runner.manager.connection).options.type === 'postgres';
-}
-
-function isGateable(client: unknown): client is PgClient {
-  return typeof client === 'object' && client !== null && 'query' in client && typeof client.query === 'function';
 }

@@ -1,10 +1,15 @@
 import type { EventEmitter } from 'node:events';
+import type { Socket } from 'node:net';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { OutboxError } from '../errors/index.js';
 
 /** What this room uses of node-postgres. `connection` and its events are not documented, hence the checks below. */
 export interface PgClient {
   query(...args: unknown[]): unknown;
-  readonly connection?: EventEmitter;
+  on(event: 'error', listener: () => void): unknown;
+  readonly connection?: EventEmitter & { readonly stream?: Socket };
+  /** False while a statement is in progress. */
+  readonly readyForQuery?: boolean;
   readonly pipeline?: boolean;
   /** Of the server process, as the handshake named it. */
   readonly processID?: number | null;
@@ -52,5 +57,35 @@ export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
 export async function destroyConnection(runner: QueryRunner, reason: Error): Promise<void> {
   const destroyable = runner as unknown as { releasePostgresConnection?(error: Error): Promise<void> };
   if (destroyable.releasePostgresConnection) await destroyable.releasePostgresConnection(reason);
-  else await runner.release();
+  // SQLite's only runner is reused. Its ROLLBACK fails when SQLite has already rolled back.
+  else Object.assign(runner, { isTransactionActive: false, transactionDepth: 0 });
+}
+
+/** Number of open transaction levels, which TypeORM keeps in a protected field. */
+export function depthOf(runner: QueryRunner): number {
+  return (runner as unknown as { transactionDepth?: number }).transactionDepth ?? 0;
+}
+
+export interface PgPool extends EventEmitter {
+  readonly options: Readonly<Record<string, unknown>>;
+  readonly totalCount: number;
+}
+
+/** The pool of the primary server; undefined for other databases and before initialization. */
+export function poolOf(dataSource: DataSource): PgPool | undefined {
+  return (dataSource.driver as { master?: PgPool }).master;
+}
+
+/** Also true for a TypeORM error, which copies the fields of the driver's error. */
+export function hasState(error: unknown, sqlState: string): boolean {
+  return typeof error === 'object' && error !== null && 'code' in error && error.code === sqlState;
+}
+
+/** SQLSTATE of every statement that follows a failed one. */
+export const IN_FAILED_TRANSACTION = '25P02';
+
+/** Unwraps an error of this library that TypeORM received from the client. Other errors are returned unchanged. */
+export function libraryErrorBehind(error: unknown): unknown {
+  const cause = typeof error === 'object' && error !== null && 'driverError' in error ? error.driverError : undefined;
+  return cause instanceof OutboxError ? cause : error;
 }

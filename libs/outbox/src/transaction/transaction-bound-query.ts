@@ -1,16 +1,23 @@
 import type { EventEmitter } from 'node:events';
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { NoActiveTransactionError, TransactionEndedError, TransactionNotCommittedError } from '../errors/index.js';
-import { clientOf, type PgClient, type PgQueryConfig, type PgResult, queryClassOf } from './pg-client.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { JoinedTransaction } from './joined-transaction.js';
+import {
+  clientOf,
+  hasState,
+  IN_FAILED_TRANSACTION,
+  type PgClient,
+  type PgQueryConfig,
+  type PgResult,
+  queryClassOf,
+} from './pg-client.js';
 import { PreparedSession } from './prepared-session.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
 interface Epoch {
   value: number;
 }
-
-/** SQLSTATE of every statement behind one that failed. */
-const IN_FAILED_TRANSACTION = '25P02';
 
 const epochs = new WeakMap<PgClient, Epoch>();
 
@@ -27,25 +34,32 @@ export interface TransactionTicket {
 }
 
 /** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
-export function ticketOf(manager: EntityManager): TransactionTicket {
+export function ticketOf(manager: EntityManager, lockLimitMs?: number): TransactionTicket {
   if (manager.queryRunner === undefined) throw new NoActiveTransactionError('this manager has no transaction.');
-  return takeTicket(manager.queryRunner);
+  return takeTicket(manager.queryRunner, lockLimitMs);
 }
 
 /**
  * Takes the ticket of the runner's open transaction. It must be taken synchronously in the call that is meant for it:
  * a flag looked at later is still set while the ROLLBACK is on its way, and the row would land behind it.
  *
+ * @param lockLimitMs see withWatchdog.
  * @throws NoActiveTransactionError when no transaction is open on the runner.
  */
-export function takeTicket(runner: QueryRunner): TransactionTicket {
+export function takeTicket(runner: QueryRunner, lockLimitMs?: number): TransactionTicket {
   const client = runner.isReleased ? undefined : clientOf(runner);
   if (client === undefined || !runner.isTransactionActive) {
     throw new NoActiveTransactionError(
       'no transaction is active on this query runner. Call startTransaction() and await it first.',
     );
   }
-  return ticketBySubmit(runner, client) ?? ticketByTransactionId(client);
+  const ticket = ticketBySubmit(runner, client) ?? ticketByTransactionId(client);
+  return {
+    query: async (build) => {
+      JoinedTransaction.noteStatement(runner);
+      return withWatchdog(runner, () => ticket.query(build), lockLimitMs);
+    },
+  };
 }
 
 /**
@@ -101,10 +115,6 @@ function ticketByTransactionId(client: PgClient): TransactionTicket {
       }
     },
   };
-}
-
-function hasState(error: unknown, sqlState: string): boolean {
-  return typeof error === 'object' && error !== null && 'code' in error && error.code === sqlState;
 }
 
 async function sendTo(client: PgClient, statement: PgQueryConfig): Promise<PgResult> {

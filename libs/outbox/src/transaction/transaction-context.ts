@@ -8,7 +8,12 @@ import {
 import { ambientRunner, findFrame, openFrame, runInFrame } from './ambient-frame.js';
 import { dataSourceOf, enlistDataSource } from './ambient-hooks.js';
 import { CommitWatch } from './commit-watch.js';
+import { setDatabaseTimeout } from './database-timeout.js';
+import { hasSingleConnection } from './exclusive-turn.js';
+import { JoinedTransaction } from './joined-transaction.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
+import { plainManager } from './plain-transaction.js';
+import { runInSavepoint } from './savepoint.js';
 import { type TransactionTicket, takeTicket } from './transaction-bound-query.js';
 
 /**
@@ -27,17 +32,17 @@ export interface BoundTicket extends TransactionTicket {
 /** Who is the current EntityManager of one DataSource, and how to open or join its transaction. */
 export class TransactionContext {
   readonly dataSource: DataSource;
-  private readonly watch: CommitWatch;
 
   constructor(
     injected: DataSource,
     /** Name for error messages. */
     private readonly name: string,
     private readonly foreignManager: CurrentManager | undefined,
+    databaseTimeoutMs?: number,
   ) {
     // Instrumentation has Nest inject a proxy. What managers and runners name is the DataSource itself.
     this.dataSource = dataSourceOf(injected.manager) ?? injected;
-    this.watch = new CommitWatch(this.dataSource);
+    setDatabaseTimeout(this.dataSource, databaseTimeoutMs);
     enlistDataSource(this.dataSource);
   }
 
@@ -45,12 +50,22 @@ export class TransactionContext {
   current(): EntityManager | undefined {
     const frame = findFrame(this.dataSource);
     if (frame !== undefined && !frame.ended) return frame.runner.manager;
-    const foreign = this.foreignManager?.(this.dataSource);
+    // No second transaction can be opened on a single connection.
+    const plain = hasSingleConnection(this.dataSource) ? plainManager(this.dataSource) : undefined;
+    const foreign = plain ?? this.foreignManager?.(this.dataSource);
     return foreign?.queryRunner?.isTransactionActive ? foreign : undefined;
   }
 
   /**
-   * Runs `work` in the transaction that is there already, or in a new one that commits when `work` resolves.
+   * The manager that `@EmitsEvent` joins: the current one, or that of an enclosing `dataSource.transaction()`. The latter does not
+   * apply with another transaction library, which opens its transactions that way and may have suspended them.
+   */
+  joinable(): EntityManager | undefined {
+    return this.current() ?? (this.foreignManager === undefined ? plainManager(this.dataSource) : undefined);
+  }
+
+  /**
+   * Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves.
    *
    * @param joinable a manager with an active transaction, which is more to the point than the ambient one.
    */
@@ -60,21 +75,33 @@ export class TransactionContext {
   ): Promise<T> {
     const existing = options.joinable ?? this.current();
     if (existing?.queryRunner === undefined) {
-      return runOwnTransaction(this.dataSource, this.watch, options.isolation, work);
+      return runOwnTransaction(this.dataSource, options.isolation, work);
     }
     if (options.isolation !== undefined) {
       throw new ConfigurationError(
         `isolation ${options.isolation} was asked for inside a transaction that is already open. Ask for it where the outermost transaction begins.`,
       );
     }
+    const runner = existing.queryRunner;
+    return this.enlist(runner, () => runInSavepoint(this.dataSource, runner, () => work(existing)));
+  }
+
+  /** Makes the runner's transaction the ambient one during `work`. */
+  async enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
     // The frame that is there ends with its transaction; one of our own would end with this call, and what the call
     // did not await would then auto-commit while the transaction is still open.
-    if (existing.queryRunner === ambientRunner(this.dataSource)) return work(existing);
-    const frame = openFrame(this.dataSource, existing.queryRunner);
+    if (runner === ambientRunner(this.dataSource)) return work();
+    const frame = openFrame(this.dataSource, runner);
     try {
-      return await runInFrame(frame, () => work(existing));
-    } finally {
+      const result = await runInFrame(frame, work);
       frame.ended = true;
+      return result;
+    } catch (error) {
+      // Work that the failed call left running must be rejected; outside the frame it would auto-commit.
+      JoinedTransaction.of(this.dataSource, runner).atEnd(() => {
+        frame.ended = true;
+      });
+      throw error;
     }
   }
 
@@ -91,9 +118,9 @@ export class TransactionContext {
   ticket(manager?: EntityManager): BoundTicket {
     const runner = (manager === undefined ? this.requireAmbient() : this.requireOwn(manager)).queryRunner;
     if (runner === undefined) throw this.noTransaction();
-    this.watch.ensureInstalled();
+    const watch = CommitWatch.of(this.dataSource);
     const ticket = takeTicket(runner);
-    return { runner, query: ticket.query, onCommit: (callback) => this.watch.afterCommit(runner, callback) };
+    return { runner, query: ticket.query, onCommit: (callback) => watch.afterCommit(runner, callback) };
   }
 
   private requireAmbient(): EntityManager {

@@ -3,7 +3,7 @@ import type { DataSource } from 'typeorm';
 import type { MigrateMode } from '../../config/index.js';
 import { DatabaseUnreachableError, SchemaVersionError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
-import { outsideTransaction } from '../../transaction/index.js';
+import { runOwnTransaction, withConnection } from '../../transaction/index.js';
 import { applyStep, type SchemaVersion, versionIn } from './apply-step.js';
 import { hasDefaultNames, latestVersion, type SchemaComponent } from './schema-component.js';
 
@@ -42,13 +42,16 @@ export async function ensureSchema(
 /** Brings the tables to the newest version, one transaction a step. Several processes may do it at once. */
 export async function migrate(dataSource: DataSource, component: SchemaComponent): Promise<void> {
   for (const step of component.steps) {
-    await outsideTransaction(() => dataSource.transaction((manager) => applyStep(manager, component, step)));
+    await runOwnTransaction(dataSource, undefined, async (manager) => {
+      for (const statement of component.dialect.boundWaits) await manager.query(statement);
+      await applyStep(manager, component, step);
+    });
   }
 }
 
 /** Zero when the tables are not there. Changes nothing. */
 export function readVersion(dataSource: DataSource, component: SchemaComponent): Promise<SchemaVersion> {
-  return outsideTransaction(() => versionIn(dataSource, component));
+  return withConnection(dataSource, (runner) => versionIn(runner, component));
 }
 
 async function reachable<T>(ask: () => Promise<T>): Promise<T> {

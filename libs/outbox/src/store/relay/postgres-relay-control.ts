@@ -1,6 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { monotonicMs } from '../../runtime/index.js';
-import { outsideTransaction } from '../../transaction/index.js';
+import { withConnection } from '../../transaction/index.js';
 import { DataSourceClient } from '../data-source-client.js';
 import { byTheRelay, type ManualChange } from '../manual-change.js';
 import { HOLD_SENDERS_SQL } from '../sql/hold-senders.sql.js';
@@ -209,15 +209,9 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     lockTimeoutMs: number,
     work: (client: SqlClient, flush: Flush) => Promise<RelayChange>,
   ): Promise<RelayChange> {
-    return outsideTransaction(async () => {
-      const runner = this.dataSource.createQueryRunner();
-      await runner.connect();
-      try {
-        return await this.inTurn(lockTimeoutMs, (client) => work(client, () => runner.query(FLUSH_WAL_SQL)));
-      } finally {
-        await runner.release();
-      }
-    });
+    return withConnection(this.dataSource, (runner) =>
+      this.inTurn(lockTimeoutMs, (client) => work(client, () => runner.query(FLUSH_WAL_SQL))),
+    );
   }
 
   /** Makes a slot, in place of one by that name that is of no use, and does `work` with it; if that fails, the slot goes. */

@@ -1,0 +1,72 @@
+import type { PgClient, PgPool, PgResult } from './pg-client.js';
+
+/**
+ * `stranded`: the backend is gone, or idle although its client waits for a response.
+ * `unknown`: a server responds but does not reveal the backend, as behind a pooler.
+ */
+export type BackendState = 'working' | 'locked' | 'stranded' | 'unreachable' | 'unknown';
+
+interface ProbeClient extends PgClient {
+  connect(): Promise<unknown>;
+  end(): Promise<void>;
+}
+
+const BACKEND = 'from pg_stat_activity where pid = $1 and datname = current_database() and usename = session_user';
+
+/** The response of a backend that became idle a moment ago may still be in transit. */
+const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select case
+    when state like 'idle%' and state_change < clock_timestamp() - interval '1 second' then 'stranded'
+    when wait_event_type = 'Lock' then 'locked'
+    when state is null or state = 'disabled' then 'unknown'
+    else 'working' end
+  ${BACKEND}), 'stranded') as state`;
+
+/** Inspects the backend of a silent connection through a temporary connection outside the pool. Never rejects. */
+export class BackendProbe {
+  private readonly client: ProbeClient;
+
+  constructor(
+    pool: PgPool,
+    private readonly silent: PgClient,
+    timeoutMs: number,
+  ) {
+    const Client = silent.constructor as new (options: object) => ProbeClient; // the class that the pool uses
+    // pg-pool makes password and ssl non-enumerable.
+    const { password, ssl } = pool.options;
+    const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+    this.client = new Client({ ...pool.options, password, ssl, ...timeouts });
+    this.client.on('error', () => undefined); // the pending call fails too
+  }
+
+  async read(): Promise<BackendState> {
+    try {
+      await this.client.connect();
+    } catch (error) {
+      return error instanceof Error && 'severity' in error ? 'unknown' : 'unreachable';
+    }
+    const [row] = await this.query(READ_STATE_SQL);
+    // A pooler reports invented process ids in the handshake.
+    return row !== undefined && row.own_pid === this.client.processID ? (row.state as BackendState) : 'unknown';
+  }
+
+  async cancelLockWait(): Promise<void> {
+    await this.query(`select pg_cancel_backend(pid) ${BACKEND} and wait_event_type = 'Lock'`);
+  }
+
+  /** Frees the locks of a stranded backend, which cannot notice that its client is gone. */
+  async endTransaction(): Promise<void> {
+    await this.query(`select pg_terminate_backend(pid) ${BACKEND} and state like 'idle in transaction%'`);
+  }
+
+  close(): void {
+    this.client.end().catch(() => undefined); // already closed
+  }
+
+  private async query(text: string): Promise<PgResult['rows']> {
+    try {
+      return ((await this.client.query(text, [this.silent.processID])) as PgResult).rows;
+    } catch {
+      return []; // the watchdog's deadlines still apply
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { DatabaseUnreachableError } from '../errors/index.js';
+import { ConnectionState, hasLostConnection } from './connection-state.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
+import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
+
+const checkOuts = new WeakMap<PgPool, { count: number }>();
+
+/**
+ * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
+ * is closed and replaced; otherwise the next COMMIT would include the abandoned work.
+ *
+ * @param begin runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails.
+ * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
+ */
+export async function checkOut(
+  dataSource: DataSource,
+  begin?: (runner: QueryRunner) => Promise<void>,
+): Promise<QueryRunner> {
+  const pool = poolOf(dataSource);
+  for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
+    const runner = dataSource.createQueryRunner();
+    if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource));
+    try {
+      await withWatchdog(runner, async () => {
+        await requireIdle(runner);
+        await begin?.(runner);
+      });
+      return runner;
+    } catch (error) {
+      await runner.release();
+      const cause = libraryErrorBehind(error);
+      if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) throw cause;
+    }
+  }
+}
+
+async function requireIdle(runner: QueryRunner): Promise<void> {
+  const client = clientOf(runner);
+  // Test libraries make createQueryRunner() return a runner with an open transaction on purpose.
+  if (client === undefined || runner.isTransactionActive) return;
+  const state = ConnectionState.of(client);
+  try {
+    if (await state.isIdle()) return;
+    throw new Error('the pool returned a connection inside a transaction. Commit or roll back before release().');
+  } catch (error) {
+    state.isLost = true;
+    await destroyConnection(runner, new Error('the connection is not idle'));
+    throw error;
+  }
+}
+
+/** The pool serves its queue in order, so the wait continues for as long as that queue moves. */
+async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Promise<void> {
+  const progress = progressOf(pool);
+  const connected = runner.connect();
+  for (let seen = -1; seen !== progress.count; ) {
+    seen = progress.count;
+    if (await resolvesWithin(timeoutMs, connected)) return;
+  }
+  // The request cannot be withdrawn. Its failure adds nothing to the error below.
+  connected.then(() => runner.release()).catch(() => undefined);
+  throw new DatabaseUnreachableError(
+    `the pool provided no connection for ${timeoutMs} ms. Check that PostgreSQL is reachable, that query runners are released, and that transactions do not wait for a second connection.`,
+  );
+}
+
+function progressOf(pool: PgPool): { readonly count: number } {
+  const known = checkOuts.get(pool);
+  if (known !== undefined) return known;
+  const progress = { count: 0 };
+  pool.on('acquire', () => {
+    progress.count += 1;
+  });
+  checkOuts.set(pool, progress);
+  return progress;
+}

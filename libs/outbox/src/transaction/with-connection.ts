@@ -1,0 +1,22 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { ambientRunner, outsideTransaction } from './ambient-frame.js';
+import { checkOut } from './check-out.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { inExclusiveTurn } from './exclusive-turn.js';
+import { plainManager } from './plain-transaction.js';
+
+/** Lends `work` a connection of the application's pool that is outside any transaction, with deadlines. */
+export function withConnection<T>(dataSource: DataSource, work: (runner: QueryRunner) => Promise<T>): Promise<T> {
+  const lend = (): Promise<T> =>
+    outsideTransaction(async () => {
+      const runner = await checkOut(dataSource);
+      try {
+        return await withWatchdog(runner, () => work(runner));
+      } finally {
+        await runner.release();
+      }
+    });
+  // SQLite has no second connection: a caller inside a transaction would wait for itself.
+  const isInTransaction = ambientRunner(dataSource) !== undefined || plainManager(dataSource) !== undefined;
+  return isInTransaction ? lend() : inExclusiveTurn(dataSource, lend);
+}
