@@ -4,7 +4,6 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { startFauxqs } from 'fauxqs';
 import { DeadLetterService, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { OrderPlaced } from '../integration/inbox-app.js';
@@ -12,6 +11,7 @@ import { ACCOUNT, type BrokerChoice, transportOf } from '../processes/broker-cho
 import { nats } from '../support/brokers.js';
 import { byHand } from '../support/by-hand.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
+import { startLocalFauxqs } from '../support/sqs-emulators.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';
 
 interface Place {
@@ -46,8 +46,8 @@ const BROKERS: readonly { name: string; isSkipped: boolean; open(): Promise<Plac
     name: 'a FIFO queue of SQS',
     isSkipped: false,
     async open() {
-      const server = await startFauxqs({ port: 0, host: 'localhost', logger: false });
-      const url = `http://localhost:${server.port}`;
+      const server = await startLocalFauxqs();
+      const { url } = server;
       const client = new SQSClient({ ...ACCOUNT, endpoint: url });
       const { QueueUrl: place = '' } = await client.send(
         new CreateQueueCommand({ QueueName: 'orders.fifo', Attributes: { FifoQueue: 'true' } }),

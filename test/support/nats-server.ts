@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type BrokerServer, findBroker, startBrokerServer } from './broker-server.js';
 
 const { program, mayLack } = findBroker('NATS', 'nats-server');
@@ -5,8 +7,10 @@ const { program, mayLack } = findBroker('NATS', 'nats-server');
 export const mayLackNatsServer = mayLack;
 
 /** JetStream writes a message into its file before it acknowledges it, so streams in files survive that it is killed. */
-export function startNatsServer(): Promise<BrokerServer> {
-  return startBrokerServer('nats', program, (port, directory) => ({
-    args: ['-a', '127.0.0.1', '-p', `${port}`, '-js', '-sd', directory],
-  }));
+export function startNatsServer(configuration: object = {}): Promise<BrokerServer> {
+  return startBrokerServer('nats', program, (port, directory) => {
+    const file = join(directory, 'nats.conf');
+    writeFileSync(file, JSON.stringify({ host: '127.0.0.1', port, ...configuration }, undefined, 2));
+    return { args: ['-c', file, '-js', '-sd', directory] };
+  });
 }

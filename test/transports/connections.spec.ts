@@ -3,7 +3,6 @@ import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import { connect as connectAmqp } from 'amqplib';
-import { startFauxqs } from 'fauxqs';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Transport } from '../../libs/outbox/src/transports/index.js';
@@ -11,6 +10,7 @@ import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { ACCOUNT, type BrokerChoice, transportOf } from '../processes/broker-choice.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
+import { startLocalFauxqs } from '../support/sqs-emulators.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';
 
 /** All connections, whatever they began with. */
@@ -97,8 +97,8 @@ const BROKERS: readonly { kind: string; isSkipped: boolean; open(): Promise<Plac
     kind: 'SqsTransport',
     isSkipped: false,
     async open() {
-      const server = await startFauxqs({ port: 0, host: 'localhost', logger: false });
-      const url = `http://localhost:${server.port}`;
+      const server = await startLocalFauxqs();
+      const { url } = server;
       const client = new SQSClient({ ...ACCOUNT, endpoint: url });
       const { QueueUrl: place = '' } = await client.send(new CreateQueueCommand({ QueueName: 'orders' }));
       client.destroy();

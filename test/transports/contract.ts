@@ -23,6 +23,17 @@ export function itKeepsTheContract(
   for (const { title, run } of transportContract({ ...declared, take })) it(title, run);
 }
 
+/** The contract's `withSilenceable`, for a destination with a single address. */
+export function throughSilenceableProxy(
+  url: () => string,
+  open: (url: string) => Transport,
+): TransportUnderTest['withSilenceable'] {
+  return async (work) => {
+    const proxy = await startTcpProxy(url());
+    await work(open(proxy.through(url())), () => proxy.swallow(/^/, 'dead')).finally(() => proxy.close());
+  };
+}
+
 /**
  * @param url of the destination.
  * @param open a transport to the destination at another address, which leads there.

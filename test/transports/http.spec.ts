@@ -2,7 +2,7 @@ import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { afterAll, beforeAll, describe } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
-import { itKeepsTheContract } from './contract.js';
+import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { Arrivals, structuredEvent } from './held-events.js';
 
 const NOWHERE = 'http://127.0.0.1:1/events';
@@ -24,6 +24,12 @@ describe('HttpTransport', () => {
     {
       open: () => new HttpTransport({ url: server === undefined ? NOWHERE : `${server.url}/events` }),
       openUnreachable: () => new HttpTransport({ url: NOWHERE }),
+      openRouted: (route) =>
+        new HttpTransport({ url: (event) => route(event, server.url), ssrfGuard: { allow: ['127.0.0.1'] } }),
+      withSilenceable: throughSilenceableProxy(
+        () => server.url,
+        (url) => new HttpTransport({ url, connections: 1 }),
+      ),
       spoil: (event) => ({ ...event, envelope: { ...event.envelope, type: 'refused' } }),
     },
     (count) => arrivals.take(count),

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Link } from '../../libs/outbox/src/transports/link.js';
 import { outgoingEvent } from '../integration/transport-events.js';
 
@@ -44,6 +44,19 @@ describe('what a transport speaks through', () => {
     const answer = kinds(call.signal);
     call.abort(new Error('the process ends'));
     expect(await answer).toEqual(['held', 'held']);
+  });
+
+  it('stops waiting for an open or a close that hangs, and closes a connection that opens late', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const close = vi.fn(never);
+    const open = vi.fn(async () => 'second');
+    open.mockReturnValueOnce(new Promise((resolve) => setTimeout(resolve, 60_000, 'late')));
+    const link = new Link({ open, close });
+    await Promise.all([expect(link.get()).rejects.toThrow('did not respond'), vi.runAllTimersAsync()]);
+    expect(await link.get()).toBe('second');
+    await Promise.all([link.close(), vi.runAllTimersAsync()]);
+    expect(close.mock.calls).toEqual([['late'], ['second']]);
   });
 
   it('is closed with what was still being opened, and not opened any more', async () => {

@@ -8,7 +8,7 @@ import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract
 import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { nats } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
-import { itGoesOnAfterACut, itKeepsTheContract } from './contract.js';
+import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 
 const NOWHERE = 'nats://127.0.0.1:1';
@@ -53,6 +53,15 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
           subject: ({ envelope }) => (envelope.type === 'nobody.listens' ? `nobody-${name}` : `${name}.order`),
         }),
       openUnreachable: () => new NatsTransport({ nats: NOWHERE }),
+      openRouted: (route) => new NatsTransport({ ...options, subject: (event) => route(event, `${name}.order`) }),
+      withSilenceable: throughSilenceableProxy(
+        () => nats.url,
+        (url) => new NatsTransport({ ...options, nats: url }),
+      ),
+      async duringOutage(work) {
+        await manager.streams.update(name, { discard: 'new', max_bytes: 1 });
+        await work().finally(() => manager.streams.update(name, { max_bytes: -1 }));
+      },
       misroute: (event) => ({ ...event, envelope: { ...event.envelope, type: 'nobody.listens' } }),
       spoil: (event) => ({ ...event, envelope: { ...event.envelope, payload: 'x'.repeat(MAX_MESSAGE_BYTES) } }),
     },
@@ -79,6 +88,26 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     expect(await publishOne(transport, large)).toMatchObject({ kind: 'dead' });
     expect(await publishOne(transport, outgoingEvent({ type: 'with space' }))).toMatchObject({ kind: 'dead' });
     await transport.close();
+  });
+
+  it.each(['{}', '{"stream":"orders","seq":0,"duplicate":true}'])(
+    'the response %s is not an acknowledgement',
+    async (response) => {
+      const subject = `responder-${name}`;
+      connection.subscribe(subject, { max: 1, callback: (_, message) => void message.respond(response) });
+      await connection.flush();
+      const transport = new NatsTransport({ ...options, subject: () => subject });
+      expect(await publishOne(transport).finally(() => transport.close())).toMatchObject({ kind: 'retry' });
+    },
+  );
+
+  it('an overlong subject, or one with an empty token, fails only its own event', async () => {
+    const transport = new NatsTransport({ ...options, subject: ({ envelope }) => `${name}.${envelope.payload}` });
+    const batch = ['x'.repeat(5000), 'a..b', 'order'].map((payload) => outgoingEvent({ payload }));
+    const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
+    await transport.close();
+    expect(outcomes.map(({ kind }) => kind)).toEqual(['dead', 'dead', 'delivered']);
+    await arrivals.take(1);
   });
 
   it('an acknowledgement that does not come in time makes it go on over another connection', async () => {

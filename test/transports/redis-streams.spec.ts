@@ -4,25 +4,32 @@ import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { outgoingEvent, publishOne } from '../integration/transport-events.js';
-import { redis } from '../support/brokers.js';
-import { itKeepsTheContract } from './contract.js';
+import type { BrokerServer } from '../support/broker-server.js';
+import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } from '../support/redis-server.js';
+import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { binaryEvent } from './held-events.js';
 
 const NOWHERE = 'redis://127.0.0.1:1';
 const open = new AbortController().signal;
 
-describe.skipIf(redis.mayLack)('RedisStreamsTransport', () => {
+for (const flavour of REDIS_FLAVOURS) {
+  describe.skipIf(mayLackRedis(flavour))(`RedisStreamsTransport on ${flavour}`, () => declareTests(flavour));
+}
+
+function declareTests(flavour: RedisFlavour): void {
   const prefix = `test-${randomUUID()}:`;
-  const options = { redis: { ...addressOf(redis.url), keyPrefix: prefix } };
+  const options = { redis: { ...addressOf(NOWHERE), keyPrefix: prefix } };
   const stream = `${prefix}outbox.event.order`;
   let client: Redis;
-  beforeAll(() => {
-    client = new Redis(redis.url);
+  let server: BrokerServer;
+  beforeAll(async () => {
+    server = await startRedisServer(flavour);
+    Object.assign(options.redis, addressOf(server.url));
+    client = new Redis(server.url);
   });
   afterAll(async () => {
-    const keys = await client.keys(`${prefix}*`);
-    if (keys.length > 0) await client.del(keys);
     client.disconnect();
+    await server.stop();
   });
 
   const take = async (count: number): Promise<HeldEvent[]> => {
@@ -36,6 +43,15 @@ describe.skipIf(redis.mayLack)('RedisStreamsTransport', () => {
     {
       open: () => new RedisStreamsTransport(options),
       openUnreachable: () => new RedisStreamsTransport({ redis: NOWHERE }),
+      openRouted: (route) => new RedisStreamsTransport({ redis: server.url, stream: (event) => route(event, stream) }),
+      withSilenceable: throughSilenceableProxy(
+        () => server.url,
+        (redis) => new RedisStreamsTransport({ redis, stream: () => stream }),
+      ),
+      async duringOutage(work) {
+        await client.config('SET', 'maxmemory', 1);
+        await work().finally(() => client.config('SET', 'maxmemory', 0));
+      },
     },
     take,
   );
@@ -89,6 +105,17 @@ describe.skipIf(redis.mayLack)('RedisStreamsTransport', () => {
     await client.del(stream);
   });
 
+  it('an account that may run scripts but not XADD makes the destination unreachable', async () => {
+    await client.call('ACL', 'SETUSER', 'no-xadd', 'on', '>secret', '~*', '+@all', '-xadd');
+    const transport = new RedisStreamsTransport({
+      redis: { ...options.redis, username: 'no-xadd', password: 'secret' },
+    });
+    expect(await publishOne(transport).finally(() => transport.close())).toEqual({
+      kind: 'unreachable',
+      error: expect.any(String),
+    });
+  });
+
   it('a wrong password makes the destination unreachable', async () => {
     const username = `${prefix.slice(0, -1)}-other`;
     await client.call('ACL', 'SETUSER', username, 'on', '>secret', '~*', '+@all');
@@ -111,7 +138,7 @@ describe.skipIf(redis.mayLack)('RedisStreamsTransport', () => {
     await transport.close();
     await client.del(stream);
   });
-});
+}
 
 describe('the options of RedisStreamsTransport', () => {
   it.each([

@@ -14,6 +14,8 @@ interface Entry {
 }
 
 interface Answer {
+  /** The error that fails the whole request. */
+  readonly __type?: string;
   readonly Successful?: readonly object[];
   readonly Failed?: readonly object[];
 }
@@ -29,10 +31,11 @@ describe('SqsTransport, by what SQS answers', () => {
     server = await startRecordingServer(({ body }) => {
       const { Entries } = JSON.parse(body.toString()) as { Entries: Entry[] };
       requests.push(Entries);
+      const response = answer(Entries);
       return {
-        status: 200,
+        status: response.__type === undefined ? 200 : 400,
         headers: { 'content-type': 'application/x-amz-json-1.0' },
-        body: JSON.stringify(answer(Entries)),
+        body: JSON.stringify(response),
       };
     });
   });
@@ -60,6 +63,33 @@ describe('SqsTransport, by what SQS answers', () => {
       { kind: 'delivered' },
       { kind: 'retry', error: expect.stringContaining('did not answer') },
     ]);
+  });
+
+  it.each(['RequestThrottled', 'ThrottlingException', 'KMS.ThrottlingException', 'ServiceUnavailable'])(
+    '%s spends no attempt, for a request or for one entry',
+    async (Code) => {
+      const transport = open('orders');
+      for (const response of [
+        { __type: `com.amazonaws.sqs#${Code}` },
+        { Failed: [{ Id: '0', SenderFault: true, Code }] },
+      ]) {
+        answer = () => response;
+        expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable' });
+      }
+      await transport.close();
+    },
+  );
+
+  it('a request that is rejected because of one message fails only that message', async () => {
+    answer = (entries) =>
+      entries.some(({ MessageBody }) => MessageBody.includes('too long'))
+        ? { __type: 'com.amazonaws.sqs#BatchRequestTooLong' }
+        : { Successful: entries.map(stored) };
+    const transport = open('orders');
+    const batch = ['a', 'too long', 'b'].map((payload) => outgoingEvent({ payload }));
+    const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
+    await transport.close();
+    expect(outcomes.map(({ kind }) => kind)).toEqual(['delivered', 'dead', 'delivered']);
   });
 
   it('ten messages at most are in a request', async () => {

@@ -1,21 +1,25 @@
 import { CreateQueueCommand, DeleteMessageBatchCommand, ReceiveMessageCommand, SQSClient } from '@aws-sdk/client-sqs';
-import { type FauxqsServer, startFauxqs } from 'fauxqs';
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { outgoingEvent, publishOne } from '../integration/transport-events.js';
-import { itKeepsTheContract } from './contract.js';
+import { SQS_EMULATORS, type SqsEmulator } from '../support/sqs-emulators.js';
+import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { structuredEvent } from './held-events.js';
 
 const ACCOUNT = { region: 'eu-central-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
 
-describe('SqsTransport', () => {
-  let server: FauxqsServer;
+for (const emulator of SQS_EMULATORS) {
+  describe.skipIf(emulator.mayLack)(`SqsTransport on ${emulator.name}`, () => declareTests(emulator));
+}
+
+function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
+  let server: SqsEmulator;
   let client: SQSClient;
   const urls = new Map<string, string>();
   beforeAll(async () => {
-    server = await startFauxqs({ port: 0, host: 'localhost', logger: false });
-    client = new SQSClient({ ...ACCOUNT, endpoint: addressOf(server) });
+    server = await start();
+    client = new SQSClient({ ...ACCOUNT, endpoint: server.url });
     for (const [name, attributes] of [
       ['plain', undefined],
       ['ordered.fifo', { FifoQueue: 'true' }],
@@ -32,7 +36,7 @@ describe('SqsTransport', () => {
   const open = (queue: string): SqsTransport =>
     new SqsTransport({
       queueUrl: urls.get(queue) ?? `http://127.0.0.1:1/000000000000/${queue}`,
-      sqs: { ...ACCOUNT, endpoint: server === undefined ? 'http://127.0.0.1:1' : addressOf(server) },
+      sqs: { ...ACCOUNT, endpoint: server === undefined ? 'http://127.0.0.1:1' : server.url },
     });
   const take = async (queue: string, count: number): Promise<HeldEvent[]> => {
     const events: HeldEvent[] = [];
@@ -61,6 +65,14 @@ describe('SqsTransport', () => {
             queueUrl: `http://127.0.0.1:1/000000000000/${queue}`,
             sqs: { ...ACCOUNT, endpoint: 'http://127.0.0.1:1', maxAttempts: 1 },
           }),
+        openRouted: queue.endsWith('.fifo')
+          ? (route) =>
+              new SqsTransport({ queueUrl: urls.get(queue) ?? '', sqs: client, groupId: (event) => route(event, 'a') })
+          : undefined,
+        withSilenceable: throughSilenceableProxy(
+          () => server.url,
+          (endpoint) => new SqsTransport({ queueUrl: urls.get(queue) ?? '', sqs: { ...ACCOUNT, endpoint } }),
+        ),
         spoil: (event) => ({ ...event, envelope: { ...event.envelope, payload: 'x'.repeat(1_048_576) } }),
       },
       (count) => take(queue, count),
@@ -76,10 +88,18 @@ describe('SqsTransport', () => {
     expect(await take('plain', 25)).toHaveLength(25);
   });
 
+  it('escapes the characters that SQS forbids, so the payload arrives unchanged', async () => {
+    const transport = open('plain');
+    const payload = { '\uFFFF': '\\\uFFFE \u0001 \uD800' };
+    expect(await publishOne(transport, outgoingEvent({ payload }))).toEqual({ kind: 'delivered' });
+    await transport.close();
+    expect(await take('plain', 1)).toMatchObject([{ payload }]);
+  });
+
   it('a queue that is not there makes the destination unreachable', async () => {
     const transport = new SqsTransport({
-      queueUrl: `${addressOf(server)}/000000000000/missing`,
-      sqs: { ...ACCOUNT, endpoint: addressOf(server) },
+      queueUrl: `${server.url}/000000000000/missing`,
+      sqs: { ...ACCOUNT, endpoint: server.url },
     });
     expect(await publishOne(transport)).toMatchObject({
       kind: 'unreachable',
@@ -97,14 +117,10 @@ describe('SqsTransport', () => {
     await transport.close();
     expect((await take('ordered.fifo', 3)).map(({ sequence }) => sequence)).toEqual([1n, 2n, 3n]);
   });
-});
+}
 
 describe('the options of SqsTransport', () => {
   it.each([[{ queueUrl: 'orders' }], [{}]])('%j is refused', (options) => {
     expect(() => new SqsTransport(options as never)).toThrow(/"queueUrl" must be the URL/);
   });
 });
-
-function addressOf(server: FauxqsServer): string {
-  return `http://localhost:${server.port}`;
-}

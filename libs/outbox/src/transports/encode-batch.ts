@@ -1,3 +1,4 @@
+import { describeError } from '../errors/index.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';
 import { type Dead, held, type PublishOutcome } from './publish-outcome.js';
@@ -25,13 +26,26 @@ export function encodeBatch<M extends object>(
   const encoded: EncodedEvent<M>[] = [];
   for (const event of batch) {
     const key = orderedKey(event);
-    const message = key !== undefined && stopped.has(key) ? held : encode(event);
-    if (message === held || isDead(message)) {
+    const result = key !== undefined && stopped.has(key) ? held : tryEncoding(event, encode);
+    if ('kind' in result) {
       if (key !== undefined) stopped.add(key);
-      outcomes.set(event, message as PublishOutcome);
-    } else encoded.push({ event, message: message as M });
+      outcomes.set(event, result);
+    } else encoded.push(result);
   }
   return { encoded, outcomes };
+}
+
+/** `encode` calls the user's routing functions. An exception may be transient, so the event is retried. */
+function tryEncoding<M>(
+  event: OutgoingEvent,
+  encode: (event: OutgoingEvent) => M | Dead,
+): EncodedEvent<M> | PublishOutcome {
+  try {
+    const message = encode(event);
+    return isDead(message) ? message : { event, message };
+  } catch (error) {
+    return { kind: 'retry', error: `a function in the transport's options threw: ${describeError(error)}` };
+  }
 }
 
 /** Whether the destination said nothing of all that was sent to it: then the connection itself may be dead. */

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import type { OutgoingEvent, Transport } from '../../transports/index.js';
+import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
+import { faultCases } from './fault-cases.js';
 import { sampleEvent, sampleSteps } from './sample-events.js';
-import type { ContractCase, HeldEvent, Outcomes, TransportUnderTest } from './transport-under-test.js';
+import type { ContractCase, TransportUnderTest } from './transport-under-test.js';
 
 /** How long a transport may take to answer when its signal has aborted, in ms, and some time for a busy machine. */
 const PROMPT_MS = 1000;
@@ -110,10 +112,8 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
   if (spoil !== undefined) cases.push(refuses(under, withTransport, spoil));
   if (spoil !== undefined && capabilities.keepsOrderPerKey) cases.push(holds(under, withTransport, spoil));
   if (misroute !== undefined) cases.push(noticesMisrouted(under, withTransport, misroute));
-  return cases;
+  return [...cases, ...faultCases(under, withTransport)];
 }
-
-type WithTransport = (work: (transport: Transport) => Promise<void>) => () => Promise<void>;
 
 const TRACE_PARENT = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01';
 
@@ -250,44 +250,4 @@ function noticesMisrouted(
       assert.deepEqual(byId(await under.take(good.length)), byId(good.map(asHeld)));
     }),
   };
-}
-
-/** What the destination gets next is what is published now: nothing else has come meanwhile but `before`. */
-async function expectNext(
-  transport: Transport,
-  under: TransportUnderTest,
-  before: readonly OutgoingEvent[] = [],
-): Promise<void> {
-  const marker = sampleEvent();
-  assert.deepEqual(kindsOf(await publish(transport, [marker])), ['delivered']);
-  const expected = [...before, marker];
-  assert.deepEqual(byId(await under.take(expected.length)), byId(expected.map(asHeld)));
-}
-
-async function publish(transport: Transport, batch: readonly OutgoingEvent[], timeoutMs = 10_000): Promise<Outcomes> {
-  const outcomes = await transport.publish(batch, AbortSignal.timeout(timeoutMs));
-  assert.equal(outcomes.length, batch.length, 'one outcome for each event');
-  return outcomes;
-}
-
-function kindsOf(outcomes: Outcomes): string[] {
-  return outcomes.map((outcome) => outcome.kind);
-}
-
-function asHeld({ envelope }: OutgoingEvent): HeldEvent {
-  return envelope;
-}
-
-/** Only what is compared: a destination may say more of an event. */
-function byId(events: readonly HeldEvent[]): HeldEvent[] {
-  return events
-    .map(({ id, type, payload, headers, aggregateId, sequence }) => ({
-      id,
-      type,
-      payload,
-      headers,
-      aggregateId,
-      sequence,
-    }))
-    .sort((one, other) => (one.id < other.id ? -1 : 1));
 }

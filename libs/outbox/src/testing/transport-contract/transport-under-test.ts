@@ -25,6 +25,14 @@ export interface TransportUnderTest {
   readonly spoil?: ((event: OutgoingEvent) => OutgoingEvent) | undefined;
   /** Turns an event into one that cannot be routed to anybody; undefined where there is no such thing. */
   readonly misroute?: ((event: OutgoingEvent) => OutgoingEvent) | undefined;
+  /** A new transport whose topic, subject, stream or key function returns `route(event, aValidValue)`. */
+  readonly openRouted?: ((route: (event: OutgoingEvent, usual: string) => string) => Transport) | undefined;
+  /** Runs `work` while the destination accepts connections but rejects all writes, for example because it is full. */
+  readonly duringOutage?: ((work: () => Promise<void>) => Promise<void>) | undefined;
+  /** Runs `work` with a new transport, and a function that makes its open connections drop all traffic. */
+  readonly withSilenceable?:
+    | ((work: (transport: Transport, silence: () => void) => Promise<void>) => Promise<void>)
+    | undefined;
 }
 
 /** One promise, and what shows that it is kept: for `it(title, run)` of whatever runs the tests. */

@@ -1,19 +1,24 @@
 import { type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
-import { type CloudEventMessage, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
 import { dedupeId } from '../dedupe-id.js';
 import { encodeBatch, isSilent } from '../encode-batch.js';
 import { Link } from '../link.js';
 import { percentEncode } from '../percent-encode.js';
-import { delivered, type PublishOutcome } from '../publish-outcome.js';
+import { type Dead, delivered, type PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
-import { natsFailure } from './nats-failure.js';
+import { deniedOperation, natsFailure } from './nats-failure.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
+import { toSubject } from './subject.js';
 
 /** Of the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
+
+interface NatsMessage extends CloudEventMessage {
+  readonly subject: string;
+}
 
 interface JetStreamLink {
   readonly connection: NatsConnection;
@@ -44,19 +49,15 @@ export class NatsTransport implements Transport {
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async (link) => {
-      const { source } = this.#options;
-      const encodedBatch = encodeBatch(batch, (event) => toCloudEventMessage(event, source));
+      const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
       const { encoded, outcomes } = encodedBatch;
       const publishing = encoded.map(async ({ event, message }) => {
-        const outcome = await this.#publishOne(link.client, event, message);
+        const outcome = await this.#publishOne(link, event, message);
         if (outcome !== undefined) outcomes.set(event, outcome);
       });
       await untilAborted(Promise.all(publishing), signal, () => undefined);
       // Of a network that is gone nobody tells; the client itself would notice it minutes later.
-      if (isSilent(encodedBatch)) {
-        this.#link.drop(link);
-        link.connection.close().catch(() => undefined); // it is of no use any more
-      }
+      if (isSilent(encodedBatch)) this.#link.discard(link);
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
   }
@@ -72,21 +73,34 @@ export class NatsTransport implements Transport {
     return link;
   }
 
+  #messageOf(event: OutgoingEvent): NatsMessage | Dead {
+    const subject = toSubject(this.#options.subject(event));
+    if (isDead(subject)) return subject;
+    const message = toCloudEventMessage(event, this.#options.source);
+    return isDead(message) ? message : { ...message, subject };
+  }
+
   /** Undefined when the stream did not answer in time. Never rejects. */
   async #publishOne(
-    client: JetStreamClient,
+    link: JetStreamLink,
     event: OutgoingEvent,
-    message: CloudEventMessage,
+    message: NatsMessage,
   ): Promise<PublishOutcome | undefined> {
-    const subject = this.#options.subject(event);
+    const { subject } = message;
     try {
-      const { duplicate } = await client.publish(subject, message.body, {
+      const { stream, seq, duplicate } = await link.client.publish(subject, message.body, {
         msgID: dedupeId(event),
         headers: headersOf(message),
         timeout: this.#options.ackTimeoutMs,
       });
+      // The client accepts any JSON from any subscriber. Only a stream and a sequence number show that it is stored.
+      if (typeof stream !== 'string' || !(seq > 0)) {
+        return { kind: 'retry', error: `the response on "${subject}" does not identify a stored message.` };
+      }
       return duplicate ? { kind: 'delivered', duplicate } : delivered;
     } catch (error) {
+      // The client subscribes to its reply subject once per connection.
+      if (deniedOperation(error) === 'subscription') this.#link.discard(link);
       return error instanceof errors.TimeoutError ? undefined : natsFailure(error, subject);
     }
   }

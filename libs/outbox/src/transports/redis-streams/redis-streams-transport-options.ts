@@ -15,6 +15,8 @@ export interface RedisStreamsTransportOptions {
   readonly stream?: (event: OutgoingEvent) => string;
   /** About how many entries a stream keeps (`MAXLEN ~`); older ones are gone, read or not. Default: all. */
   readonly maxLength?: number;
+  /** Replicas that must confirm an entry (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
+  readonly minReplicas?: number;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -24,6 +26,7 @@ export interface ResolvedRedisStreamsOptions {
   readonly stream: (event: OutgoingEvent) => string;
   /** 0: streams are not trimmed. */
   readonly maxLength: number;
+  readonly minReplicas: number;
   readonly source: string;
 }
 
@@ -34,6 +37,7 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
     stream: options.stream ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
     maxLength:
       options.maxLength === undefined ? 0 : requireWhole('RedisStreamsTransport', 'maxLength', options.maxLength),
+    minReplicas: requireWhole('RedisStreamsTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
     source: requireSource('RedisStreamsTransport', options.source),
   };
 }

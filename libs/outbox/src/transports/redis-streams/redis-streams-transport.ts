@@ -1,39 +1,34 @@
-import { type Cluster, type Redis, ReplyError } from 'ioredis';
-import { describeError } from '../../errors/index.js';
-import { type CloudEventMessage, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import type { Cluster, Redis } from 'ioredis';
+import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { computedName } from '../computed-name.js';
 import { type EncodedEvent, encodeBatch } from '../encode-batch.js';
 import { groupBy } from '../group-by.js';
 import { Link } from '../link.js';
 import { orderedKey } from '../ordered-key.js';
-import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
+import type { Dead, PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 import { APPEND_EVENTS_LUA } from './append-events.lua.js';
-import { openClient } from './open-client.js';
+import { closeClient, openClient } from './open-client.js';
+import { errorOutcome, needsNewConnection, replyOutcome } from './redis-outcome.js';
 import {
   type RedisStreamsTransportOptions,
   type ResolvedRedisStreamsOptions,
   resolveRedisStreamsOptions,
 } from './redis-streams-transport-options.js';
 
-/** First words of errors that are about the server or the account, not about the event (Redis, "Error reply"). */
-const SERVER_REFUSES = new Set([
-  'NOAUTH',
-  'WRONGPASS',
-  'NOPERM',
-  'READONLY',
-  'LOADING',
-  'MASTERDOWN',
-  'CLUSTERDOWN',
-  'OOM',
-  'MISCONF',
-  'NOREPLICAS',
-]);
+const REPLICATION_TIMEOUT_MS = 2000;
+
+interface StreamMessage extends CloudEventMessage {
+  readonly stream: string;
+}
+
+type ScriptArgument = string | number | Buffer;
 
 /** A client that knows the script by its name. */
 type StreamClient = (Redis | Cluster) & {
-  appendEvents(stream: string, ...values: (string | number | Buffer)[]): Promise<string[]>;
+  appendEvents(stream: string, ...values: ScriptArgument[]): Promise<string[]>;
 };
 
 /**
@@ -46,13 +41,15 @@ export class RedisStreamsTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedRedisStreamsOptions;
   readonly #link: Link<StreamClient>;
+  /** Why a connection was discarded. The calls that this interrupts share the outcome, and so spend no attempt. */
+  readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
   constructor(options: RedisStreamsTransportOptions) {
     this.#options = resolveRedisStreamsOptions(options);
     // Only the default is known to bring an aggregate into one stream.
     this.capabilities = { batch: true, keepsOrderPerKey: options.stream === undefined, deduplicates: false };
-    this.#link = new Link({ open: () => this.#open(), close: async (client) => client.disconnect() });
+    this.#link = new Link<StreamClient>({ open: () => this.#open(), close: closeClient });
   }
 
   async connect(): Promise<void> {
@@ -61,13 +58,12 @@ export class RedisStreamsTransport implements Transport {
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async (client) => {
-      const { source, stream } = this.#options;
-      const { encoded, outcomes } = encodeBatch(batch, (event) => toCloudEventMessage(event, source));
-      const appending = [...groupBy(encoded, ({ event }) => stream(event))].map(([name, entries]) =>
+      const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
+      const appending = [...groupBy(encoded, ({ message }) => message.stream)].map(([name, entries]) =>
         this.#append(client, name, entries, outcomes),
       );
       // What is still under way would be sent after the time is over, so the connection is given up.
-      await untilAborted(Promise.all(appending), signal, () => client.disconnect());
+      await untilAborted(Promise.all(appending), signal, () => this.#link.discard(client));
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
   }
@@ -79,8 +75,16 @@ export class RedisStreamsTransport implements Transport {
   async #open(): Promise<StreamClient> {
     const client = this.#options.createClient() as StreamClient; // knows the script by the next line
     client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
-    client.on('close', () => this.#link.drop(client));
+    client.on('close', () => this.#link.discard(client));
     return openClient(client);
+  }
+
+  #messageOf(event: OutgoingEvent): StreamMessage | Dead {
+    const stream = computedName('stream', this.#options.stream(event));
+    if (isDead(stream)) return stream;
+    if (stream === '') return { kind: 'dead', error: 'the "stream" function returned an empty name.' };
+    const message = toCloudEventMessage(event, this.#options.source);
+    return isDead(message) ? message : { ...message, stream };
   }
 
   /** Notes an outcome for each entry of one stream. Never rejects. */
@@ -90,42 +94,43 @@ export class RedisStreamsTransport implements Transport {
     entries: readonly EncodedEvent<CloudEventMessage>[],
     outcomes: Map<OutgoingEvent, PublishOutcome>,
   ): Promise<void> {
-    let answerOf: (index: number) => PublishOutcome;
-    try {
-      const values = entries.flatMap(({ event, message }) => {
-        const fields = fieldsOf(message);
-        return [orderedKey(event) ?? '', fields.length, ...fields];
-      });
-      const answers = await client.appendEvents(stream, this.#options.maxLength, ...values);
-      answerOf = (index) => toOutcome(answers[index]);
-    } catch (error) {
-      const outcome = failureOf(error);
-      answerOf = () => outcome;
-    }
-    for (const [index, { event }] of entries.entries()) outcomes.set(event, answerOf(index));
+    const values = entries.flatMap(({ event, message }) => {
+      const fields = fieldsOf(message);
+      return [orderedKey(event) ?? '', fields.length, ...fields];
+    });
+    const results = await this.#runScript(client, stream, [this.#options.maxLength, ...values]).catch(
+      (error: unknown) => entries.map(() => this.#outages.get(client) ?? errorOutcome(error)),
+    );
+    for (const [index, { event }] of entries.entries()) outcomes.set(event, results[index] ?? unanswered);
+    const stale = results.find(needsNewConnection);
+    if (stale !== undefined) this.#discard(client, stale);
+  }
+
+  async #runScript(client: StreamClient, stream: string, args: readonly ScriptArgument[]): Promise<PublishOutcome[]> {
+    const { minReplicas } = this.#options;
+    if (minReplicas === 0) return (await client.appendEvents(stream, ...args)).map(replyOutcome);
+    // WAIT covers the writes of its own connection. In a cluster, only a pipeline sends both commands to the same node.
+    const pipeline = client.pipeline().eval(APPEND_EVENTS_LUA, 1, stream, ...args);
+    const [[error, replies] = [], [waitError, replicas] = []] =
+      (await pipeline.wait(minReplicas, REPLICATION_TIMEOUT_MS).exec()) ?? [];
+    if (!Array.isArray(replies)) throw error;
+    const results = replies.map(replyOutcome);
+    if (Number(replicas) >= minReplicas) return results;
+    const unconfirmed: PublishOutcome = {
+      kind: 'unreachable',
+      error: `Redis did not confirm the entry on ${minReplicas} replica(s): ${waitError?.message ?? `${replicas} responded`}.`,
+    };
+    this.#discard(client, unconfirmed); // the replicas may be following a new primary
+    return results.map((result) => (result.kind === 'delivered' ? unconfirmed : result));
+  }
+
+  #discard(client: StreamClient, outage: PublishOutcome): void {
+    this.#outages.set(client, outage);
+    this.#link.discard(client);
   }
 }
 
 function fieldsOf({ attributes, body }: CloudEventMessage): (string | Buffer)[] {
   const prefixed = Object.entries(attributes).flatMap(([name, value]) => [`ce_${name}`, value]);
   return ['content-type', JSON_TYPE, ...prefixed, 'data', body];
-}
-
-/** @param answer of the script for one event. */
-function toOutcome(answer: string | undefined): PublishOutcome {
-  if (answer?.startsWith('+')) return delivered;
-  if (answer === 'held') return held;
-  return answer?.startsWith('-') ? refusal(answer.slice(1)) : unanswered;
-}
-
-/** The call as a whole failed: Redis refused the script, or the connection is lost. */
-function failureOf(error: unknown): PublishOutcome {
-  if (error instanceof ReplyError) return refusal((error as Error).message);
-  return { kind: 'retry', error: `Redis may have the event, but did not answer: ${describeError(error)}` };
-}
-
-/** @param reply of Redis; its first word is the kind of the error. */
-function refusal(reply: string): PublishOutcome {
-  const error = `Redis refused: ${reply}`;
-  return { kind: SERVER_REFUSES.has(reply.split(' ', 1)[0] ?? '') ? 'unreachable' : 'retry', error };
 }

@@ -1,21 +1,44 @@
+import type { BatchResultErrorEntry } from '@aws-sdk/client-sqs';
 import { describeError } from '../../errors/index.js';
-import type { Retry, Unreachable } from '../publish-outcome.js';
+import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
 
 /** About the queue or the account as a whole. Some servers put the name of the service before it. */
 const QUEUE_REFUSES =
   /(^|\.)(QueueDoesNotExist|NonExistentQueue|AccessDenied\w*|InvalidClientTokenId|UnrecognizedClientException|SignatureDoesNotMatch|ExpiredToken\w*|InvalidAddress|InvalidSecurity|CredentialsProviderError|Kms\w+)$/;
 
+/** The service is throttling or unavailable, or cannot use the queue's key. */
+const OUTAGE = /Throttl|ServiceUnavailable|^KMS\./;
+
+/** Errors with which one message can fail a whole request. */
+const INVALID_MESSAGE = /(^|\.)(BatchRequestTooLong|InvalidMessageContents)$/;
+
 /** No connection was made, so nothing can have been sent on it. */
 const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
-/** What an error of a whole request means for its events. */
-export function sqsFailure(error: unknown): Retry | Unreachable {
+/** What an error of a whole request means for its events. `dead` applies to at least one of them, or to their total size. */
+export function sqsFailure(error: unknown): Dead | Retry | Unreachable {
   const { name, code } = (typeof error === 'object' && error !== null ? error : {}) as {
     name?: unknown;
     code?: unknown;
   };
   const text = describeError(error);
-  if (QUEUE_REFUSES.test(String(name))) return { kind: 'unreachable', error: `SQS refuses the queue: ${text}` };
+  if (isOutage(String(name))) return { kind: 'unreachable', error: `SQS refuses the queue: ${text}` };
+  if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS refused the message: ${text}` };
   if (NO_CONNECTION.has(String(code))) return { kind: 'unreachable', error: `SQS cannot be reached: ${text}` };
   return { kind: 'retry', error: `SQS did not answer for the event: ${text}` };
+}
+
+/** What the failure of one entry means for its event. */
+export function entryFailure({
+  Code = 'unknown',
+  Message = '',
+  SenderFault,
+}: BatchResultErrorEntry): Dead | Retry | Unreachable {
+  const error = `SQS refused the message (${Code}): ${Message}`;
+  if (isOutage(Code)) return { kind: 'unreachable', error };
+  return { kind: SenderFault ? 'dead' : 'retry', error };
+}
+
+function isOutage(code: string): boolean {
+  return QUEUE_REFUSES.test(code) || OUTAGE.test(code);
 }

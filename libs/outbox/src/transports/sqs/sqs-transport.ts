@@ -1,10 +1,6 @@
-import {
-  type BatchResultErrorEntry,
-  SendMessageBatchCommand,
-  type SendMessageBatchRequestEntry,
-  type SQSClient,
-} from '@aws-sdk/client-sqs';
+import { SendMessageBatchCommand, type SendMessageBatchRequestEntry, type SQSClient } from '@aws-sdk/client-sqs';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
+import { computedName } from '../computed-name.js';
 import { dedupeId } from '../dedupe-id.js';
 import { type EncodedEvent, encodeBatch } from '../encode-batch.js';
 import { type Dead, delivered, type PublishOutcome } from '../publish-outcome.js';
@@ -13,7 +9,7 @@ import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 import { chunksOf } from './chunks.js';
 import { toGroupId } from './group-id.js';
-import { sqsFailure } from './sqs-failure.js';
+import { entryFailure, sqsFailure } from './sqs-failure.js';
 import { type ResolvedSqsOptions, resolveSqsOptions, type SqsTransportOptions } from './sqs-transport-options.js';
 
 /** Amazon's limit for a message and for a request: 1 MiB, attributes included. */
@@ -22,6 +18,8 @@ const MAX_BYTES = 1_048_576;
 interface SqsMessage {
   readonly body: string;
   readonly bytes: number;
+  /** FIFO queues only. */
+  readonly group: string | undefined;
 }
 
 /**
@@ -58,10 +56,15 @@ export class SqsTransport implements Transport {
   }
 
   #messageOf(event: OutgoingEvent): SqsMessage | Dead {
-    const body = toStructuredCloudEvent(event, this.#options.source);
-    if (isDead(body)) return body;
+    const { isFifo, groupId, source } = this.#options;
+    const group = isFifo ? computedName('groupId', groupId(event)) : undefined;
+    if (isDead(group)) return group;
+    const json = toStructuredCloudEvent(event, source);
+    if (isDead(json)) return json;
+    // JSON.stringify() escapes every other character that SQS forbids.
+    const body = json.replaceAll('\uFFFE', '\\ufffe').replaceAll('\uFFFF', '\\uffff');
     const bytes = Buffer.byteLength(body) + 2 * STRUCTURED_TYPE.length;
-    if (bytes <= MAX_BYTES) return { body, bytes };
+    if (bytes <= MAX_BYTES) return { body, bytes, group };
     return { kind: 'dead', error: `it has ${bytes} bytes as a message, the limit of SQS is ${MAX_BYTES}.` };
   }
 
@@ -80,11 +83,13 @@ export class SqsTransport implements Transport {
       const { Successful = [], Failed = [] } = await client.send(command, { abortSignal: signal });
       const eventOf = (id: string | undefined): OutgoingEvent | undefined => chunk[Number(id)]?.event;
       for (const { Id } of Successful) note(outcomes, eventOf(Id), delivered);
-      for (const failed of Failed) note(outcomes, eventOf(failed.Id), refusal(failed));
+      for (const failed of Failed) note(outcomes, eventOf(failed.Id), entryFailure(failed));
     } catch (error) {
       if (signal.aborted) return;
       const failure = sqsFailure(error);
-      for (const { event } of chunk) outcomes.set(event, failure);
+      if (failure.kind === 'dead' && chunk.length > 1) {
+        await Promise.all(chunk.map((one) => this.#send(client, [one], outcomes, signal)));
+      } else for (const { event } of chunk) outcomes.set(event, failure);
     }
   }
 
@@ -94,9 +99,8 @@ export class SqsTransport implements Transport {
       MessageBody: message.body,
       MessageAttributes: { 'content-type': { DataType: 'String', StringValue: STRUCTURED_TYPE } },
     };
-    if (!this.#options.isFifo) return entry;
-    const group = toGroupId(this.#options.groupId(event));
-    return { ...entry, MessageGroupId: group, MessageDeduplicationId: dedupeId(event) };
+    if (message.group === undefined) return entry;
+    return { ...entry, MessageGroupId: toGroupId(message.group), MessageDeduplicationId: dedupeId(event) };
   }
 }
 
@@ -106,9 +110,4 @@ function note(
   outcome: PublishOutcome,
 ): void {
   if (event !== undefined) outcomes.set(event, outcome);
-}
-
-/** SQS says whose fault it was: what is wrong with the message stays wrong. */
-function refusal({ Code = 'unknown', Message = '', SenderFault = false }: BatchResultErrorEntry): PublishOutcome {
-  return { kind: SenderFault ? 'dead' : 'retry', error: `SQS refused the message (${Code}): ${Message}` };
 }

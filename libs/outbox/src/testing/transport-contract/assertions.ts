@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import type { OutgoingEvent, Transport } from '../../transports/index.js';
+import { sampleEvent } from './sample-events.js';
+import type { HeldEvent, Outcomes, TransportUnderTest } from './transport-under-test.js';
+
+/** Returns a test that opens a transport, runs `work`, and closes it. */
+export type WithTransport = (
+  work: (transport: Transport) => Promise<void>,
+  open?: () => Transport,
+) => () => Promise<void>;
+
+/** What the destination gets next is what is published now: nothing else has come meanwhile but `before`. */
+export async function expectNext(
+  transport: Transport,
+  under: TransportUnderTest,
+  before: readonly OutgoingEvent[] = [],
+): Promise<void> {
+  const marker = sampleEvent();
+  assert.deepEqual(kindsOf(await publish(transport, [marker])), ['delivered']);
+  const expected = [...before, marker];
+  assert.deepEqual(byId(await under.take(expected.length)), byId(expected.map(asHeld)));
+}
+
+export async function publish(
+  transport: Transport,
+  batch: readonly OutgoingEvent[],
+  timeoutMs = 10_000,
+): Promise<Outcomes> {
+  const outcomes = await transport.publish(batch, AbortSignal.timeout(timeoutMs));
+  assert.equal(outcomes.length, batch.length, 'one outcome for each event');
+  return outcomes;
+}
+
+export function kindsOf(outcomes: Outcomes): string[] {
+  return outcomes.map((outcome) => outcome.kind);
+}
+
+export function asHeld({ envelope }: OutgoingEvent): HeldEvent {
+  return envelope;
+}
+
+/** Only what is compared: a destination may say more of an event. */
+export function byId(events: readonly HeldEvent[]): HeldEvent[] {
+  return events
+    .map(({ id, type, payload, headers, aggregateId, sequence }) => ({
+      id,
+      type,
+      payload,
+      headers,
+      aggregateId,
+      sequence,
+    }))
+    .sort((one, other) => (one.id < other.id ? -1 : 1));
+}
