@@ -6,7 +6,7 @@ import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract
 import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { rabbitmq } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
-import { itGoesOnAfterACut, itKeepsTheContract } from './contract.js';
+import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 
 const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
@@ -34,6 +34,11 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     {
       open: () => new RabbitmqTransport(options),
       openUnreachable: () => new RabbitmqTransport({ url: NOWHERE }),
+      openRouted: (route) => new RabbitmqTransport({ ...options, routingKey: (event) => route(event, 'order.placed') }),
+      withSilenceable: throughSilenceableProxy(
+        () => rabbitmq.url,
+        (url) => new RabbitmqTransport({ ...options, url }),
+      ),
       misroute: (event) => ({ ...event, envelope: { ...event.envelope, type: 'nobody.listens' } }),
       spoil: (event) => ({ ...event, envelope: { ...event.envelope, type: `order.${'€'.repeat(85)}` } }),
     },
