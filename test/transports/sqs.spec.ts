@@ -84,7 +84,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     const batch = Array.from({ length: 25 }, () => outgoingEvent({ payload: 'x'.repeat(200_000) }));
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
     await transport.close();
-    expect(outcomes.filter(({ kind }) => kind === 'delivered')).toHaveLength(25);
+    expect(outcomes).toEqual(batch.map(() => ({ kind: 'delivered' })));
     expect(await take('plain', 25)).toHaveLength(25);
   });
 

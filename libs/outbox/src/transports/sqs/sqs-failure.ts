@@ -9,13 +9,16 @@ const QUEUE_REFUSES =
 /** The service is throttling or unavailable, or cannot use the queue's key. */
 const OUTAGE = /Throttl|ServiceUnavailable|^KMS\./;
 
-/** Errors with which one message can fail a whole request. */
+/** Errors that the size or the content of a message causes. */
 const INVALID_MESSAGE = /(^|\.)(BatchRequestTooLong|InvalidMessageContents)$/;
+
+/** Errors that can have the same causes, among others. */
+const INVALID_VALUE = /(^|\.)Invalid(Attribute|Parameter)Value$/;
 
 /** No connection was made, so nothing can have been sent on it. */
 const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
-/** What an error of a whole request means for its events. `dead` applies to at least one of them, or to their total size. */
+/** What an error of a whole request means for its events. */
 export function sqsFailure(error: unknown): Dead | Retry | Unreachable {
   const { name, code } = (typeof error === 'object' && error !== null ? error : {}) as {
     name?: unknown;
@@ -26,6 +29,11 @@ export function sqsFailure(error: unknown): Dead | Retry | Unreachable {
   if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS refused the message: ${text}` };
   if (NO_CONNECTION.has(String(code))) return { kind: 'unreachable', error: `SQS cannot be reached: ${text}` };
   return { kind: 'retry', error: `SQS did not answer for the event: ${text}` };
+}
+
+/** Whether messages of the rejected request may be accepted when they are sent individually. */
+export function maySucceedIndividually(error: unknown): boolean {
+  return error instanceof Error && (INVALID_MESSAGE.test(error.name) || INVALID_VALUE.test(error.name));
 }
 
 /** What the failure of one entry means for its event. */

@@ -9,7 +9,7 @@ import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 import { chunksOf } from './chunks.js';
 import { toGroupId } from './group-id.js';
-import { entryFailure, sqsFailure } from './sqs-failure.js';
+import { entryFailure, maySucceedIndividually, sqsFailure } from './sqs-failure.js';
 import { type ResolvedSqsOptions, resolveSqsOptions, type SqsTransportOptions } from './sqs-transport-options.js';
 
 /** Amazon's limit for a message and for a request: 1 MiB, attributes included. */
@@ -86,10 +86,9 @@ export class SqsTransport implements Transport {
       for (const failed of Failed) note(outcomes, eventOf(failed.Id), entryFailure(failed));
     } catch (error) {
       if (signal.aborted) return;
-      const failure = sqsFailure(error);
-      if (failure.kind === 'dead' && chunk.length > 1) {
+      if (maySucceedIndividually(error) && chunk.length > 1) {
         await Promise.all(chunk.map((one) => this.#send(client, [one], outcomes, signal)));
-      } else for (const { event } of chunk) outcomes.set(event, failure);
+      } else for (const { event } of chunk) outcomes.set(event, sqsFailure(error));
     }
   }
 
