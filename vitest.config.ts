@@ -16,10 +16,7 @@ const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
 );
 
 const TESTS = ['test/**/*.spec.ts', 'libs/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
-/** `OUTBOX_TEST_BROKERS=all npm test`: the long way over every broker; else over one of them. */
-const OTHER_BROKERS =
-  process.env.OUTBOX_TEST_BROKERS === 'all' ? [] : ['test/e2e/over-brokers/{jetstream,kafka,rabbitmq,sqs}.spec.ts'];
-const NO_TESTS = ['**/node_modules/**', '**/dist/**', ...OTHER_BROKERS];
+const NO_TESTS = ['**/node_modules/**', '**/dist/**'];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/conformance/emit-beside-other-libraries.spec.ts';
 

@@ -5,12 +5,12 @@ import { EventPattern, type MicroserviceOptions } from '@nestjs/microservices';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { Inbox, InboxEnvelope, InboxModule, InboxTransaction, type ReceivedEvent } from 'nestjs-transactional-outbox';
 import { type EntityManager, type EntitySubscriberInterface, EventSubscriber } from 'typeorm';
-import { type BrokerChoice, serverOf } from './broker-choice.js';
+import { documentedConsumer } from './documented-setup.js';
 
-// Consumes what BROKER brings and writes a row of `effects` in DATABASE for each event. When DIES_AFTER transactions were
+// Consumes as the transport page PAGE says, and writes a row of `effects` in DATABASE for each event. When DIES_AFTER transactions were
 // committed it kills itself, before the last message is acknowledged.
 
-const { DATABASE, BROKER = '{}', DIES_AFTER } = process.env;
+const { DATABASE, DIES_AFTER } = process.env;
 
 @EventSubscriber()
 class MortalCommits implements EntitySubscriberInterface {
@@ -27,10 +27,11 @@ class Shipping {
   @Inbox('shipping')
   @EventPattern<string[]>(['order.step', 'outbox.event.order'])
   async onStep(@InboxEnvelope() event: ReceivedEvent, @InboxTransaction() manager: EntityManager): Promise<void> {
+    const { orderId, step } = event.payload as { orderId: string; step: number }; // written by the test
     await manager.query('insert into effects (event_id, order_id, step) values ($1, $2, $3)', [
       event.id,
-      event.aggregateId,
-      String(event.sequence),
+      orderId,
+      step,
     ]);
   }
 }
@@ -51,7 +52,7 @@ class Shipping {
 class ConsumerModule {}
 
 const service = await NestFactory.createMicroservice<MicroserviceOptions>(ConsumerModule, {
-  ...serverOf(JSON.parse(BROKER) as BrokerChoice), // written by the test
+  ...(await documentedConsumer()),
   logger: ['error', 'warn'],
 });
 service.enableShutdownHooks();

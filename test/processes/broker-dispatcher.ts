@@ -9,15 +9,16 @@ import {
   type Relay,
   type Transport,
 } from 'nestjs-transactional-outbox';
-import { type BrokerChoice, transportOf } from './broker-choice.js';
+import { documentedTransport } from './documented-setup.js';
 
-// Dispatches what the queue of DATABASE holds for the destination `memory` to BROKER. When DIES_AFTER events were
+// Dispatches what the queue of DATABASE holds for the destination `memory` as PAGE says. When DIES_AFTER events were
 // acknowledged, it kills itself, before it has written down the outcomes of the last batch. RELAY says how the queue is filled.
 
-const { DATABASE, BROKER = '{}', DIES_AFTER, RELAY } = process.env;
+const { DATABASE, DIES_AFTER, RELAY } = process.env;
+const documented = await documentedTransport();
 
 class MortalTransport implements Transport {
-  private readonly transport = transportOf(JSON.parse(BROKER) as BrokerChoice); // written by the test
+  private readonly transport = documented;
   readonly capabilities = this.transport.capabilities;
   private acknowledged = 0;
 

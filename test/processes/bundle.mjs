@@ -1,6 +1,7 @@
 import { readdir, rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
+import { extractDocumentedSetups } from './extract-setups.mjs';
 
 // Puts the programs that tests start again and again into few files. Node would look for more than a thousand modules,
 // one by one, which takes half of the time until they are ready.
@@ -11,7 +12,7 @@ const programs = (await readdir(compiled)).filter((name) => /^(broker|crash|disp
 
 await rm(dir, { recursive: true, force: true });
 await build({
-  input: programs.map((name) => compiled + name),
+  input: [...programs.map((name) => compiled + name), ...(await extractDocumentedSetups())],
   platform: 'node',
   // The one that TypeORM takes is the one that a program changes which is to die.
   external: ['pg'],

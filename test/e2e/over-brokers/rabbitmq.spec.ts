@@ -1,25 +1,17 @@
-import { connect } from 'amqplib';
-import { mayLackRabbitmqServer, startRabbitmqServer } from '../../support/rabbitmq-server.js';
+import { mayLackRabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { describeOver } from './scene.js';
 
-const PLACE = 'orders';
-
-describeOver('RabbitMQ', {
-  orders: 600,
-  isSkipped: mayLackRabbitmqServer,
-  keepsOrder: false,
-  async open() {
-    const server = await startRabbitmqServer();
-    const connection = await connect(server.url);
-    const channel = await connection.createChannel();
-    await channel.assertExchange(PLACE, 'topic', { durable: true });
-    await channel.assertQueue(PLACE, { durable: true });
-    await channel.bindQueue(PLACE, PLACE, '#');
-    await connection.close();
-    return {
-      choice: { kind: 'rabbitmq', url: server.url, place: PLACE },
-      interrupt: () => server.restart(),
-      close: () => server.stop(),
-    };
-  },
-});
+for (const [version, isSkipped] of [
+  ['4', rabbitmq4.mayLack],
+  ['system', mayLackRabbitmqServer],
+] as const) {
+  describeOver(`RabbitMQ (${version})`, {
+    fault: 'SIGKILL of the broker',
+    isSkipped,
+    keepsOrder: false,
+    async open() {
+      const server = await startRabbitmqServer(version);
+      return { env: { PAGE: 'rabbitmq', RABBITMQ_URL: server.url }, interrupt: server.restart, close: server.stop };
+    },
+  });
+}

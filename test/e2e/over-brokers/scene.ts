@@ -1,36 +1,43 @@
 import { randomUUID } from 'node:crypto';
-import { inboxSchemaSql, type Relay, RelayService } from 'nestjs-transactional-outbox';
+import { type Relay, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { BrokerChoice } from '../../processes/broker-choice.js';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
-import { createTestDatabase, type TestDatabase } from '../../support/database.js';
+import type { TestDatabase } from '../../support/database.js';
+import { letInAgain, shutOut } from '../../support/database-access.js';
 import { type LogicalServer, startLogicalServer } from '../../support/logical-server.js';
 import { step } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
+import { createShippingDatabase, IS_LONG_RUN, reportFaultRun, tallyEffects } from '../../support/shipping-effects.js';
 
+/** Set on brokers that limit redeliveries only on request. */
+export const REDELIVERY_LIMIT = 5;
+/** The consumers' database stays down until one event was retried this often, once a second. */
+const OUTAGE_RETRIES = IS_LONG_RUN ? 120 : REDELIVERY_LIMIT + 2;
+const ORDERS = IS_LONG_RUN ? 1600 : 200;
 const STEPS = 3;
-const ORDERS_PER_TRANSACTION = 100;
+const ORDERS_PER_TRANSACTION = 25;
 /** Parts of all the events. The deaths fall into the work of the first half. */
 const DISPATCHER_DIES_AFTER = 0.12;
 const CONSUMER_DIES_AFTER = 0.07;
 /** When so many took effect, the second half is emitted and the broker interrupted: both sides are at work then. */
 const INTERRUPT_AFTER = 0.42;
-const PATIENT = { timeout: 120_000, interval: 200 };
+const PATIENT = { timeout: 240_000, interval: 200 };
 
 const dispatcher = new URL('../../processes/bundled/broker-dispatcher.js', import.meta.url);
 const consumer = new URL('../../processes/bundled/broker-consumer.js', import.meta.url);
 
 /** A broker, with a place of its own for the test. */
 export interface BrokerScene {
-  readonly choice: BrokerChoice;
+  /** PAGE, the transport page whose set-up is used, and the variables that this set-up reads. */
+  readonly env: Readonly<Record<string, string>>;
   /** Restarts the broker, or ends all connections and takes none for a while; resolves when it is back. */
   interrupt(): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface SceneOptions {
-  /** A multiple of 200. */
-  readonly orders: number;
+  /** What `interrupt()` does, for the report. */
+  readonly fault: string;
   readonly isSkipped: boolean;
   /** Whether consumers get the events of an order in their order, however many consumers there are. */
   readonly keepsOrder: boolean;
@@ -40,12 +47,12 @@ export interface SceneOptions {
 }
 
 /** Orders by way of a broker to shipping, all of it in processes that die, over a broker that is interrupted. */
-export function describeOver(name: string, { orders, isSkipped, keepsOrder, open, ...options }: SceneOptions): void {
+export function describeOver(name: string, { fault, isSkipped, keepsOrder, open, ...options }: SceneOptions): void {
   const relay = process.env.OUTBOX_TEST_RELAY || (options.relay ?? 'poll');
-  const title = `${orders} orders with three events each, over ${name}, relay ${relay}`;
-  const all = orders * STEPS;
-  const transactions = orders / ORDERS_PER_TRANSACTION;
-  describe.skipIf(isSkipped)(title, { timeout: 180_000 }, () => {
+  const title = `${ORDERS} orders with three events each, over ${name}, relay ${relay}`;
+  const all = ORDERS * STEPS;
+  const transactions = ORDERS / ORDERS_PER_TRANSACTION;
+  describe.skipIf(isSkipped)(title, { timeout: 600_000 }, () => {
     let scene: BrokerScene;
     let server: LogicalServer | undefined;
     let queue: OutboxQueue;
@@ -55,12 +62,8 @@ export function describeOver(name: string, { orders, isSkipped, keepsOrder, open
       scene = await open();
       if (relay !== 'poll') server = await startLogicalServer();
       queue = await startOutboxQueue({ database: await server?.createDatabase() });
-      shipping = await createTestDatabase();
-      await shipping.query(inboxSchemaSql());
-      await shipping.query(
-        'create table effects (id bigint generated always as identity, event_id text, order_id text, step int)',
-      );
-    });
+      shipping = await createShippingDatabase();
+    }, 180_000);
     afterAll(async () => {
       await Promise.all(children.map((child) => child.kill('SIGKILL')));
       await queue.close();
@@ -75,10 +78,10 @@ export function describeOver(name: string, { orders, isSkipped, keepsOrder, open
       env: Record<string, string> = {},
     ): Promise<ChildProgram> => {
       const child = startChild(program, {
-        env: { DATABASE: database.url, BROKER: JSON.stringify(scene.choice), RELAY: relay, NO_COLOR: '1', ...env },
+        env: { DATABASE: database.url, ...scene.env, RELAY: relay, NO_COLOR: '1', ...env },
       });
       children.push(child);
-      await child.waitForLine(/^ready$/, 30_000);
+      await child.waitForLine(/^ready$/, 90_000);
       return child;
     };
     const effects = async (): Promise<number> => {
@@ -106,19 +109,24 @@ export function describeOver(name: string, { orders, isSkipped, keepsOrder, open
       await emitOrders(queue, 1);
       await Promise.all([emitOrders(queue, transactions / 2 - 1), scene.interrupt()]);
       await expect.poll(effects, PATIENT).toBeGreaterThanOrEqual(all);
+
+      await shutOut(shipping);
+      await emitOrders(queue, 1);
+      await expect.poll(() => mostRetries(children), PATIENT).toBeGreaterThanOrEqual(OUTAGE_RETRIES);
+      await letInAgain(shipping);
+      const committed = all + ORDERS_PER_TRANSACTION * STEPS;
+      await expect.poll(effects, PATIENT).toBeGreaterThanOrEqual(committed);
       await expect.poll(async () => (await queue.deliveries()).length, PATIENT).toBe(0);
-      const [found] = await shipping.query(
-        `select count(*)::int as effects, count(distinct event_id)::int as distinct, (select count(*)::int from
-          processed_events) as records, (select count(*)::int from processed_events_failed) as failed from effects`,
-      );
-      expect(found).toEqual({ effects: all, distinct: all, records: all, failed: 0 });
+      const tally = await tallyEffects(queue.database, shipping);
+      reportFaultRun(name, `${fault}, SIGKILL of a dispatcher and a consumer, consumer database outage`, tally);
+      expect(tally).toMatchObject({ committed, lost: 0, appliedTwice: 0, failed: 0 });
       // With `wal-only` it is the reader that numbers them.
       const [numbered] = await queue.database.query(
         `select count(*)::int as events, count(*) filter (where sequence = (payload->>'step')::int)::int as rightly
          from outbox_event`,
       );
-      expect(numbered).toEqual({ events: all, rightly: all });
-      if (keepsOrder) expect(await outOfOrder(shipping)).toBe(0);
+      expect(numbered).toEqual({ events: committed, rightly: committed });
+      if (keepsOrder) expect(tally.outOfOrder).toBe(0);
     });
   });
 }
@@ -130,12 +138,12 @@ async function emitOrders(queue: OutboxQueue, transactions: number): Promise<voi
   }
 }
 
-/** Effects of an event after those of a later one of its order. */
-async function outOfOrder(shipping: TestDatabase): Promise<number> {
-  const [row] = await shipping.query<{ count: number }>(
-    `select count(*)::int as count from (
-       select step, max(step) over (partition by order_id order by id rows between unbounded preceding and 1 preceding)
-         as furthest from effects) arrivals where step < furthest`,
-  );
-  return row?.count ?? 0;
+/** The highest number of times that the consumers have postponed one event. */
+function mostRetries(children: readonly ChildProgram[]): number {
+  const counts = new Map<string, number>();
+  for (const line of children.flatMap(({ lines }) => lines)) {
+    const id = /message put off.*?([\da-f-]{36})/.exec(line)?.[1];
+    if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + 1);
+  }
+  return Math.max(0, ...counts.values());
 }
