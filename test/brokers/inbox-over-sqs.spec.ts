@@ -1,13 +1,13 @@
 import { CreateQueueCommand, GetQueueAttributesCommand, SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs';
-import { type FauxqsServer, startFauxqs } from 'fauxqs';
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { describe, expect, it } from 'vitest';
 import { publishOne } from '../integration/transport-events.js';
+import { type SqsEmulator, startLocalFauxqs } from '../support/sqs-emulators.js';
 import { describeInboxOver } from './inbox-over-brokers.js';
 
 const ACCOUNT = { region: 'eu-central-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
-let server: FauxqsServer;
+let server: SqsEmulator;
 let client: SQSClient;
 let queueUrl: string;
 let transport: SqsTransport;
@@ -17,8 +17,8 @@ describeInboxOver(
   {
     redelivers: true,
     async open() {
-      server = await startFauxqs({ port: 0, host: 'localhost', logger: false });
-      const sqs = { ...ACCOUNT, endpoint: `http://localhost:${server.port}` };
+      server = await startLocalFauxqs();
+      const sqs = { ...ACCOUNT, endpoint: server.url };
       client = new SQSClient(sqs);
       queueUrl = (await client.send(new CreateQueueCommand({ QueueName: 'orders' }))).QueueUrl ?? '';
       transport = new SqsTransport({ queueUrl, sqs });

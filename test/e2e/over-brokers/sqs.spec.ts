@@ -16,7 +16,7 @@ for (const { name, mayLack, start } of SQS_EMULATORS) {
       return {
         env: {
           PAGE: 'sqs',
-          SQS_QUEUE_URL: proxy.through(await createQueue(server.url)),
+          SQS_QUEUE_URL: await createQueue(proxy.through(server.url)),
           AWS_ENDPOINT_URL: proxy.through(server.url),
           AWS_REGION: ACCOUNT.region,
           AWS_ACCESS_KEY_ID: ACCOUNT.credentials.accessKeyId,

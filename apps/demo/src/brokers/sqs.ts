@@ -1,5 +1,5 @@
 import { CreateQueueCommand, DeleteQueueCommand, SQSClient } from '@aws-sdk/client-sqs';
-import { startFauxqs } from 'fauxqs';
+import { buildApp } from 'fauxqs';
 import type { Cleanup } from '../cleanup.js';
 import { BrokerMissingError, type Carrier, hostOf, placesOf } from './broker.js';
 
@@ -48,7 +48,8 @@ async function createQueue(client: SQSClient, name: string, host: string): Promi
 }
 
 async function startEmulator(cleanup: Cleanup): Promise<string> {
-  const server = await startFauxqs({ port: 0, host: 'localhost', logger: false });
-  await cleanup.add('fauxqs', () => server.stop());
-  return `http://localhost:${server.port}`;
+  // The package's own startFauxqs() listens on every interface.
+  const server = buildApp({ logger: false });
+  await cleanup.add('fauxqs', () => server.close());
+  return server.listen({ port: 0, host: '127.0.0.1' });
 }
