@@ -74,6 +74,17 @@ for (const flavour of REDIS_FLAVOURS) {
       expect(log()).toMatch(new RegExp(`trimmed or deleted.*"${trimmed}"`));
     });
 
+    it('consumes with the same keyPrefix as the transport', async () => {
+      const redis = { host: '127.0.0.1', port: Number(new URL(broker.url).port), keyPrefix: 'app:' };
+      const name = stream;
+      stream = `app:${name}`;
+      await abandon([1]);
+      const calls = await consume(create({ redis, streams: [name, `${name}-new`] }), undefined, name);
+      await publishAll(closedAfterTest(new RedisStreamsTransport({ redis, stream: () => name })), [2]);
+      await expect.poll(unacknowledged, PATIENT).toBe(0);
+      expect(calls.sort()).toEqual([1, 2]);
+    });
+
     it('recreates a lost group without skipping entries', async () => {
       const log = captureLog();
       const calls = await consume(create({ startAt: '$' }));

@@ -1,4 +1,4 @@
-import type { Cluster, Redis } from 'ioredis';
+import { type Cluster, Command, type Redis } from 'ioredis';
 import { Link } from '../../link.js';
 import { withDeadline } from '../../with-deadline.js';
 import { closeClient, openClient } from '../open-client.js';
@@ -49,7 +49,9 @@ export class GroupConnection {
   createGroup(stream: string, startAt: string, signal: AbortSignal): Promise<boolean> {
     return this.request(async (client) => {
       try {
-        await client.xgroup('CREATE', stream, this.settings.group, startAt, 'MKSTREAM');
+        // ioredis does not apply keyPrefix to XGROUP. A raw command stays correct if a later version does.
+        const key = `${keyPrefixOf(client)}${stream}`;
+        await client.sendCommand(new Command('xgroup', ['CREATE', key, this.settings.group, startAt, 'MKSTREAM']));
         return true;
       } catch (error) {
         if (error instanceof Error && error.message.startsWith('BUSYGROUP')) return false;
@@ -59,13 +61,16 @@ export class GroupConnection {
   }
 
   /** Returns up to `count` new entries of each stream. Blocks the connection while there are none. */
-  async read(streams: readonly string[], count: number, signal: AbortSignal): Promise<StreamEntry[]> {
+  read(streams: readonly string[], count: number, signal: AbortSignal): Promise<StreamEntry[]> {
     const { group, consumer } = this.settings;
     const positions = ['STREAMS', ...streams, ...streams.map(() => '>')];
     const args = ['GROUP', group, consumer, 'COUNT', count, 'BLOCK', BLOCK_MS, ...positions];
-    const reply = await this.request((client) => client.callBuffer('xreadgroup', ...args), signal, BLOCK_MS);
-    const byStream = (reply ?? []) as [Buffer, EntryReply[]][]; // ioredis does not type stream replies
-    return byStream.flatMap(([stream, entries]) => toEntries(String(stream), entries));
+    const send = async (client: Redis | Cluster): Promise<StreamEntry[]> => {
+      const reply = await client.callBuffer('xreadgroup', ...args);
+      const byKey = (reply ?? []) as [Buffer, EntryReply[]][]; // ioredis does not type stream replies
+      return byKey.flatMap(([key, entries]) => toEntries(String(key).slice(keyPrefixOf(client).length), entries));
+    };
+    return this.request(send, signal, BLOCK_MS);
   }
 
   /** Claims one page of abandoned entries. Ids are claimed first, because Redis 6.2 otherwise omits those of deleted entries. */
@@ -109,6 +114,10 @@ export class GroupConnection {
       throw error;
     }
   }
+}
+
+function keyPrefixOf(client: Redis | Cluster): string {
+  return client.options.keyPrefix ?? '';
 }
 
 function toEntries(stream: string, replies: readonly EntryReply[]): StreamEntry[] {
