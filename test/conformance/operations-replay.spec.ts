@@ -6,9 +6,11 @@ import {
   OperationLogService,
   type ReplayFilter,
   ReplayService,
+  RetentionService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, describe, expect, it } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
 import { byHand } from '../support/by-hand.js';
 import { noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
@@ -119,7 +121,44 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await app.module.get(OperationLogService).list()).toEqual([]);
     });
 
-    it('and discarded ones too, which then are what became of them', async () => {
+    const discardFirstOfTwo = async (): Promise<string[]> => {
+      let calls = 0;
+      await start(
+        new MemoryTransport({ respond: () => (calls++ === 0 ? { kind: 'dead', error: 'no' } : { kind: 'delivered' }) }),
+      );
+      const ids = await deliver(step('a', 1), step('a', 2));
+      await app.module.get(DeadLetterService).discard({ destination: 'memory' }, byHand);
+      await drained();
+      return ids;
+    };
+
+    it('keep their order when a discarded one is among them', async () => {
+      const ids = await discardFirstOfTwo();
+      const { code } = await outboxHere([
+        'replay',
+        '--all',
+        '--include-discarded',
+        '--reason=test',
+        '--yes',
+        '--url',
+        app.database.url,
+      ]);
+      expect(code).toBe(0);
+      expect(await drained()).toEqual(ids);
+    });
+
+    it('exclude a discarded one for as long as retention keeps it in the log', async () => {
+      await discardFirstOfTwo();
+      const prune = () => app.module.get(RetentionService).prune({ olderThanMs: 3_600_000 });
+      await app.database.query("update outbox_delivery_archive set done_at = now() - interval '1 day'");
+      await prune();
+      expect(await replay({ destination: 'memory' })).toBe(1);
+      await app.database.query("update outbox_event set created_at = now() - interval '1 day'");
+      await prune().then(prune);
+      expect(await app.database.query('select from outbox_delivery_archive')).toEqual([]);
+    });
+
+    it('include discarded ones only on explicit request', async () => {
       const healthy = { isHealthy: false };
       await start(
         new MemoryTransport({
@@ -132,7 +171,10 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       await app.module.get(DeadLetterService).discard({ destination: 'memory' }, byHand);
       expect(await state()).toEqual(['discarded']);
       healthy.isHealthy = true;
-      expect(await replay({ destination: 'memory' })).toBe(1);
+      expect(await replay({ destination: 'memory' })).toBe(0);
+      expect(await app.module.get(ReplayService).preview({ eventIds: [String(id)] })).toMatchObject([{ count: 1 }]);
+      await expect(replay({ includeDiscarded: true })).rejects.toThrow('empty filter');
+      expect(await replay({ destination: 'memory', includeDiscarded: true })).toBe(1);
       expect(await state()).toEqual(['pending']);
       expect(await drained()).toEqual([id]);
       expect(await state()).toEqual(['done']);

@@ -38,7 +38,7 @@ export class ReplayService {
    * @throws ConfigurationError for an empty filter.
    */
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
-    checkCondition('preview', filter);
+    checkCondition('preview', conditionsOf(filter));
     checkEventIds(filter.eventIds);
     return this.store.preview(filter);
   }
@@ -51,7 +51,7 @@ export class ReplayService {
    *   or a reason; nothing is queued then.
    */
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
-    checkCondition('replay', filter);
+    checkCondition('replay', conditionsOf(filter));
     checkEventIds(filter.eventIds);
     checkChange('replay', change);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
@@ -84,4 +84,9 @@ export class ReplayService {
     }
     return queued;
   }
+}
+
+/** `includeDiscarded` widens a selection, so it is no condition. */
+function conditionsOf(filter: ReplayFilter): ReplayFilter {
+  return { ...filter, includeDiscarded: undefined };
 }

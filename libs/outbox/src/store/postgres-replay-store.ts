@@ -68,5 +68,6 @@ function valuesOf(filter: ReplayFilter): unknown[] {
     filter.aggregateId ?? null,
     filter.emittedBefore ?? null,
     filter.emittedAfter ?? null,
+    filter.includeDiscarded === true,
   ];
 }

@@ -10,6 +10,8 @@ export interface ReplayFilter {
   /** By the time at which the event was emitted. */
   readonly emittedBefore?: Date;
   readonly emittedAfter?: Date;
+  /** Also selects discarded dead letters; default false. Events named in `eventIds` are selected regardless. */
+  readonly includeDiscarded?: boolean;
 }
 
 /** What a replay would send to a destination. */
@@ -32,7 +34,7 @@ export interface ReplayedDelivery {
 /** Contract: reads the log and queues anew; what is on its way, or dead, is not touched. */
 export interface ReplayStore {
   preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]>;
-  /** In the order in which the events were written. */
+  /** Oldest first; within an aggregate by sequence. */
   select(filter: ReplayFilter, limit: number): Promise<readonly ReplayedDelivery[]>;
   /** Writes down who replays and why. @returns the number of the operation. */
   begin(filter: ReplayFilter, change: ManualChange): Promise<number>;

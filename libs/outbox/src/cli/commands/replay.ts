@@ -29,6 +29,7 @@ export function addReplay(shelf: Shelf): void {
   const command = addCommand(shelf, shelf.program, 'replay [event-ids...]', 'send delivered events again', replay);
   withRate(withAll(withRecordedChange(withTimes(withAggregate(command), 'emitted'))))
     .option('--type <type>', 'of this event type')
+    .option('--include-discarded', 'also send discarded dead letters')
     .option('--at-most <count>', 'refuse to send more (default: 100000)', wholeNumber(1, 1_000_000))
     .option('--progress', 'say how far it is');
 }
@@ -40,7 +41,8 @@ async function replay({ session, options, args, terminal }: Call<ReplayCommandOp
   requireSelection(given, options.all);
   const services = await session.outbox();
   await requireKnownDestination(given.destination, session, services);
-  const filter = options.all ? { emittedBefore: await services.database.clock() } : given;
+  const selection = options.all ? { emittedBefore: await services.database.clock() } : given;
+  const filter = { ...selection, ...(options.includeDiscarded && { includeDiscarded: true }) };
   const preview = await services.replays.preview(filter);
   const total = preview.reduce((sum, { count }) => sum + count, 0);
   if (total === 0) throw new Failure('no delivered event matches. Nothing was changed.');

@@ -12,7 +12,8 @@ export function countPartitionContentsSql(names: OutboxNames, partition = names.
     + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}))::int as undelivered,
   count(*) filter (where d.status = 1)::int as dead_letters,
   (count(*) filter (where d.status = 2)
-    + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2))::int as kept,
+    + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2
+      and (a.outcome <> 'discarded' or a.done_at >= now() - $3 * interval '1 millisecond')))::int as kept,
   (select count(*)::int from ${partition} e
     where e.created_at >= now() - $3 * interval '1 millisecond') as young
 from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2`;

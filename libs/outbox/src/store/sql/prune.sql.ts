@@ -6,6 +6,7 @@ import type { OutboxNames } from '../table-names.js';
 /**
  * Removes at most $2 deliveries, each, that were kept or archived and finished more than $1 ms ago, by the database's
  * clock. Skips what another process is removing. Zero means that there is nothing left.
+ * The record of a discard outlives its event; otherwise a replay would take the event for a delivered one.
  */
 export function pruneDeliveriesSql(names: OutboxNames): string {
   return `with kept as (
@@ -15,7 +16,8 @@ export function pruneDeliveriesSql(names: OutboxNames): string {
   returning id
 ), archived as (
   delete from ${names.archive} where id = any (array(
-    select id from ${names.archive} where done_at < now() - $1 * interval '1 millisecond'
+    select id from ${names.archive} a where done_at < now() - $1 * interval '1 millisecond'
+      and (outcome <> 'discarded' or not exists (select from ${names.event} e where e.id = a.event_id))
     order by id limit $2 for update skip locked))
   returning id
 )
@@ -35,7 +37,8 @@ export function pruneEventsSql(names: OutboxNames, table = names.event): string 
   select e.id, e.ctid as place from ${table} e
   where e.created_at < now() - $1 * interval '1 millisecond' and e.ctid > $3::tid
     and not exists (select from ${names.delivery} d where d.event_id = e.id)
-    and not exists (select from ${names.archive} a where a.event_id = e.id)
+    and not exists (select from ${names.archive} a where a.event_id = e.id
+      and (a.outcome <> 'discarded' or a.done_at >= now() - $1 * interval '1 millisecond'))
     and not ${isUnread(names, 'e')}
   limit $2 for update skip locked
 ), pruned as (
