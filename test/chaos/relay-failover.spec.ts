@@ -1,4 +1,5 @@
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
+import { RelayService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import { connectTestDatabase, createTestDatabase, serverVersion, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -72,6 +73,21 @@ describe('a standby that takes over while events are unread in the WAL', { timeo
     // Those before may come a second time, in their order, too.
     expect(deliveredBy(after)).toEqual([1, 2, 3, 4, 5].slice(-deliveredBy(after).length));
     await after.module.close();
+  });
+
+  it('has no copy of the slot: wal-only loses nothing that is emitted after the failover', async (context) => {
+    const survivor = await follow(context, {});
+    const before = await startWalApp({ database });
+    await before.module.get(RelayService).switchTo('wal-only', { by: 'test', reason: 'failover' });
+    await before.module.close();
+    await failOver(survivor);
+
+    const emitter = await startOutboxApp({ database: survivor });
+    await emitSteps(emitter, 'a', 1, 2);
+    await emitter.module.close();
+    const after = await startWalApp({ database: survivor });
+    await emitSteps(after, 'a', 3);
+    await delivers(after, 1, 2, 3).finally(() => after.module.close());
   });
 
   it.for(['wal', 'wal-only'] as const)(

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { RelayService } from 'nestjs-transactional-outbox';
+import { RelayService, ReplayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { PostgresReadingStore } from '../../libs/outbox/src/store/index.js';
 import { serverVersion } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
-import { noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
+import { emitSteps, noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
 import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
 
@@ -87,6 +87,17 @@ describe('events that stand in the WAL alone until they are read', () => {
       const sequences = queued.filter(({ orderId }) => orderId === id).map(({ sequence }) => sequence);
       expect(sequences).toEqual(Array.from({ length: 20 }, (_, index) => index + 1));
     }
+  });
+
+  it('are replayed by sequence when their transactions committed in reverse order', async () => {
+    await app.dataSource.transaction(async (manager) => {
+      await app.outbox.emit(manager, step('a', 2));
+      await emit(step('a', 1));
+    });
+    await hasQueued(app, 2);
+    await app.dispatcher.drain();
+    await app.module.get(ReplayService).replay({ aggregateId: 'a' }, CHANGE);
+    expect((await queuedSteps(app)).map(({ sequence }) => sequence)).toEqual([1, 2]);
   });
 
   it('are stored once, each of 2,000 in one transaction, although the reader ends in the middle of it', async () => {
@@ -223,6 +234,35 @@ describe('an application that is to have no rows', () => {
     await reader.module.close();
     await closeWalApp(app);
   });
+
+  it.each(['missing', 'ahead of the tables'])(
+    'writes rows while the slot is %s, and loses none',
+    { timeout: 90_000 },
+    async (fault) => {
+      const app = await startOutboxApp();
+      let reader = await startWalApp({ database: app.database });
+      try {
+        await reader.module.get(RelayService).switchTo('wal-only', CHANGE);
+        await emitSteps(app, 'a', 1);
+        await hasQueued(app, 1);
+        await reader.module.close();
+        const { slot } = await relayRow(app);
+        await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
+        if (fault !== 'missing')
+          await app.database.query("select pg_create_logical_replication_slot($1, 'pgoutput')", [slot]);
+        for (let number = 2; number <= 11; number += 1) await emitSteps(app, 'a', number);
+        reader = await startWalApp({ database: app.database, outbox: { relay: 'wal-only' } });
+        await emitSteps(app, 'a', 12);
+        await hasQueued(app, 12);
+        const inOrder = Array.from({ length: 12 }, (_, index) => ({ step: index + 1, sequence: index + 1 }));
+        expect(await queuedSteps(app)).toMatchObject(inOrder);
+        expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(10);
+      } finally {
+        await reader.module.close();
+        await closeWalApp(app);
+      }
+    },
+  );
 
   it('may not give the WAL up that holds the only copy of events', async () => {
     const refused = startOutboxApp({ outbox: { relay: 'wal-only', wal: { giveUpRetainedBytes: 1_000_000_000 } } });

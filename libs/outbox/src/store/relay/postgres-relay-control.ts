@@ -159,6 +159,8 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     // The new slot comes first: what is committed between it and the lock lies before the position, and is not read again.
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
       const state = await readRelay(client, this.names);
+      // A transaction that found no slot numbers its own rows, and must end before the reader numbers messages again.
+      if (state.relay === 'wal-only') await this.holdSenders(client);
       await this.holdEmitters(client);
       const unread = together(ahead, await queueUnread(client, this.names));
       if (state.relay !== 'wal-only') {

@@ -3,6 +3,11 @@ import { type OutboxNames, quoteIdentifier } from '../table-names.js';
 
 // What defines, locks and reads on; it cannot be prepared, unlike the statements in ../sql.
 
+/** The name of an outbox's slot, unique on the server. @param table an expression that yields the event log's name. */
+export function slotNameOf(table: string): string {
+  return `'outbox_' || left(encode(sha256(convert_to(current_database() || '.' || ${table}, 'UTF8')), 'hex'), 16)`;
+}
+
 /** Says nothing of rows that are changed or removed, and the name of the log for those of its partitions. */
 export function createPublicationSql(names: OutboxNames, name: string): string {
   return `create publication ${quoteIdentifier(name)} for table ${names.event} with (publish = 'insert', publish_via_partition_root = true)`;

@@ -20,13 +20,13 @@ export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coal
  * row would be seen as the caller's transaction sees it, which may have begun before a switch. It is looked at under the
  * lock of the log that an insert takes, so who holds that lock can change it between two emitters.
  *
- * In mode 3 events have no rows until they are read (send-events.sql.ts): then there are none here.
+ * In mode 3 events have no rows until they are read (send-events.sql.ts): then there are none here, unless `lastMode` is 3.
  */
-function relayAndInput(names: OutboxNames): string {
+function relayAndInput(names: OutboxNames, lastMode = 2): string {
   return `relay as materialized (
   select last_value::int as mode, last_value > 1 as reads_wal from ${names.relayMode}
 ), input as materialized (
-  ${EMITTED} and (select mode from relay) < 3
+  ${EMITTED} and (select mode from relay) <= ${lastMode}
 )`;
 }
 
@@ -65,7 +65,16 @@ ${ANSWER}`;
  * its event at once, and the one before it, of a writer that began later, would come out of the WAL behind it.
  */
 export function insertOrderedEventsSql(names: OutboxNames): string {
-  return `with ${relayAndInput(names)}, counted as materialized (
+  return insertOrdered(names, relayAndInput(names));
+}
+
+/** As insertOrderedEventsSql, in mode 3 too: without a usable slot, rows are the only safe place for events. */
+export function insertEventsWithoutSlotSql(names: OutboxNames): string {
+  return insertOrdered(names, relayAndInput(names, 3));
+}
+
+function insertOrdered(names: OutboxNames, input: string): string {
+  return `with ${input}, counted as materialized (
   insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, i.adds
   from input i where i.adds is not null

@@ -1,3 +1,5 @@
+import { slotNameOf } from '../relay/relay-ddl.js';
+
 /** Whether this server and role can have the WAL read; one row. */
 export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,
   current_setting('max_replication_slots')::int as max_slots, (select count(*) from pg_replication_slots)::int as slots,
@@ -19,7 +21,7 @@ export const FIND_SENDER_SQL = 'select active_pid from pg_replication_slots wher
 export const END_SENDER_SQL = 'select pg_terminate_backend(pid) from pg_stat_replication where pid = $1';
 
 /** A name for the slot that no other outbox of the server has, from the table $1: slots are the server's, not the database's. */
-export const NAME_SLOT_SQL = `select 'outbox_' || left(encode(sha256(convert_to(current_database() || '.' || $1, 'UTF8')), 'hex'), 16) as name`;
+export const NAME_SLOT_SQL = `select ${slotNameOf('$1')} as name`;
 
 /** Where the WAL ends, and when that is. */
 export const READ_WAL_END_SQL = 'select pg_current_wal_insert_lsn()::text as lsn, clock_timestamp() as at';

@@ -1,6 +1,10 @@
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from '../relay/event-message.js';
+import { slotNameOf } from '../relay/relay-ddl.js';
 import type { OutboxNames } from '../table-names.js';
 import { EMITTED } from './insert-events.sql.js';
+
+/** A slot that is still being created has no confirmed position. */
+const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
 
 /**
  * Writes no row: each of the events (as insert-events.sql.ts takes them) becomes a message of the transaction in the WAL,
@@ -11,14 +15,40 @@ import { EMITTED } from './insert-events.sql.js';
  * himself can change it between two emitters.
  *
  * Answers one row. `stored`: how many events were sent, either all or none. `mode`: of the relay; only 3 sends any.
+ *
+ * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
+ * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.
  */
 export function sendEventsSql(names: OutboxNames): string {
+  return sendIf(
+    names,
+    `select from pg_get_replication_slots() s
+    where s.slot_name = ${slotNameOf(literal(names.event))} and ${VALID_SLOT}
+      and (s.active_pid in (select pid from pg_stat_get_wal_senders()) or not ${mayReadRelay(names)})`,
+  );
+}
+
+/** As sendEventsSql, if the next reader will continue from the slot instead of replacing it. Reads the relay's row. */
+export function sendEventsToIdleSlotSql(names: OutboxNames): string {
+  return sendIf(
+    names,
+    `select from ${names.relay} r join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database()
+    where ${VALID_SLOT} and s.confirmed_flush_lsn <= r.position
+      and r.system_id = (select system_identifier from pg_control_system())::text`,
+  );
+}
+
+function mayReadRelay(names: OutboxNames): string {
+  return `has_table_privilege(${literal(names.relay)}, 'select')`;
+}
+
+function sendIf(names: OutboxNames, usableSlot: string): string {
   return `with sending as materialized (
   select pg_advisory_xact_lock_shared(hashtextextended(${literal(sendersOf(names))}, 0))
 ), relay as materialized (
   select case when count(*) > 0 then (select last_value::int from ${names.relayMode}) end as mode from sending
 ), input as materialized (
-  ${EMITTED} and (select mode from relay) = 3
+  ${EMITTED} and case when (select mode from relay) = 3 then exists (${usableSlot}) end
 ), sent as materialized (
   select pg_logical_emit_message(true, ${literal(eventPrefixOf(names))}, convert_to(row_to_json(m)::text, 'UTF8')) as lsn
   from (
@@ -27,7 +57,9 @@ export function sendEventsSql(names: OutboxNames): string {
     from input i order by i.place
   ) m
 )
-select count(lsn)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid from sent`;
+select count(lsn)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid,
+  count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay
+from sent`;
 }
 
 function literal(text: string): string {
