@@ -42,6 +42,7 @@ export class DispatcherEngine {
   ) {
     this.pool = new DispatcherPool(dataSource, {
       size: options.dispatcher.poolSize,
+      leaseMs: Math.min(...[...options.destinations.values()].map(({ leaseMs }) => leaseMs)),
       preparesStatements: options.preparesStatements,
       onIdleError: (error) => logger.warn(logLine('dispatcher connection lost', { error: describeError(error) })),
     });

@@ -18,7 +18,8 @@ export function relayHealthOf({ slotState, lost, reader, error, unreadBytes, ret
   if (slotState === 'lost') reasons.push(`the replication slot is lost: ${lost}`);
   if (reader === undefined) {
     reasons.push("nobody reads the WAL: does an application with `relay: 'wal'` run?");
-    if (error !== undefined) reasons.push(error);
   }
+  // A reader holds the lease while it tries to reconnect. Its first progress clears the error.
+  if (error !== undefined) reasons.push(error);
   return { status: reasons.length === 0 ? 'up' : 'down', reasons, reader, unreadBytes, retainedBytes };
 }

@@ -39,6 +39,14 @@ const STATEMENT_TIMEOUT_MS = 30_000;
 export const SESSION_SETTINGS = `set plan_cache_mode = force_generic_plan; set enable_seqscan = off; set enable_bitmapscan = off;
 set enable_hashjoin = off; set enable_mergejoin = off; set jit = off; set default_transaction_isolation = 'read committed'`;
 
+/**
+ * A backend that received only a part of a statement holds locks without being idle. Keepalives end it if the peer is
+ * gone; `transaction_timeout` (PostgreSQL 17) also ends it if the peer is only frozen.
+ */
+const SESSION_DEADLINES = `set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives_count = 5;
+set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
+select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
+
 const isSaidByItsStatements = (): undefined => undefined;
 
 /**
@@ -47,6 +55,7 @@ const isSaidByItsStatements = (): undefined => undefined;
  */
 export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly pool: PgPool;
+  private readonly leaseMs: number | undefined;
   /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
   private readonly direct = new WeakSet<PooledClient>();
 
@@ -54,10 +63,13 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     dataSource: DataSource,
     {
       size,
+      leaseMs,
       preparesStatements,
       onIdleError,
     }: {
       readonly size: number;
+      /** The shortest lease of any destination. */
+      readonly leaseMs?: number;
       /** Whether a connection that reaches PostgreSQL itself is taken for a session that keeps what was prepared. */
       readonly preparesStatements: boolean;
       /** Told when an idle connection is lost; without a listener the process would end. */
@@ -70,6 +82,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
         'the DataSource of the outbox is not initialized or not PostgreSQL. Give it an initialized PostgreSQL DataSource.',
       );
     }
+    this.leaseMs = leaseMs;
     const source = master.options;
     const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;
     this.pool = new Pool({
@@ -105,7 +118,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     client.on('error', isSaidByItsStatements);
     let hasFailed = true;
     try {
-      const results = await runSteps(client, steps, { isPrepared: this.direct.has(client) });
+      const results = await runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.leaseMs });
       hasFailed = false;
       return results;
     } finally {
@@ -121,7 +134,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
 
   private async settle(client: PooledClient): Promise<void> {
     if (await detectPooler(client)) return;
-    await client.query(SESSION_SETTINGS);
+    await client.query(`${SESSION_SETTINGS}; ${SESSION_DEADLINES}`);
     this.direct.add(client);
   }
 }

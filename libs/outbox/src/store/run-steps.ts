@@ -21,10 +21,8 @@ export interface StepAnswer {
   readonly rowCount: number | null;
 }
 
-const BEGIN = 'begin isolation level read committed';
-
-/** Where a process could stop between two statements, its locks must not outlive it by more than this. */
-const BEGIN_ONE_BY_ONE = `${BEGIN}; set local idle_in_transaction_session_timeout = '10s'`;
+/** The process or the network can stop before COMMIT, even in a pipeline. The server then frees the locks after this time. */
+const LONGEST_IDLE_MS = 10_000;
 
 const asText = (text: string): string => text;
 const AS_TEXT = { getTypeParser: () => asText };
@@ -33,32 +31,38 @@ const AS_TEXT = { getTypeParser: () => asText };
  * Runs the steps on one connection: a single one as it is, several in a transaction, all sent at once if the client can.
  *
  * @param isPrepared false where the session may be another one the next time, as behind a pooler.
+ * @param leaseMs the transaction's locks must not outlive a lease.
  * @throws the error of the first step that failed; then the connection must not be used any more.
  */
 export async function runSteps(
   client: StepClient,
   steps: readonly Step[],
-  { isPrepared }: { readonly isPrepared: boolean },
+  { isPrepared, leaseMs = LONGEST_IDLE_MS }: { readonly isPrepared: boolean; readonly leaseMs?: number },
 ): Promise<readonly StepResult[]> {
   const queries = steps.map(({ statement, values }): StepQuery => {
     const name = isPrepared ? statement.name : undefined;
     return { name, text: statement.text, values: [...values], rowMode: 'array', types: AS_TEXT };
   });
-  return (await answersTo(client, queries)).map(({ rows, rowCount }) => ({
+  return (await answersTo(client, queries, Math.min(leaseMs, LONGEST_IDLE_MS))).map(({ rows, rowCount }) => ({
     rows: rows as readonly TextRow[], // by its mode and types above
     count: rowCount ?? 0,
   }));
 }
 
-async function answersTo(client: StepClient, queries: readonly StepQuery[]): Promise<readonly StepAnswer[]> {
+async function answersTo(
+  client: StepClient,
+  queries: readonly StepQuery[],
+  idleMs: number,
+): Promise<readonly StepAnswer[]> {
   if (queries.length === 1) return inTurn(client, queries);
+  const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}`;
   if (client.pipeline !== true) {
-    await client.query(BEGIN_ONE_BY_ONE);
+    await client.query(begin);
     const answers = await inTurn(client, queries);
     await client.query('commit');
     return answers;
   }
-  const answers = await allOf([BEGIN, ...queries, 'commit'].map((query) => client.query(query)));
+  const answers = await allOf([begin, ...queries, 'commit'].map((query) => client.query(query)));
   return answers.slice(1, -1);
 }
 

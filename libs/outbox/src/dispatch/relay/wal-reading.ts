@@ -72,7 +72,7 @@ export class WalReading {
       const { slot, position } = this.reading;
       this.stream = await WalStream.open(
         this.parts.dataSource,
-        { slot, position, connection: this.parts.connection },
+        { slot, position, connection: this.parts.connection, timeoutMs: this.parts.leaseMs },
         {
           onChange: (change, state) => this.inTurn(() => this.reader.read(change, state)),
           onIdle: (lsn) => {

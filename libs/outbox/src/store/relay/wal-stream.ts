@@ -1,5 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError, describeError } from '../../errors/index.js';
+import { waitFor } from '../../runtime/index.js';
 import { sqlStateOf } from '../sql-state.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';
 
@@ -23,6 +24,8 @@ export interface WalStreamOptions {
   readonly position: Lsn;
   /** Of a connection that reaches PostgreSQL itself, when that of the DataSource does not. */
   readonly connection: string | undefined;
+  /** The connection counts as dead when the server sends nothing for this long. */
+  readonly timeoutMs: number;
 }
 
 interface PoolWithOptions {
@@ -32,8 +35,10 @@ interface PoolWithOptions {
 type Packet = typeof import('pg-logical-replication');
 type Service = InstanceType<Packet['LogicalReplicationService']>;
 
-/** No message for so long means that the connection is dead; the server speaks at half of its own limit, and when asked. */
+/** Each ping requests a reply, so a working connection is never silent for long. */
 const PING_EVERY_MS = 5000;
+const PINGS_PER_TIMEOUT = 6;
+const CLOSE_WITHIN_MS = 2000;
 const PROTOCOL_VIOLATION = '08P01';
 const UNDEFINED_OBJECT = '42704';
 
@@ -45,6 +50,7 @@ export class WalStream {
   private confirmed: Lsn;
   private received = 0;
   private told = 0;
+  private silentMs = 0;
   private end: (reason: unknown) => void = () => undefined;
   private pings: NodeJS.Timeout | undefined;
 
@@ -66,7 +72,9 @@ export class WalStream {
    */
   static async open(dataSource: DataSource, options: WalStreamOptions, listener: WalListener): Promise<WalStream> {
     const { LogicalReplicationService, PgoutputPlugin } = await importClient();
-    const service = new LogicalReplicationService(connectionOf(dataSource, options.connection), {
+    const { timeoutMs } = options;
+    const connection = { ...connectionOf(dataSource, options.connection), connectionTimeoutMillis: timeoutMs };
+    const service = new LogicalReplicationService(connection, {
       // Confirmed is what is in the queue, and nothing else; the package would confirm what it has received.
       acknowledge: { auto: false, timeoutSeconds: 0 },
       flowControl: { enabled: true },
@@ -78,10 +86,18 @@ export class WalStream {
     // of a message lies in the buffer of the connection, which is written to again while that message waits.
     plugin.parse = (buffer: Buffer) => {
       stream.received += 1;
+      stream.silentMs = 0;
       const message = parse(buffer);
       return message.tag === 'message' ? { ...message, content: Uint8Array.from(message.content) } : message;
     };
+    const start = plugin.start.bind(plugin);
+    // While it decodes a large transaction, the server replies only once in half of its own timeout.
+    plugin.start = async (client, slot, lsn) => {
+      await client.query(`set wal_sender_timeout = ${timeoutMs}`);
+      return start(client, slot, lsn);
+    };
     stream.listen(listener);
+    stream.watch(timeoutMs);
     const started = new Promise<void>((resolve) => service.once('start', () => resolve()));
     const subscription = service.subscribe(plugin, options.slot, lsnText(options.position)).then(
       () => new Error('the server has ended the replication'),
@@ -93,7 +109,6 @@ export class WalStream {
       await stream.close();
       throw failure;
     }
-    stream.pings = setInterval(() => stream.report(), PING_EVERY_MS);
     return stream;
   }
 
@@ -107,11 +122,21 @@ export class WalStream {
   async close(): Promise<void> {
     clearInterval(this.pings);
     this.end(undefined);
-    try {
-      await this.service.destroy();
-    } catch {
-      // It broke meanwhile, and has nothing to end.
-    }
+    const closed = new AbortController();
+    const stopWaiting = (): void => closed.abort();
+    this.service.destroy().then(stopWaiting, stopWaiting);
+    await waitFor(CLOSE_WITHIN_MS, closed.signal);
+  }
+
+  /** Counts intervals instead of reading the clock, so that a blocked event loop is not mistaken for silence. */
+  private watch(timeoutMs: number): void {
+    const intervalMs = Math.min(PING_EVERY_MS, Math.ceil(timeoutMs / PINGS_PER_TIMEOUT));
+    this.pings = setInterval(() => {
+      // The socket is paused while changes wait for the listener.
+      this.silentMs = this.received === this.told ? this.silentMs + intervalMs : 0;
+      if (this.silentMs < timeoutMs) this.report({ requestsReply: true });
+      else this.end(new Error(`the replication connection received nothing for ${timeoutMs} ms`));
+    }, intervalMs);
   }
 
   private listen({ onChange, onIdle }: WalListener): void {
@@ -123,14 +148,15 @@ export class WalStream {
       this.told += 1;
     });
     this.service.on('heartbeat', (lsn: string, _time: number, shouldRespond: boolean) => {
+      this.silentMs = 0;
       if (this.received === this.told) onIdle(parseLsn(lsn));
       if (shouldRespond) this.report();
     });
   }
 
   /** The package adds one, because it thinks of the last byte that was read. A commit that begins at the position was not. */
-  private report(): void {
-    if (this.confirmed > 0n) void this.service.acknowledge(lsnText(this.confirmed - 1n));
+  private report({ requestsReply = false } = {}): void {
+    if (this.confirmed > 0n) void this.service.acknowledge(lsnText(this.confirmed - 1n), requestsReply);
   }
 }
 

@@ -39,6 +39,9 @@ export const relayReaderCheck: Check = {
         `Start an application with \`relay: '${needed}'\`${relay === 'wal-only' ? '' : ', or let the events be polled: `outbox relay switch poll`'}.`,
       );
     }
+    if (error !== undefined) {
+      return problem(`${reader} cannot read the WAL (${error})`, 'Check its replication connection and its log.');
+    }
     if (options !== undefined && retainedBytes >= options.wal.warnRetainedBytes) {
       return warning(
         `the slot ${slot} holds ${bytesInWords(retainedBytes)} of WAL back`,
