@@ -9,6 +9,7 @@ import {
   refuseUnverifiableRoutes,
   warnAboutBodyParser,
 } from './inbox/index.js';
+import { checkInboxAtStart, examinedAt, examinedInbox } from './ops/index.js';
 import { ensureSchema, type InboxDatabase } from './store/index.js';
 import type { InboxTelemetry } from './telemetry/index.js';
 
@@ -35,5 +36,6 @@ export class InboxStarter implements OnModuleInit {
     refuseUnsafeServers(this.modules, this.handlers.subscribed);
     refuseUnsafeSubscribers(this.modules, this.handlers.subscribed);
     await ensureSchema(this.dataSource, this.database.component, this.options.migrate);
+    await checkInboxAtStart(examinedAt(this.dataSource, undefined, examinedInbox(this.database, this.options)));
   }
 }

@@ -3,6 +3,7 @@ import { type ResolvedOptions, resolveOptions, resolveSchema, resolveTables } fr
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../inbox/index.js';
 import { schemaVerdict } from '../ops/index.js';
 import {
+  DatabaseInspection,
   type InboxDatabase,
   inboxDatabaseOf,
   type OutboxNames,
@@ -15,6 +16,7 @@ import { Failure, UsageError } from './cli-error.js';
 import { connect } from './configuration/connect.js';
 import { loadConfig } from './configuration/load-config.js';
 import type { OutboxConfig } from './configuration/outbox-config.js';
+import { withUrl } from './configuration/with-url.js';
 import { type OutboxServices, outboxServices } from './services.js';
 import type { Terminal } from './terminal.js';
 
@@ -42,10 +44,9 @@ export class Session {
 
   /** @throws UsageError when nobody says where the database is. */
   get connectionOptions(): DataSourceOptions {
-    const { dataSource } = this.config ?? {};
-    const configured = dataSource && ('options' in dataSource ? dataSource.options : dataSource);
-    if (this.given.url !== undefined) return { ...(configured as object), type: 'postgres', url: this.given.url };
-    if (configured !== undefined) return configured as DataSourceOptions;
+    const { configured } = this;
+    if (this.given.url !== undefined) return withUrl(configured, this.given.url);
+    if (configured !== undefined) return configured;
     const url = this.terminal.env.DATABASE_URL;
     if (url) return { type: 'postgres', url };
     throw new UsageError(
@@ -125,9 +126,30 @@ export class Session {
     return this.dataSource();
   }
 
+  /** For commands that start the application, which ignores `--url`. @throws UsageError when the two databases differ. */
+  async requireConfiguredDatabase(): Promise<void> {
+    if (this.given.url === undefined || this.configured === undefined) return;
+    const chosen = await new DatabaseInspection(await this.dataSource()).identity();
+    const own = await connect(this.configured);
+    try {
+      if (own.options.type === 'postgres' && (await new DatabaseInspection(own).identity()) === chosen) return;
+    } finally {
+      await own.destroy();
+    }
+    throw new UsageError(
+      'this command starts the application, which uses a different database than --url. Use a configuration file for that database. Nothing was changed.',
+    );
+  }
+
   async end(): Promise<void> {
     await this.services?.settle();
     await this.opened?.destroy();
+  }
+
+  private get configured(): DataSourceOptions | undefined {
+    const { dataSource } = this.config ?? {};
+    // SQL Server's options have a member named `options` too, so the check does not narrow the type.
+    return (dataSource && 'options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions | undefined;
   }
 
   private get chosenSchema(): { readonly schema?: string } {

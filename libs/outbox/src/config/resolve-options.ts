@@ -33,6 +33,7 @@ export function resolveOptions(options: OutboxModuleOptions): ResolvedOptions {
     destinations,
     routes: resolveRoutes(options.routes ?? [], new Set(destinations.keys())),
     schema: resolveSchema(options.schema),
+    usesDefaultSchema: options.schema === undefined,
     tables: resolveTables(options.tables),
     migrate: oneOf('migrate', options.migrate ?? 'verify', ['verify', 'auto', 'off']),
     startUpChecks: oneOf('startUpChecks', options.startUpChecks ?? 'warn', ['warn', 'refuse', 'off']),

@@ -40,6 +40,8 @@ export interface ResolvedOptions {
   readonly destinations: ReadonlyMap<string, ResolvedDestination>;
   readonly routes: RouteTable;
   readonly schema: string;
+  /** True when the `schema` option is not set. */
+  readonly usesDefaultSchema: boolean;
   readonly tables: Required<OutboxTableOptions>;
   readonly migrate: MigrateMode;
   readonly startUpChecks: StartUpChecks;

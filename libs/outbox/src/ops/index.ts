@@ -5,6 +5,7 @@ export { DestinationService } from './destination.service.js';
 export {
   bytesInWords,
   checkAtStart,
+  checkInboxAtStart,
   type DebeziumPlace,
   diagnose,
   durationInWords,
@@ -12,6 +13,7 @@ export {
   type ExaminedInbox,
   type ExaminedOutbox,
   examinedAt,
+  examinedInbox,
   type Finding,
   schemaVerdict,
 } from './doctor/index.js';

@@ -11,6 +11,7 @@ import { readConnectionsSql } from './sql/read-connections.sql.js';
 import { readDurabilitySql } from './sql/read-durability.sql.js';
 import { readIndexesSql } from './sql/read-indexes.sql.js';
 import { readRelaySurroundingsSql } from './sql/read-relay-surroundings.sql.js';
+import { READ_SESSION_SQL } from './sql/read-session.sql.js';
 import { readVacuumSql } from './sql/read-vacuum.sql.js';
 import { NAME_SLOT_SQL } from './sql/replication-slot.sql.js';
 import type { OutboxNames } from './table-names.js';
@@ -58,6 +59,18 @@ export class DatabaseInspection {
 
   async clock(): Promise<Date> {
     return (await this.one<{ now: Date }>(readClockSql())).now;
+  }
+
+  /** Equal for two connections to the same database, whatever address they use. */
+  async identity(): Promise<string> {
+    return (await this.one<{ identity: string }>(READ_SESSION_SQL)).identity;
+  }
+
+  /** The schema of the application's own tables; null if there is none, as on SQLite. */
+  async applicationSchema(): Promise<string | null> {
+    const { options } = this.dataSource;
+    if (options.type !== 'postgres') return null;
+    return options.schema || (await this.one<{ schema: string | null }>(READ_SESSION_SQL)).schema;
   }
 
   /** `used` counts those of all databases. */

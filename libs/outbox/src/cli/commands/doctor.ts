@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import { ConfigurationError } from '../../errors/index.js';
-import { type DebeziumPlace, diagnose, type ExaminedInbox, examinedAt, type Finding } from '../../ops/index.js';
-import { applicationPoolSize, resolveInboxNames } from '../../store/index.js';
+import { type DebeziumPlace, diagnose, examinedAt, examinedInbox, type Finding } from '../../ops/index.js';
+import { applicationPoolSize } from '../../store/index.js';
 import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
 import { addCommand, type Call, type Shelf } from '../command.js';
@@ -77,22 +77,12 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
           ...(options && { options }),
         }
       : undefined,
-    inboxOptions && (await examinedInbox(session, inboxOptions)),
+    inboxOptions && examinedInbox(await session.inboxDatabase(), inboxOptions),
     debezium,
   );
   // Of the application, not of this command.
   const checked = await diagnose({ ...examined, applicationPoolSize: applicationPoolSize(session.connectionOptions) });
   return [...wrong, ...checked];
-}
-
-async function examinedInbox(
-  session: Session,
-  { tables, dedupeWindowMs, longestRedeliveryMs }: NonNullable<Session['inboxOptions']>,
-): Promise<ExaminedInbox> {
-  const { component, failed } = await session.inboxDatabase();
-  const names = resolveInboxNames(tables);
-  const indexes = ['processed_at', 'failed_at'].map((suffix) => `${names.schema}.${names.index(suffix)}`);
-  return { component, failed, indexes, dedupeWindowMs, longestRedeliveryMs };
 }
 
 function inWords(findings: readonly Finding[]): string {

@@ -54,6 +54,7 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
       'redriving calls the handlers of the application. Give the configuration "app", a function that starts it. Nothing was changed.',
     );
   }
+  await session.requireConfiguredDatabase();
   const { filter, count } = await selected(call);
   const says = `Process ${counted(count, 'parked message')} now.`;
   return approved({ says, data: { selected: count } }, options, terminal, async () => {

@@ -2,9 +2,11 @@ import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
+import { defaultSchemaCheck } from './checks/default-schema.js';
 import { START_UP_CHECKS } from './checks/index.js';
 import { examine } from './examine.js';
 import type { Examined } from './examined.js';
+import type { Finding } from './finding.js';
 
 /**
  * Says at start what is wrong with this configuration on this database.
@@ -23,6 +25,15 @@ export async function checkAtStart(
       `the start-up check "${refused.check}" found a problem: ${refused.found}. ${refused.advice} To start all the same, set startUpChecks: 'warn'.`,
     );
   }
+  logFindings(findings);
+}
+
+/** The startup check of an inbox. It only warns. */
+export async function checkInboxAtStart(examined: Examined): Promise<void> {
+  logFindings(await examine(examined, [defaultSchemaCheck]));
+}
+
+function logFindings(findings: readonly Finding[]): void {
   const logger = new Logger('OutboxDoctor');
   for (const { check, status, found, advice } of findings) {
     if (status !== 'ok') logger.warn(logLine(`start-up check found a ${status}`, { check, found, advice }));

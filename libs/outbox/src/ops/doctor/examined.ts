@@ -37,6 +37,8 @@ export interface ExaminedInbox {
   readonly component: SchemaComponent;
   /** Quoted and qualified. */
   readonly indexes: readonly string[];
+  /** True when the `schema` option is not set. */
+  readonly usesDefaultSchema?: boolean;
   readonly failed: FailedMessageStore;
   readonly dedupeWindowMs: number;
   readonly longestRedeliveryMs: number;

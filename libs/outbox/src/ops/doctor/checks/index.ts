@@ -9,6 +9,7 @@ import { debeziumRoleCheck } from './debezium-role.js';
 import { debeziumServerCheck } from './debezium-server.js';
 import { debeziumSlotCheck } from './debezium-slot.js';
 import { dedupeWindowCheck } from './dedupe-window.js';
+import { defaultSchemaCheck } from './default-schema.js';
 import { durabilityCheck } from './durability.js';
 import { inboxSchemaCheck } from './inbox-schema.js';
 import { indexesCheck } from './indexes.js';
@@ -31,6 +32,7 @@ export const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCh
 
 /** Of tables that are there, in the order in which they are worth reading. */
 export const TABLE_CHECKS: readonly Check[] = [
+  defaultSchemaCheck,
   indexesCheck,
   leaseCheck,
   dedupeWindowCheck,

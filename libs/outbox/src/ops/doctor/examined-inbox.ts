@@ -1,0 +1,19 @@
+import type { ResolvedInboxOptions } from '../../inbox/index.js';
+import { type InboxDatabase, resolveInboxNames } from '../../store/index.js';
+import type { ExaminedInbox } from './examined.js';
+
+export function examinedInbox(
+  { component, failed }: InboxDatabase,
+  { tables, dedupeWindowMs, longestRedeliveryMs }: ResolvedInboxOptions,
+): ExaminedInbox {
+  const names = resolveInboxNames(tables);
+  const indexes = ['processed_at', 'failed_at'].map((suffix) => `${names.schema}.${names.index(suffix)}`);
+  return {
+    component,
+    failed,
+    indexes,
+    dedupeWindowMs,
+    longestRedeliveryMs,
+    usesDefaultSchema: tables.schema === undefined,
+  };
+}

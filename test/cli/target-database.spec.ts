@@ -1,0 +1,83 @@
+import { randomUUID } from 'node:crypto';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Logger } from '@nestjs/common';
+import { InboxModule } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createMigratedDatabase, createTestDatabase, type TestDatabase } from '../support/database.js';
+import { Order, startOutboxApp } from '../support/outbox-app.js';
+import { outboxHere } from './outbox-cli.js';
+
+let database: TestDatabase;
+let folder: string;
+beforeAll(async () => {
+  database = await createMigratedDatabase();
+  await database.query('create schema billing');
+  folder = await mkdtemp(join(tmpdir(), 'outbox-target-'));
+});
+afterEach(() => vi.restoreAllMocks());
+afterAll(async () => {
+  await database.drop();
+  await rm(folder, { recursive: true });
+});
+
+async function configOption(dataSource: object): Promise<string> {
+  const file = join(folder, `${randomUUID()}.mjs`);
+  const options = JSON.stringify({ type: 'postgres', ...dataSource });
+  await writeFile(file, `export default { dataSource: ${options}, app: () => Promise.reject(new Error('started')) };`);
+  return `--config=${file}`;
+}
+
+describe('--url', () => {
+  it.each<[string, (url: string) => object]>([
+    ['replication', (url) => ({ replication: { master: { url }, slaves: [{ url }] } })],
+    ['extra.connectionString', (url) => ({ extra: { connectionString: url } })],
+  ])('overrides %s in the configuration file', async (_, optionsFor) => {
+    const other = await createTestDatabase();
+    onTestFinished(() => other.drop());
+    await outboxHere(['migrate', '--yes', await configOption(optionsFor(database.url)), '--url', other.url]);
+    expect(await other.query('select from outbox_event')).toEqual([]);
+  });
+
+  it('does not let inbox redrive start an application that uses another database', async () => {
+    const other = await createMigratedDatabase();
+    onTestFinished(() => other.drop());
+    const redrive = ['inbox', 'redrive', '--all', '--yes', await configOption({ url: database.url }), '--url'];
+    expect((await outboxHere([...redrive, other.url])).err).toContain('different database');
+    expect((await outboxHere([...redrive, database.url])).err).toContain('no parked message');
+  });
+});
+
+describe.each([
+  ["TypeORM's schema option", { schema: 'billing' }],
+  ['search_path', { extra: { options: '-c search_path=billing' } }],
+])('an application that is separated by %s', (_, separation) => {
+  async function startupWarnings(chosen: { schema?: string }): Promise<string[]> {
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const dataSource = await new DataSource({
+      type: 'postgres',
+      url: database.url,
+      entities: [Order],
+      ...separation,
+    }).initialize();
+    const imports = [InboxModule.forRoot({ allowUnsigned: true, ...chosen })];
+    const app = await startOutboxApp({ database, dataSource, outbox: chosen, imports });
+    await app.close();
+    return warn.mock.calls.map(([line]) => String(line)).filter((line) => line.includes("schema: 'billing'"));
+  }
+
+  it('is warned at startup that outbox and inbox use public', async () => {
+    expect(await startupWarnings({})).toHaveLength(2);
+  });
+
+  it('is not warned when it chose public', async () => {
+    expect(await startupWarnings({ schema: 'public' })).toEqual([]);
+  });
+
+  it('gets a doctor finding that names the fix', async () => {
+    const { out } = await outboxHere(['doctor', await configOption({ url: database.url, ...separation })]);
+    expect(out).toContain("schema: 'billing'");
+  });
+});
