@@ -30,9 +30,9 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
 
 /**
  * Runs the method in one transaction with the event it states. Joins the transaction that is there already (ambient,
- * an enclosing `dataSource.transaction()`,
- * or an active EntityManager among the arguments), else opens one; injected repositories take part in it. If the method
- * throws, nothing is stored and the same error reaches the caller. Several decorators on one method: several events.
+ * an enclosing `dataSource.transaction()`, or an active EntityManager among the arguments), else opens one; injected
+ * repositories take part in it. If the method throws, nothing is stored and the same error reaches the caller. Several
+ * decorators on one method: several events.
  *
  * The method must return a promise. Refused while the class is defined: anything but an instance method.
  *
