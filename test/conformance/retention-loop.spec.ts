@@ -88,7 +88,7 @@ describe('retention by itself', () => {
     await eventually(() =>
       expect(said.some((line) => line.startsWith('error: retention failed, trying again'))).toBe(true),
     );
-    const attempts = vi.spyOn(app.dataSource, 'transaction');
+    const attempts = vi.spyOn(app.dataSource, 'createQueryRunner');
     await eventually(() => expect(attempts.mock.calls.length).toBeGreaterThan(2));
     await database.query('alter table gone rename to outbox_delivery_archive');
     await eventually(() => expect(said).toContain('log: retention works again'));
