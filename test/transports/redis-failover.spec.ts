@@ -76,6 +76,15 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     expect((await replica.client.xrange(STREAM, '-', '+')).flat(2)).toContain(event.envelope.id);
   });
 
+  it('warns about the settings that can lose an acknowledged entry, and only about those', async () => {
+    const log = captureLog();
+    const { primary } = await startPair('redis');
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, minReplicas: 1 })), [1]);
+    expect(log()).toBe('');
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, maxLength: 10 })), [2]);
+    await expect.poll(log, PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
+  });
+
   it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {
     const seed = attach(await startRedisCluster());
     // A replication client is a replica as far as WAIT is concerned. Only the seed node gets one.

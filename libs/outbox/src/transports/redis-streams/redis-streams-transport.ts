@@ -17,6 +17,7 @@ import {
   type ResolvedRedisStreamsOptions,
   resolveRedisStreamsOptions,
 } from './redis-streams-transport-options.js';
+import { warnAboutLoss } from './warn-about-loss.js';
 
 const REPLICATION_TIMEOUT_MS = 2000;
 
@@ -43,6 +44,7 @@ export class RedisStreamsTransport implements Transport {
   readonly #link: Link<StreamClient>;
   /** Why a connection was discarded. The calls that this interrupts share the outcome, and so spend no attempt. */
   readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
+  #warned: Promise<void> | undefined;
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
   constructor(options: RedisStreamsTransportOptions) {
@@ -76,7 +78,9 @@ export class RedisStreamsTransport implements Transport {
     const client = this.#options.createClient() as StreamClient; // knows the script by the next line
     client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
     client.on('close', () => this.#link.discard(client));
-    return openClient(client);
+    await openClient(client);
+    this.#warned ??= warnAboutLoss(client, this.#options);
+    return client;
   }
 
   #messageOf(event: OutgoingEvent): StreamMessage | Dead {
