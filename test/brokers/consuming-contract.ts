@@ -57,6 +57,13 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       expect(calls).toEqual([1]);
     });
 
+    it('finds the handler of a CloudEvent inside the packet of a Nest client', async () => {
+      const packet = { pattern: 'orders', data: { specversion: '1.0', type: 'order.placed' } };
+      await queue.publishRaw(JSON.stringify(packet));
+      const calls = await consume(create());
+      await expect.poll(() => calls, PATIENT).toEqual([packet]);
+    });
+
     it('leaves messages without a type in the broker, logs them, and continues', async () => {
       await queue.publishRaw('not JSON');
       await queue.publishRaw('{"specversion":"1.0","type":""}');

@@ -1,38 +1,36 @@
 import { SQS } from '@aws-sdk/client-sqs';
 import { ACCOUNT } from '../../processes/broker-choice.js';
-import { SQS_EMULATORS } from '../../support/sqs-emulators.js';
+import { mayLackElasticmq, startElasticmq } from '../../support/sqs-emulators.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
 import { cutConnections } from './cut-connections.js';
 import { describeOver, REDELIVERY_LIMIT } from './scene.js';
 
-for (const { name, mayLack, start } of SQS_EMULATORS) {
-  describeOver(`an SQS FIFO queue (${name})`, {
-    fault: 'all connections cut',
-    isSkipped: mayLack,
-    keepsOrder: true,
-    async open() {
-      const server = await start();
-      const proxy = await startTcpProxy(server.url);
-      return {
-        env: {
-          PAGE: 'sqs',
-          SQS_QUEUE_URL: await createQueue(proxy.through(server.url)),
-          AWS_ENDPOINT_URL: proxy.through(server.url),
-          AWS_REGION: ACCOUNT.region,
-          AWS_ACCESS_KEY_ID: ACCOUNT.credentials.accessKeyId,
-          AWS_SECRET_ACCESS_KEY: ACCOUNT.credentials.secretAccessKey,
-          AWS_EC2_METADATA_DISABLED: 'true',
-        },
-        // The emulators keep their queues in memory, so they cannot be restarted.
-        interrupt: () => cutConnections(proxy),
-        async close() {
-          await proxy.close();
-          await server.stop();
-        },
-      };
-    },
-  });
-}
+describeOver('an SQS FIFO queue (ElasticMQ)', {
+  fault: 'all connections cut',
+  isSkipped: mayLackElasticmq,
+  keepsOrder: true,
+  async open() {
+    const server = await startElasticmq();
+    const proxy = await startTcpProxy(server.url);
+    return {
+      env: {
+        PAGE: 'sqs',
+        SQS_QUEUE_URL: proxy.through(await createQueue(server.url)),
+        AWS_ENDPOINT_URL: proxy.through(server.url),
+        AWS_REGION: ACCOUNT.region,
+        AWS_ACCESS_KEY_ID: ACCOUNT.credentials.accessKeyId,
+        AWS_SECRET_ACCESS_KEY: ACCOUNT.credentials.secretAccessKey,
+        AWS_EC2_METADATA_DISABLED: 'true',
+      },
+      // ElasticMQ keeps its queues in memory, so it cannot be restarted.
+      interrupt: () => cutConnections(proxy),
+      async close() {
+        await proxy.close();
+        await server.stop();
+      },
+    };
+  },
+});
 
 async function createQueue(endpoint: string): Promise<string> {
   const sqs = new SQS({ ...ACCOUNT, endpoint, useQueueUrlAsEndpoint: false });

@@ -1,3 +1,4 @@
+import { declaredType } from '../../event/index.js';
 import type { ConsumedMessage } from './message-context.js';
 import type { ReadMessage } from './message-server.js';
 
@@ -7,13 +8,18 @@ import type { ReadMessage } from './message-server.js';
  *
  * @param typeHeader as the broker's headers say it.
  */
-export function readParts({ body }: ConsumedMessage, typeHeader: string | undefined, place: string): ReadMessage {
+export function readParts(
+  { body, headers }: ConsumedMessage,
+  typeHeader: string | undefined,
+  place: string,
+): ReadMessage {
   const type = nonBlank(typeHeader);
   const parsed = parse(body);
   const structured = typeOf(parsed);
-  const patterns = [type, structured, place].filter((one) => one !== undefined);
+  const declared = type ?? declaredType(headers, parsed);
+  const patterns = [type, structured, place, declared].filter((one) => one !== undefined);
   return {
-    isEvent: type !== undefined || structured !== undefined,
+    isEvent: declared !== undefined,
     patterns: [...patterns, 'unreadable'],
     data: type === undefined && structured !== undefined ? dataOf(parsed) : parsed,
   };
