@@ -35,7 +35,7 @@ const ROOMS = {
 /** Client libraries that a user installs, or loads, only for the transport that needs them. */
 const TRANSPORT_CLIENTS = {
   http: 'undici',
-  kafka: 'kafkajs',
+  kafka: 'kafkajs|@platformatic/kafka',
   rabbitmq: 'amqplib|amqp-connection-manager',
   'redis-streams': 'ioredis',
   nats: '@nats-io/[^/]+',

@@ -22,7 +22,7 @@ describeInboxOver(
       admin = kafka.admin();
       producer = kafka.producer();
       await Promise.all([admin.connect(), producer.connect()]);
-      await admin.fetchTopicMetadata({ topics: TOPICS }); // makes them
+      await cluster.createTopics(TOPICS);
       transport = new KafkaTransport({ kafka: { brokers: cluster.brokers } });
       return {
         transport: Transport.KAFKA,

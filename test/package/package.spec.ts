@@ -23,7 +23,7 @@ const UNPACKED = join(FOLDER, 'node_modules/nestjs-transactional-outbox');
 /** The optional peers of each subpath that is for them. */
 const CLIENTS = {
   './health': ['@nestjs/terminus'],
-  './kafka': ['kafkajs'],
+  './kafka/platformatic': ['@platformatic/kafka'],
   './nats': ['@nats-io/jetstream', '@nats-io/transport-node'],
   './nats/server': ['@nats-io/jetstream', '@nats-io/transport-node', '@nestjs/microservices'],
   './rabbitmq': ['amqplib'],

@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * left to do; vitest's own memory of the last run does not survive an installation.
  */
 const LONGEST = [
+  'test/faults/kafka-under-load.spec.ts',
   'test/e2e/bench.spec.ts',
   'test/e2e/demo.spec.ts',
   'test/e2e/golevelup.spec.ts',

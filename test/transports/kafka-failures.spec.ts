@@ -15,6 +15,8 @@ type Batch = Parameters<KafkaProducer['sendBatch']>[0];
 
 const DEAD = ['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE', 'INVALID_RECORD', 'INVALID_TIMESTAMP'];
 const UNREACHABLE = [
+  'LEADER_NOT_AVAILABLE',
+  'NOT_ENOUGH_REPLICAS',
   'CLUSTER_AUTHORIZATION_FAILED',
   'SASL_AUTHENTICATION_FAILED',
   'UNSUPPORTED_SASL_MECHANISM',
@@ -22,8 +24,7 @@ const UNREACHABLE = [
   'DELEGATION_TOKEN_AUTHORIZATION_FAILED',
 ];
 
-// kcat's mock cluster refuses nothing, so the answers of a broker that does come from here, in the errors that KafkaJS
-// makes of them, wrapped as its producers wrap them.
+// A real broker cannot be made to return every error, so these are created and wrapped by KafkaJS's own code.
 describe('KafkaTransport, where Kafka refuses', () => {
   it('every error of the protocol is classified: few are dead, few unreachable, all others tried again', async () => {
     const found = { dead: [] as string[], unreachable: [] as string[] };
@@ -82,7 +83,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
     ['TOPIC_AUTHORIZATION_FAILED', 'retry'],
     ['INVALID_TOPIC_EXCEPTION', 'retry'],
     ['UNKNOWN_TOPIC_OR_PARTITION', 'retry'],
-    ['NOT_ENOUGH_REPLICAS', 'retry'],
+    ['NOT_ENOUGH_REPLICAS', 'unreachable'],
     ['NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'retry'],
   ])('%s of one topic costs the events of another one nothing', async (type, kind) => {
     const kafka = refusing(({ topic }) => topic.endsWith('locked'), type);

@@ -1,46 +1,35 @@
-import { connect } from 'node:net';
-import { type Consumer, Kafka, type KafkaMessage, logLevel } from 'kafkajs';
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { type KafkaMessage, logLevel } from 'kafkajs';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { outgoingEvent, publishOne } from '../integration/transport-events.js';
-import { type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
+import { installedServer } from '../support/installed-server.js';
+import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
+import { followTopic } from '../support/kafka-reader.js';
+import { KafkaWire } from '../support/kafka-wire.js';
 import { itKeepsTheContract } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 
 const TOPIC = 'outbox.event.order';
-/** Key of the request in Kafka's protocol. */
-const INIT_PRODUCER_ID = 22;
+const node22 = installedServer('node-22');
 const FAST = { retry: { retries: 0 }, connectionTimeout: 1000, logLevel: logLevel.NOTHING };
 
 describe.skipIf(mayLackKafka)('KafkaTransport', () => {
   const arrivals = new Arrivals<HeldEvent & { partition: number; key: string; timestamp: string }>();
   let cluster: KafkaCluster;
-  let consumer: Consumer;
+  let stopReading: () => Promise<void>;
   beforeAll(async () => {
     cluster = await startKafkaCluster();
-    const kafka = new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
-    const admin = kafka.admin();
-    await admin.connect();
-    await admin.fetchTopicMetadata({ topics: [TOPIC] }); // makes it
-    await admin.disconnect();
-    consumer = kafka.consumer({ groupId: 'test', maxWaitTimeInMs: 50 });
-    const hasJoined = new Promise<void>((resolve) => consumer.on('consumer.group_join', () => resolve()));
-    await consumer.connect();
-    await consumer.subscribe({ topic: TOPIC, fromBeginning: true });
-    await consumer.run({
-      eachMessage: async ({ message, partition }) =>
-        arrivals.add({
-          ...toHeldEvent(message),
-          partition,
-          key: String(message.key),
-          timestamp: message.timestamp,
-        }),
+    stopReading = await followTopic(cluster, TOPIC, (record) => {
+      const { partition, key, timestamp } = record;
+      arrivals.add({ ...toHeldEvent(record), partition, key: String(key), timestamp });
     });
-    await hasJoined;
-  });
+  }, KAFKA_TIMEOUT_MS);
   afterAll(async () => {
-    await consumer.disconnect();
+    await stopReading();
     await cluster.close();
   });
 
@@ -51,35 +40,57 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
     {
       open: () => (cluster === undefined ? new KafkaTransport({ kafka: { brokers: ['127.0.0.1:1'] } }) : open()),
       openUnreachable: () => new KafkaTransport({ kafka: { brokers: ['127.0.0.1:1'], ...FAST } }),
+      openRouted: (route) =>
+        new KafkaTransport({ kafka: { brokers: cluster.brokers }, topic: (event) => route(event, TOPIC) }),
+      async withSilenceable(work) {
+        const wire = new KafkaWire();
+        const kafka = { brokers: cluster.brokers, socketFactory: wire.socketFactory };
+        await work(new KafkaTransport({ kafka }), () => wire.silence()).finally(() => wire.resume());
+        await arrivals.take(1); // only the response was withheld
+      },
       spoil: (event) => ({ ...event, envelope: { ...event.envelope, payload: 'x'.repeat(100_000) } }),
     },
     async (count) => (await arrivals.take(count)).map(({ partition: _, key: __, timestamp: ___, ...event }) => event),
   );
 
-  it('asks for an idempotent producer, and each record has the time of its event', async () => {
-    const asked = new Set<number>();
-    const transport = new KafkaTransport({
-      kafka: {
-        brokers: cluster.brokers,
-        socketFactory: ({ host, port, onConnect }) => {
-          const socket = connect({ host, port }, onConnect);
-          const write = socket.write.bind(socket) as (...packet: readonly unknown[]) => boolean; // one of its overloads
-          socket.write = (...packet: readonly unknown[]) => {
-            // Of each request: four bytes of length, then two that say what it asks for.
-            if (Buffer.isBuffer(packet[0])) asked.add(packet[0].readInt16BE(4));
-            return write(...packet);
-          };
-          return socket;
-        },
-      },
+  it.skipIf(node22.mayLack)(
+    '@platformatic/kafka keeps the contract on Node 22, without kafkajs',
+    async () => {
+      const child = fork(new URL('../processes/dist/platformatic-contract.js', import.meta.url), cluster.brokers, {
+        execPath: join(node22.folder(), 'bin/node'),
+        execArgv: ['--import', new URL('../support/hide-kafkajs.mjs', import.meta.url).href],
+        serialization: 'advanced',
+      });
+      onTestFinished(() => void child.kill('SIGKILL'));
+      const passed: string[] = [];
+      child.on('message', async (message: number | string) => {
+        if (typeof message === 'string') passed.push(message);
+        else child.send(await arrivals.take(message).catch(() => []));
+      });
+      expect(await once(child, 'exit'), passed.join('\n')).toEqual([0, null]);
+      expect(passed.length).toBeGreaterThan(8);
+    },
+    KAFKA_TIMEOUT_MS,
+  );
+
+  it('a replayed event has the time of publishing as its timestamp, from which retention counts', async () => {
+    const transport = open();
+    const before = Date.now();
+    expect(await publishOne(transport, outgoingEvent({ createdAt: new Date('2020-01-01') }))).toEqual({
+      kind: 'delivered',
     });
-    const event = outgoingEvent();
-    expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
     await transport.close();
-    expect(asked).toContain(INIT_PRODUCER_ID);
-    expect((await arrivals.take(1)).map(({ timestamp }) => timestamp)).toEqual([
-      String(event.envelope.createdAt.getTime()),
-    ]);
+    expect(Number((await arrivals.take(1))[0]?.timestamp)).toBeGreaterThanOrEqual(before);
+  });
+
+  it('100 events of 11 kB for one partition are sent in two requests, with acks=all', async () => {
+    const { socketFactory, acks } = new KafkaWire();
+    const transport = new KafkaTransport({ kafka: { brokers: cluster.brokers, socketFactory } });
+    const batch = Array.from({ length: 100 }, () => outgoingEvent({ aggregateId: 'one', payload: 'x'.repeat(11_000) }));
+    await transport.publish(batch, AbortSignal.timeout(20_000));
+    await transport.close();
+    expect((await arrivals.take(100)).map(({ id }) => id)).toEqual(batch.map(({ envelope }) => envelope.id));
+    expect(acks).toEqual([-1, -1]);
   });
 
   it('all events of an aggregate are in one partition, under its id as key', async () => {

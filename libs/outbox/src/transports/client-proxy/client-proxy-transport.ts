@@ -1,12 +1,15 @@
 import { lastValueFrom, type Observable } from 'rxjs';
 import { ConfigurationError, describeError } from '../../errors/index.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
+import { kafkaFailure } from '../kafka/kafka-failure.js';
+import { rejectInvalidTopic } from '../kafka/kafka-topic.js';
 import { Link } from '../link.js';
 import { delivered, type PublishOutcome } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
+import { isKafkaClient, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
 
 /** What is used of a `ClientProxy` of `@nestjs/microservices`. */
 export interface EmittingClient {
@@ -40,6 +43,7 @@ export interface ClientProxyTransportOptions {
 export class ClientProxyTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly #client: EmittingClient;
+  readonly #replacement: (EmittingClient & KafkaClient) | undefined;
   readonly #pattern: (event: OutgoingEvent) => unknown;
   readonly #method: 'emit' | 'send';
   readonly #source: string;
@@ -55,7 +59,8 @@ export class ClientProxyTransport implements Transport {
         `ClientProxyTransport: "method" is ${JSON.stringify(method)}; use 'emit' or 'send'.`,
       );
     }
-    this.#client = client;
+    this.#replacement = method === 'emit' ? replaceUnsafeKafkaClient(client) : undefined;
+    this.#client = this.#replacement ?? client;
     this.#pattern = pattern ?? (({ envelope }) => envelope.type);
     this.#method = method;
     this.#source = requireSource('ClientProxyTransport', source);
@@ -72,8 +77,9 @@ export class ClientProxyTransport implements Transport {
     );
   }
 
-  close(): Promise<void> {
-    return this.#link.close();
+  async close(): Promise<void> {
+    await this.#link.close();
+    await this.#replacement?.close();
   }
 
   async #open(): Promise<EmittingClient> {
@@ -85,13 +91,19 @@ export class ClientProxyTransport implements Transport {
   async #publishOne(event: OutgoingEvent): Promise<PublishOutcome> {
     const message = toCloudEventJson(event, this.#source);
     if (isDead(message)) return message;
+    const isKafka = isKafkaClient(this.#client);
     try {
+      const pattern = this.#pattern(event);
+      // Nest converts a numeric pattern to text.
+      const invalid = isKafka && typeof pattern !== 'number' ? rejectInvalidTopic(pattern) : undefined;
+      if (invalid !== undefined) return invalid;
       // An answer without a value is an answer.
-      await lastValueFrom(this.#client[this.#method](this.#pattern(event), message), { defaultValue: undefined });
+      await lastValueFrom(this.#client[this.#method](pattern, message), { defaultValue: undefined });
       return delivered;
     } catch (error) {
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
+      if (isKafka && this.#method === 'emit') return kafkaFailure(error);
       return { kind: 'retry', error: `the client did not hand the event over: ${describeError(error)}` };
     }
   }

@@ -1,64 +1,90 @@
 import { describeError } from '../../errors/index.js';
 import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
 
-/** Errors of the Kafka protocol about one record, which no second try can mend (Kafka protocol guide, "Error Codes"). */
-const RECORD_REFUSED = new Set(['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE', 'INVALID_RECORD', 'INVALID_TIMESTAMP']);
+/** Names and numbers from "Error Codes" in the Kafka protocol guide. Clients agree on the numbers only. */
+type ErrorCodes = Readonly<Record<string, number>>;
 
-/** About one topic; those beside it in the batch are not meant. */
-const TOPIC_REFUSED = new Set([
-  'TOPIC_AUTHORIZATION_FAILED',
-  'INVALID_TOPIC_EXCEPTION',
-  'UNKNOWN_TOPIC_OR_PARTITION',
-  'NOT_ENOUGH_REPLICAS',
-  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-  'POLICY_VIOLATION',
-  'UNSUPPORTED_FOR_MESSAGE_FORMAT',
+/** Caused by a record; a retry cannot succeed. */
+const RECORD_ERRORS = { MESSAGE_TOO_LARGE: 10, RECORD_LIST_TOO_LARGE: 18, INVALID_TIMESTAMP: 32, INVALID_RECORD: 87 };
+
+/** Limited to one topic of the request. */
+const TOPIC_ERRORS = {
+  UNKNOWN_TOPIC_OR_PARTITION: 3,
+  LEADER_NOT_AVAILABLE: 5,
+  INVALID_TOPIC_EXCEPTION: 17,
+  NOT_ENOUGH_REPLICAS: 19,
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 20,
+  TOPIC_AUTHORIZATION_FAILED: 29,
+  UNSUPPORTED_FOR_MESSAGE_FORMAT: 43,
+  POLICY_VIOLATION: 44,
+};
+
+/** Caused by the account or the whole cluster. */
+const CLUSTER_ERRORS = {
+  CLUSTER_AUTHORIZATION_FAILED: 31,
+  UNSUPPORTED_SASL_MECHANISM: 33,
+  ILLEGAL_SASL_STATE: 34,
+  SASL_AUTHENTICATION_FAILED: 58,
+  DELEGATION_TOKEN_AUTHORIZATION_FAILED: 65,
+};
+
+/** Too few brokers are running to accept the write. */
+const OUTAGE_ERRORS = { LEADER_NOT_AVAILABLE: 5, NOT_ENOUGH_REPLICAS: 19 };
+
+/** Expected while a leader moves or a topic is being created. */
+const STALE_METADATA_ERRORS = { UNKNOWN_TOPIC_OR_PARTITION: 3, LEADER_NOT_AVAILABLE: 5, NOT_LEADER_OR_FOLLOWER: 6 };
+
+/** Codes and class names which mean that no usable connection was made. */
+const NO_CONNECTION = new Set<unknown>([
+  'ECONNREFUSED',
+  'ENOTFOUND',
+  'EAI_AGAIN',
+  'EHOSTUNREACH',
+  'ENETUNREACH',
+  'ETIMEDOUT',
+  'PLT_KFK_AUTHENTICATION',
+  'KafkaJSSASLAuthenticationError',
+  'KafkaJSBrokerNotFound',
+  'KafkaJSNoBrokerAvailableError',
 ]);
-
-/** About the account or the cluster as a whole. */
-const CLUSTER_REFUSES = new Set([
-  'CLUSTER_AUTHORIZATION_FAILED',
-  'SASL_AUTHENTICATION_FAILED',
-  'UNSUPPORTED_SASL_MECHANISM',
-  'ILLEGAL_SASL_STATE',
-  'DELEGATION_TOKEN_AUTHORIZATION_FAILED',
-]);
-
-/** No connection was made, so nothing can have been sent on it. */
-const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH', 'ETIMEDOUT']);
 
 export type KafkaFailure = Dead | Retry | Unreachable;
 
 /** What an error of the producer means for the events that it was given. */
 export function kafkaFailure(error: unknown): KafkaFailure {
-  const chain = chainOf(error);
-  const text = describeError(chain.at(-1));
-  if (chain.some(({ type }) => RECORD_REFUSED.has(String(type))))
-    return { kind: 'dead', error: `Kafka refused: ${text}` };
-  const isUnreachable = chain.some(
-    ({ type, code, name }) =>
-      CLUSTER_REFUSES.has(String(type)) ||
-      NO_CONNECTION.has(String(code)) ||
-      name === 'KafkaJSSASLAuthenticationError' ||
-      name === 'KafkaJSBrokerNotFound',
-  );
+  const causes = causesOf(error);
+  const text = describeError(causes.at(-1) ?? error);
+  if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka refused: ${text}` };
+  if (hasCode(error, OUTAGE_ERRORS)) return { kind: 'unreachable', error: `Kafka cannot accept writes: ${text}` };
+  const isUnreachable =
+    hasCode(error, CLUSTER_ERRORS) ||
+    causes.some(({ code, name }) => NO_CONNECTION.has(code) || NO_CONNECTION.has(name));
   if (isUnreachable) return { kind: 'unreachable', error: `Kafka cannot be reached: ${text}` };
   return { kind: 'retry', error: `Kafka did not acknowledge: ${text}` };
 }
 
 /** Whether the events of other topics may be sent without those that the error is about. */
 export function isAboutTopic(error: unknown): boolean {
-  return chainOf(error).some(({ type }) => TOPIC_REFUSED.has(String(type)));
+  return hasCode(error, TOPIC_ERRORS);
 }
 
-type ProducerError = Partial<Record<'type' | 'code' | 'name' | 'cause', unknown>>;
+export function isStaleMetadata(error: unknown): boolean {
+  return hasCode(error, STALE_METADATA_ERRORS);
+}
 
-/** The error and its causes; KafkaJS wraps what it has tried several times. */
-function chainOf(error: unknown): readonly ProducerError[] {
-  const chain: ProducerError[] = [];
-  for (let current = error; typeof current === 'object' && current !== null && chain.length < 5; ) {
-    chain.push(current);
-    current = (current as ProducerError).cause;
+function hasCode(error: unknown, codes: ErrorCodes): boolean {
+  const known = new Set<unknown>(Object.entries(codes).flat());
+  return causesOf(error).some(({ type, code, apiCode }) => [type, code, apiCode].some((one) => known.has(one)));
+}
+
+type ProducerError = Partial<Record<'type' | 'code' | 'apiCode' | 'name' | 'cause' | 'errors', unknown>>;
+
+/** The error and everything that it wraps, outermost first. */
+function causesOf(error: unknown): readonly ProducerError[] {
+  const isObject = (value: unknown): value is ProducerError => typeof value === 'object' && value !== null;
+  const found = new Set([error].filter(isObject));
+  for (const { cause, errors } of found) {
+    for (const inner of [cause, errors].flat().filter(isObject)) found.add(inner);
   }
-  return chain.length === 0 ? [{ name: String(error) }] : chain;
+  return [...found];
 }

@@ -1,5 +1,10 @@
 /** What the transport uses of a KafkaJS producer, or of any client with its shape. */
 export interface KafkaProducer {
+  /**
+   * Set to true if `sendBatch` resolves only after every record was acknowledged, keeps the order of each key, and may be
+   * called concurrently. Otherwise the transport checks each result, because KafkaJS's retries do not guarantee this.
+   */
+  readonly acknowledgesEveryRecord?: boolean;
   /** Resolves when a broker answers. */
   connect(): Promise<void>;
   /** Resolves when the connections are closed. */
@@ -19,6 +24,8 @@ export interface KafkaMessage {
   readonly key: string;
   readonly value: Buffer;
   readonly headers: Record<string, string>;
-  /** Milliseconds since 1970. */
+  /** Time of publishing, in milliseconds since 1970. */
   readonly timestamp: string;
 }
+
+export type KafkaBatch = Parameters<KafkaProducer['sendBatch']>[0];

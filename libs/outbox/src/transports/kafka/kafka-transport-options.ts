@@ -1,21 +1,20 @@
-import { Kafka, type KafkaConfig, logLevel } from 'kafkajs';
 import { ConfigurationError } from '../../errors/index.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 import type { KafkaProducer } from './kafka-producer.js';
+import { type KafkaJsConfig, kafkaJsProducers } from './kafkajs-producer.js';
 
 /** Where Kafka is, and which topics it has for events. */
 export interface KafkaTransportOptions {
   /**
-   * Where Kafka is, as KafkaJS takes it (`{ brokers: [...] }`), for an idempotent producer of its own; or a function that
-   * makes a producer with the shape of KafkaJS's. It is asked again after a failure whose outcome nobody knows: an
-   * idempotent producer that goes on counts from where it was, and the broker would take new events for the lost ones.
+   * KafkaJS client options (`{ brokers: [...] }`), or a function that creates a producer, such as the result of
+   * `platformaticProducer()`. The function is called again after a failure and should return a new producer each time.
    */
-  readonly kafka: KafkaConfig | (() => KafkaProducer);
+  readonly kafka: KafkaJsConfig | (() => KafkaProducer);
   /** Default `outbox.event.` and the aggregate type. All events of an aggregate belong into one topic. */
   readonly topic?: (event: OutgoingEvent) => string;
-  /** Largest payload in bytes that the topics take; a larger one is dead without being sent. Default 1,000,000. */
+  /** Largest payload in bytes. A larger event becomes a dead letter without being sent. Default 1,000,000. */
   readonly maxMessageBytes?: number;
   /** Milliseconds that the broker may take to acknowledge a batch; default 30,000, Kafka's own. */
   readonly ackTimeoutMs?: number;
@@ -24,15 +23,12 @@ export interface KafkaTransportOptions {
 }
 
 export interface ResolvedKafkaOptions {
-  readonly createProducer: () => KafkaProducer;
+  readonly createProducer: () => KafkaProducer | Promise<KafkaProducer>;
   readonly topic: (event: OutgoingEvent) => string;
   readonly maxMessageBytes: number;
   readonly ackTimeoutMs: number;
   readonly source: string;
 }
-
-/** Within one publish; beyond it the dispatcher tries again, with a delay that is written down. */
-const RETRIES = 1;
 
 /** @throws ConfigurationError */
 export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKafkaOptions {
@@ -45,12 +41,9 @@ export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKaf
   };
 }
 
-function producerFactory(kafka: KafkaTransportOptions['kafka']): () => KafkaProducer {
+function producerFactory(kafka: KafkaTransportOptions['kafka']): ResolvedKafkaOptions['createProducer'] {
   if (typeof kafka === 'function') return kafka;
-  if (typeof kafka === 'object' && kafka !== null && 'brokers' in kafka) {
-    const client = new Kafka({ logLevel: logLevel.NOTHING, ...kafka });
-    return () => client.producer({ idempotent: true, retry: { retries: RETRIES } });
-  }
+  if (typeof kafka === 'object' && kafka !== null && 'brokers' in kafka) return kafkaJsProducers(kafka);
   throw new ConfigurationError(
     'KafkaTransport: "kafka" must have "brokers" and what else KafkaJS takes, or be a function that makes a producer.',
   );

@@ -1,32 +1,20 @@
-import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
-import { type EncodedEvent, encodeBatch } from '../encode-batch.js';
-import { groupBy } from '../group-by.js';
+import { describeError } from '../../errors/index.js';
+import { encodeBatch } from '../encode-batch.js';
 import { Link } from '../link.js';
 import { orderedKey } from '../ordered-key.js';
-import { type Dead, delivered, held, type PublishOutcome } from '../publish-outcome.js';
+import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
-import { isAboutTopic, kafkaFailure } from './kafka-failure.js';
-import type { KafkaMessage, KafkaProducer } from './kafka-producer.js';
+import { kafkaFailure } from './kafka-failure.js';
+import { toKafkaRecord } from './kafka-record.js';
 import {
   type KafkaTransportOptions,
   type ResolvedKafkaOptions,
   resolveKafkaOptions,
 } from './kafka-transport-options.js';
-
-/** Of the CloudEvents binding for Kafka, binary mode. */
-const ATTRIBUTE_PREFIX = 'ce_';
-
-/** All replicas that are in sync. */
-const ACKS_ALL = -1;
-
-interface TopicMessage {
-  readonly topic: string;
-  readonly message: KafkaMessage;
-}
-
-type Entry = EncodedEvent<TopicMessage>;
+import { ProducerSession } from './producer-session.js';
+import { type KafkaRequest, splitAfterError, splitBySize } from './split-request.js';
 
 /**
  * Publishes to Kafka with the aggregate's id as key, so that a partition holds each aggregate in order. `delivered` means
@@ -37,14 +25,15 @@ type Entry = EncodedEvent<TopicMessage>;
 export class KafkaTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedKafkaOptions;
-  readonly #link: Link<KafkaProducer>;
+  readonly #link: Link<ProducerSession>;
+  #discarded: ProducerSession | undefined;
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
   constructor(options: KafkaTransportOptions) {
     this.#options = resolveKafkaOptions(options);
     // Within a topic a batch is taken or refused for each partition as a whole; only the default brings an aggregate there.
     this.capabilities = { batch: true, keepsOrderPerKey: options.topic === undefined, deduplicates: false };
-    this.#link = new Link({ open: () => this.#open(), close: (producer) => producer.disconnect() });
+    this.#link = new Link({ open: () => this.#open(), close: (session) => session.end() });
   }
 
   async connect(): Promise<void> {
@@ -52,10 +41,10 @@ export class KafkaTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, async (producer) => {
-      const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
-      const sending = encoded.length === 0 ? Promise.resolve() : this.#send(encoded, outcomes, signal);
-      await untilAborted(sending, signal, () => this.#giveUp(producer));
+    return this.#link.publish(batch, signal, async () => {
+      const { encoded, outcomes } = encodeBatch(batch, (event) => toKafkaRecord(event, this.#options));
+      const sending = this.#sendInOrder(splitBySize(encoded, this.#options.maxMessageBytes), outcomes, signal);
+      await untilAborted(sending, signal, () => undefined);
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
   }
@@ -64,81 +53,60 @@ export class KafkaTransport implements Transport {
     return this.#link.close();
   }
 
-  async #open(): Promise<KafkaProducer> {
-    const producer = this.#options.createProducer();
-    await producer.connect();
-    return producer;
+  async #open(): Promise<ProducerSession> {
+    const session = new ProducerSession(await this.#options.createProducer());
+    // A user's function may return the same producer again, which has to finish disconnecting first.
+    if (session.producer === this.#discarded?.producer) await this.#discarded.end();
+    await session.connect();
+    return session;
   }
 
-  #messageOf(event: OutgoingEvent): TopicMessage | Dead {
-    const { source, topic, maxMessageBytes } = this.#options;
-    const message = toCloudEventMessage(event, source);
-    if (isDead(message)) return message;
-    if (message.body.length > maxMessageBytes) {
-      return { kind: 'dead', error: `its payload has ${message.body.length} bytes, the limit is ${maxMessageBytes}.` };
-    }
-    return { topic: topic(event), message: toKafkaMessage(event, message) };
-  }
-
-  /** Notes an outcome for each event. What a batch is refused for is found by sending its parts. Never rejects. */
-  async #send(
-    entries: readonly Entry[],
+  /** Records an outcome for each event. After a failed event, the later ones of its aggregate are held. */
+  async #sendInOrder(
+    requests: KafkaRequest[],
     outcomes: Map<OutgoingEvent, PublishOutcome>,
     signal: AbortSignal,
   ): Promise<void> {
-    if (signal.aborted) return;
-    const byTopic = groupBy(entries, ({ message }) => message.topic);
-    const topicMessages = [...byTopic].map(([topic, ofTopic]) => ({
-      topic,
-      messages: ofTopic.map(({ message }) => message.message),
-    }));
-    let producer: KafkaProducer | undefined;
+    const stopped = new Set<string | undefined>();
+    for (let next = requests.shift(); next !== undefined && !signal.aborted; next = requests.shift()) {
+      for (const { event } of next) if (stopped.has(orderedKey(event))) outcomes.set(event, held);
+      const request = next.filter(({ event }) => !outcomes.has(event));
+      const result = request.length === 0 ? [] : await this.#send(request, signal);
+      if (Array.isArray(result)) {
+        requests.unshift(...result);
+        continue;
+      }
+      for (const { event } of request) {
+        outcomes.set(event, result);
+        if (result !== delivered && orderedKey(event) !== undefined) stopped.add(orderedKey(event));
+      }
+    }
+  }
+
+  /** Resolves with the outcome of the whole request, or with the requests to send in its place. */
+  async #send(request: KafkaRequest, signal: AbortSignal): Promise<PublishOutcome | KafkaRequest[]> {
+    let session: ProducerSession;
     try {
-      producer = await this.#link.get();
-      await producer.sendBatch({ topicMessages, acks: ACKS_ALL, timeout: this.#options.ackTimeoutMs });
-      for (const { event } of entries) outcomes.set(event, delivered);
-      // Given up meanwhile, it has connected once more for its second try.
-      if (signal.aborted) this.#giveUp(producer);
+      session = await this.#link.get();
     } catch (error) {
-      if (producer !== undefined) this.#giveUp(producer);
-      const failure = kafkaFailure(error);
-      if ((failure.kind === 'dead' || isAboutTopic(error)) && byTopic.size > 1) {
-        for (const ofTopic of byTopic.values()) await this.#send(ofTopic, outcomes, signal);
-      } else if (failure.kind === 'dead' && entries.length > 1) await this.#sendOneByOne(entries, outcomes, signal);
-      else for (const { event } of entries) outcomes.set(event, failure);
+      return { kind: 'unreachable', error: `Kafka cannot be reached: ${describeError(error)}` };
+    }
+    if (signal.aborted) return [request];
+    try {
+      const records = request.map(({ message }) => message);
+      const sending = session.send(records, this.#options.ackTimeoutMs);
+      return (await untilAborted(sending, signal, () => this.#discard(session))) === 'stored' ? delivered : [request];
+    } catch (error) {
+      this.#discard(session);
+      const parts = splitAfterError(request, error);
+      return parts.length > 0 ? parts : kafkaFailure(error);
     }
   }
 
-  async #sendOneByOne(
-    entries: readonly Entry[],
-    outcomes: Map<OutgoingEvent, PublishOutcome>,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const stopped = new Set<string>();
-    for (const entry of entries) {
-      const key = orderedKey(entry.event);
-      if (key !== undefined && stopped.has(key)) outcomes.set(entry.event, held);
-      else await this.#send([entry], outcomes, signal);
-      if (key !== undefined && outcomes.get(entry.event)?.kind !== 'delivered') stopped.add(key);
-    }
+  /** After an error or a timeout, the producer's connections, metadata and sequence numbers are all in doubt. */
+  #discard(session: ProducerSession): void {
+    this.#link.drop(session);
+    this.#discarded = session;
+    void session.end();
   }
-
-  /**
-   * After a failure the broker may have a part of the batch that the producer has not counted; what it would send next
-   * under the same numbers, the broker would take for that part. So the next publish makes a new producer.
-   */
-  #giveUp(producer: KafkaProducer): void {
-    this.#link.drop(producer);
-    producer.disconnect().catch(() => undefined); // it is of no use any more
-  }
-}
-
-function toKafkaMessage({ envelope }: OutgoingEvent, { attributes, body }: CloudEventMessage): KafkaMessage {
-  const prefixed = Object.entries(attributes).map(([name, value]) => [`${ATTRIBUTE_PREFIX}${name}`, value] as const);
-  return {
-    key: envelope.aggregateId,
-    value: body,
-    headers: { 'content-type': JSON_TYPE, ...Object.fromEntries(prefixed) },
-    timestamp: String(envelope.createdAt.getTime()),
-  };
 }

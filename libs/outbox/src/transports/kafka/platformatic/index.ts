@@ -1,0 +1,1 @@
+export { type PlatformaticProducerOptions, platformaticProducer } from './platformatic-producer.js';

@@ -1,0 +1,54 @@
+import { withDeadline } from '../with-deadline.js';
+import type { KafkaProducer } from './kafka-producer.js';
+import type { KafkaRecord } from './kafka-record.js';
+import { ProducerGuard } from './producer-guard.js';
+
+const CONNECT_TIMEOUT_MS = 20_000;
+const DISCONNECT_TIMEOUT_MS = 3000;
+
+/** One producer from `connect()` to `disconnect()`, each with a deadline. */
+export class ProducerSession {
+  readonly #ended = new AbortController();
+  #ending: Promise<void> | undefined;
+
+  constructor(readonly producer: KafkaProducer) {}
+
+  async connect(): Promise<void> {
+    const connecting = Promise.resolve(this.producer.connect());
+    try {
+      await withDeadline('Kafka', CONNECT_TIMEOUT_MS, connecting);
+    } catch (error) {
+      const disconnect = (): Promise<void> => this.#disconnect();
+      void connecting.then(disconnect, disconnect);
+      throw error;
+    }
+  }
+
+  /** Resolves with `unsent` if the session ended before the records were handed to the producer. */
+  async send(records: readonly KafkaRecord[], timeoutMs: number): Promise<'stored' | 'unsent'> {
+    const { signal } = this.#ended;
+    let result: 'stored' | 'unsent' | undefined;
+    try {
+      result = await ProducerGuard.of(this.producer).send(records, timeoutMs, signal);
+      return result;
+    } finally {
+      // KafkaJS reconnects for a send that was in progress when the session ended.
+      if (signal.aborted && result !== 'unsent') void this.#disconnect();
+    }
+  }
+
+  /** Never rejects. */
+  async end(): Promise<void> {
+    this.#ended.abort();
+    this.#ending ??= this.#disconnect();
+    await this.#ending;
+  }
+
+  async #disconnect(): Promise<void> {
+    try {
+      await withDeadline('Kafka', DISCONNECT_TIMEOUT_MS, Promise.resolve(this.producer.disconnect()));
+    } catch {
+      // No outcome depends on it, and the client closes its sockets when their requests time out.
+    }
+  }
+}
