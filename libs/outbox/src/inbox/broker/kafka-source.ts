@@ -1,6 +1,7 @@
 import type { RawMessage } from '../../store/index.js';
 import { bodyOf } from './body-of.js';
 import { headerTexts } from './header-texts.js';
+import type { KafkaConsumer, KafkaDelivery, KafkaPosition } from './kafka-server.js';
 import type { MessageSource } from './message-source.js';
 
 /** What is used of `KafkaContext`. */
@@ -13,14 +14,11 @@ interface KafkaContext {
   getTopic(): string;
   getPartition(): number;
   getConsumer(): KafkaConsumer;
+  getHeartbeat?(): KafkaDelivery['heartbeat'];
 }
 
-interface KafkaConsumer {
-  commitOffsets(offsets: { topic: string; partition: number; offset: string }[]): Promise<void>;
-  seek(position: { topic: string; partition: number; offset: string }): void;
-  pause(partitions: { topic: string; partitions: number[] }[]): void;
-  resume(partitions: { topic: string; partitions: number[] }[]): void;
-}
+/** Keyed by the message's `heartbeat` function, the one object that Nest passes on unchanged from KafkaJS. */
+const SEEKS = new WeakMap<object, () => void>();
 
 /** Messages of Nest's Kafka server with `run: { autoCommit: false }`. */
 export const kafkaSource: MessageSource = {
@@ -51,7 +49,9 @@ export const kafkaSource: MessageSource = {
     const consumer = (context as KafkaContext).getConsumer();
     const position = positionOf(context as KafkaContext);
     const partitions = [{ topic: position.topic, partitions: [position.partition] }];
-    consumer.seek(position);
+    const seek = (): void => consumer.seek(position);
+    SEEKS.set((context as KafkaContext).getHeartbeat?.() ?? context, seek);
+    seek();
     consumer.pause(partitions);
     setTimeout(() => {
       try {
@@ -63,6 +63,14 @@ export const kafkaSource: MessageSource = {
   },
 };
 
-function positionOf(kafka: KafkaContext): { topic: string; partition: number; offset: string } {
+/**
+ * Call it when all handlers and interceptors have returned, because KafkaJS then advances past the message. If the leader
+ * has moved, the new leader's fetcher may have used up the first seek by then, and the failed message would be skipped.
+ */
+export function repeatSeek({ heartbeat }: KafkaDelivery): void {
+  SEEKS.get(heartbeat)?.();
+}
+
+function positionOf(kafka: KafkaContext): KafkaPosition {
   return { topic: kafka.getTopic(), partition: kafka.getPartition(), offset: kafka.getMessage().offset };
 }

@@ -3,6 +3,8 @@ import { consumerOf } from '../describe-handler.js';
 import type { InboxHandlers } from '../inbox-handlers.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
+import { isKafkaServer } from './kafka-server.js';
+import { superviseKafka } from './kafka-supervision.js';
 import type { MessageHold } from './message-hold.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
 import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
@@ -30,7 +32,9 @@ export class ServerSupervisor {
         .filter(({ subscription }) => [undefined, server.transportId].includes(subscription?.transportId))
         .map((handler) => consumerOf(handler)?.consumer)
         .find((name) => name !== undefined);
-      if (consumer !== undefined) this.supervise(server, consumer);
+      if (consumer === undefined) return;
+      if (isKafkaServer(server)) superviseKafka(server, handlers.candidates, this.health);
+      else this.supervise(server, consumer);
     });
     isReplaying = false;
   }
