@@ -6,7 +6,7 @@ services:
   rabbitmq:
     image: rabbitmq:4-alpine
     ports: ["127.0.0.1:5672:5672"]
-  # The demo and the tests bring a cluster of their own where kcat is installed; this one is used with KAFKA_BROKERS=127.0.0.1:9092.
+  # The demo and the tests bring a cluster of their own where Java is installed; this one is used with KAFKA_BROKERS=127.0.0.1:9092.
   kafka:
     image: apache/kafka:4.1.0
     ports: ["127.0.0.1:9092:9092"]

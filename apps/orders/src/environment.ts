@@ -41,10 +41,6 @@ export class Environment {
   @IsPlacePrefix()
   PLACE_PREFIX: string = 'orders';
 
-  /** Kafka only: `off` where the cluster, or the account, does not admit idempotent producers. */
-  @IsIn(['on', 'off'], { message: 'KAFKA_IDEMPOTENCE must be on or off.' })
-  KAFKA_IDEMPOTENCE: 'on' | 'off' = 'on';
-
   /** HTTP only: where the destination `shipping` is. */
   @Matches(/^https?:\/\/./, { message: 'SHIPPING_URL must be an http or https URL.' })
   SHIPPING_URL: string = 'http://127.0.0.1:3001/events/shipping';
