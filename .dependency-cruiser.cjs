@@ -1,6 +1,8 @@
 // The dependency table of CONTRIBUTING.md. Everything points one way: what a room may import, and nothing else.
 // Each rule has a planted violation in test/architecture, because a guard that was never seen red proves nothing.
 
+const subpaths = require('./libs/outbox/subpaths.json');
+
 const SOURCE = '^libs/outbox/src/';
 
 const ROOMS = {
@@ -32,16 +34,6 @@ const ROOMS = {
   ],
 };
 
-/** Client libraries that a user installs, or loads, only for the transport that needs them. */
-const TRANSPORT_CLIENTS = {
-  http: 'undici',
-  kafka: 'kafkajs|@platformatic/kafka',
-  rabbitmq: 'amqplib|amqp-connection-manager',
-  'redis-streams': 'ioredis',
-  nats: '@nats-io/[^/]+',
-  sqs: '@aws-sdk/client-sqs',
-};
-
 const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
   name: `room-${room}`,
   severity: 'error',
@@ -49,11 +41,6 @@ const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
   from: { path: `${SOURCE}${room}/` },
   to: { path: SOURCE, pathNot: `${SOURCE}(${[room, ...mayImport].join('|')})/` },
 }));
-
-/** The same for what belongs to operating. */
-const OPERATING_CLIENTS = {
-  health: '@nestjs/terminus',
-};
 
 const REPLICATION_CLIENT = 'pg-logical-replication';
 
@@ -66,11 +53,8 @@ const onlyIn = (name, folder, client) => ({
 });
 
 const clientRules = [
-  ...Object.entries(TRANSPORT_CLIENTS).map(([transport, client]) =>
-    onlyIn(`optional-client-only-in-its-transport-${transport}`, `transports/${transport}`, client),
-  ),
-  ...Object.entries(OPERATING_CLIENTS).map(([part, client]) =>
-    onlyIn(`optional-client-only-in-ops-${part}`, `ops/${part}`, client),
+  ...Object.entries(subpaths).flatMap(([name, { folder, clients }]) =>
+    clients === undefined ? [] : onlyIn(`client-only-in-${name}`, folder, clients.join('|')),
   ),
   onlyIn('optional-client-only-in-store-relay', 'store/relay', REPLICATION_CLIENT),
 ];

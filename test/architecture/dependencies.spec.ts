@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { clients } from '../package/entries.js';
 import { brokenRules, cruiseSources, describeViolations, repositoryRoot, ruleNames } from './cruise.js';
 import { type Sources, withPlantedTree } from './planted-tree.js';
 
@@ -23,15 +24,12 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'room-ops': { 'ops/planted.ts': importing('../dispatch/index.js') },
   'room-cli': { 'cli/planted.ts': importing('../dispatch/index.js') },
   'room-testing': { 'testing/planted.ts': importing('../ops/index.js') },
-  'optional-client-only-in-its-transport-http': { 'transports/kafka/index.ts': importing('undici') },
-  'optional-client-only-in-its-transport-kafka': { 'transports/http/planted.ts': importing('kafkajs') },
-  'optional-client-only-in-its-transport-rabbitmq': { 'dispatch/planted.ts': importing('amqplib') },
-  'optional-client-only-in-its-transport-redis-streams': { 'config/planted.ts': importing('ioredis') },
-  'optional-client-only-in-its-transport-nats': { 'inbox/planted.ts': importing('@nats-io/jetstream') },
-  'optional-client-only-in-its-transport-sqs': {
-    'index.ts': `import type { SQSClient } from '@aws-sdk/client-sqs';\nexport type Client = SQSClient;\n`,
-  },
-  'optional-client-only-in-ops-health': { 'ops/planted.ts': importing('@nestjs/terminus') },
+  ...Object.fromEntries(
+    clients.map(({ name, subpath }) => [
+      `client-only-in-${subpath}`,
+      { 'transports/memory/planted.ts': importing(name) },
+    ]),
+  ),
   'optional-client-only-in-store-relay': { 'dispatch/planted.ts': importing('pg-logical-replication') },
   'known-rooms-only': { 'utilities/planted.ts': importing('../errors/index.js') },
   'no-circular': { 'event/one.ts': importing('./two.js'), 'event/two.ts': importing('./one.js') },
@@ -87,9 +85,8 @@ describe('dependency table', () => {
     expect(rules.toSorted()).toEqual(Object.keys(PLANTED).toSorted());
   });
 
-  it.each(['amqp-connection-manager', '@nats-io/transport-node'])('%s counts as a client too', async (client) => {
-    const planted = { 'store/planted.ts': importing(client) };
-    const broken = brokenRules(await withPlantedTree(planted, cruiseSources));
-    expect(broken).toContainEqual(expect.stringMatching(/^optional-client-only-in-its-transport-/));
+  it.each(clients)('a type import of $name counts as an import', async ({ name, subpath }) => {
+    const planted = { 'index.ts': `import type { Client } from '${name}';\nexport type Planted = Client;\n` };
+    expect(brokenRules(await withPlantedTree(planted, cruiseSources))).toEqual([`client-only-in-${subpath}`]);
   });
 });

@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { clients } from '../package/entries.js';
 
 /** File names below libs/outbox/src, with their content. */
 export type Sources = Readonly<Record<string, string>>;
@@ -8,8 +9,7 @@ export type Sources = Readonly<Record<string, string>>;
 const ROOMS =
   'errors runtime transaction event telemetry transports config store emit inbox dispatch ops cli testing transports/http transports/memory';
 
-const CLIENTS =
-  'undici kafkajs amqplib amqp-connection-manager ioredis @nats-io/jetstream @aws-sdk/client-sqs @nestjs/terminus commander pg-logical-replication';
+const CLIENTS = [...clients.map(({ name }) => name), 'commander', 'pg-logical-replication'];
 
 /** The house without furniture: every room has an index, the root entry is there, and the packages can be found. */
 const EMPTY_HOUSE: Sources = {
@@ -29,9 +29,9 @@ export async function withPlantedTree<Result>(
     await writeFile(join(root, path), content);
   };
   try {
-    const declared = Object.fromEntries(CLIENTS.split(' ').map((name) => [name, '*']));
+    const declared = Object.fromEntries(CLIENTS.map((name) => [name, '*']));
     await write('libs/outbox/package.json', JSON.stringify({ name: 'planted', dependencies: declared }));
-    for (const name of [...CLIENTS.split(' '), 'undeclared-package']) {
+    for (const name of [...CLIENTS, 'undeclared-package']) {
       await write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', main: 'index.js' }));
       await write(`node_modules/${name}/index.js`, '');
     }

@@ -86,7 +86,8 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
 
 /** Whether the types are right is another test's question. */
 function javascriptOf({ text }: PageFile): string {
-  return ts.transpileModule(text, {
+  // The programs share a database, so each must have started before the next one does.
+  return ts.transpileModule(text.replace('void bootstrap()', 'await bootstrap()'), {
     compilerOptions: {
       target: ts.ScriptTarget.ES2022,
       module: ts.ModuleKind.ESNext,

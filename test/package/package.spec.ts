@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -11,7 +11,7 @@ import { startChild } from '../support/child-process.js';
 import { createTestDatabase } from '../support/database.js';
 import { installNest11, NEST_11 } from '../support/nest-11.js';
 import { type PackedLibrary, packLibrary } from '../support/packed-library.js';
-import { entries, optionalPeers } from './entries.js';
+import { entries, optionalPeers, peersOf } from './entries.js';
 import { graphOf, packagesFrom } from './import-graph.js';
 import { compile, type Resolution } from './type-resolution.js';
 
@@ -20,18 +20,6 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** Below the repository, so that what is unpacked here finds the Nest 12, and every peer, of the workspace. */
 const FOLDER = join(ROOT, 'test/package/.tmp');
 const UNPACKED = join(FOLDER, 'node_modules/nestjs-transactional-outbox');
-/** The optional peers of each subpath that is for them. */
-const CLIENTS = {
-  './health': ['@nestjs/terminus'],
-  './kafka/platformatic': ['@platformatic/kafka'],
-  './nats': ['@nats-io/jetstream', '@nats-io/transport-node'],
-  './nats/server': ['@nats-io/jetstream', '@nats-io/transport-node', '@nestjs/microservices'],
-  './rabbitmq': ['amqplib'],
-  './redis-streams': ['ioredis'],
-  './redis-streams/server': ['@nestjs/microservices', 'ioredis'],
-  './sqs': ['@aws-sdk/client-sqs'],
-  './sqs/server': ['@aws-sdk/client-sqs', '@nestjs/microservices'],
-};
 
 describe('the package that is published', { timeout: 120_000 }, () => {
   let packed: PackedLibrary;
@@ -41,6 +29,8 @@ describe('the package that is published', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     rmSync(FOLDER, { recursive: true, force: true });
     mkdirSync(UNPACKED, { recursive: true });
+    // Otherwise the package's name would resolve to the repository's root manifest.
+    writeFileSync(join(FOLDER, 'package.json'), '{}');
     packed = await packLibrary({ folder: FOLDER });
     tarball = join(FOLDER, packed.filename);
     await execute('tar', ['-xzf', tarball, '-C', UNPACKED, '--strip-components=1']);
@@ -50,7 +40,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
 
   it('holds what runs, its types and its page, and nothing of how it was made', () => {
     const page = /^dist\/ops\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
-    const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(js|js\.map|d\.ts)$/;
+    const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|js\.map|d\.c?ts)$/;
     const others = ['LICENSE', 'README.md', 'bin/outbox.js', 'package.json'];
     expect(paths.filter((path) => !compiled.test(path) && !page.test(path)).sort()).toEqual(others);
     const named = [
@@ -72,11 +62,17 @@ describe('the package that is published', { timeout: 120_000 }, () => {
     expect(without).toEqual([]);
   });
 
-  it('names each subpath once more for those who resolve types without exports', () => {
-    const subpaths = entries.filter(({ subpath }) => subpath !== '.');
-    expect(library.typesVersions['*']).toEqual(
-      Object.fromEntries(subpaths.map(({ subpath, types }) => [subpath.slice(2), [types]])),
-    );
+  it('the CommonJS copy contains neither import() nor import.meta, which Jest rejects', () => {
+    const files = paths.filter((path) => path.endsWith('.cjs'));
+    expect(files.length).toBeGreaterThan(100);
+    expect(files.filter((path) => /\bimport(\(|\.meta)/.test(readFileSync(join(UNPACKED, path), 'utf8')))).toEqual([]);
+  });
+
+  it('every dependency has a CommonJS build', async () => {
+    const program = Object.keys(library.dependencies)
+      .map((name) => `require('${name}');`)
+      .join('');
+    await execute(process.execPath, ['--no-experimental-require-module', '-e', program], { cwd: UNPACKED });
   });
 
   it('publint has nothing to say', async () => {
@@ -84,19 +80,19 @@ describe('the package that is published', { timeout: 120_000 }, () => {
     expect(messages).toEqual([]);
   });
 
-  it('attw finds no wrong type, but for the require() of an ES module that its TypeScript does not know', async () => {
+  it('attw finds no wrong type', async () => {
     await expect(execute('npx', ['attw', tarball], { cwd: ROOT })).resolves.toBeDefined();
   });
 
-  it.each<Resolution>(['nodenext from CommonJS', 'node20 from CommonJS', 'node16 from ESM', 'bundler', 'commonjs'])(
-    'every entry has its types under %s',
-    async (resolution) => {
-      expect(await compile(join(FOLDER, resolution), resolution)).toEqual([]);
-    },
-  );
-
-  it('node16 from CommonJS, which means a Node without require() of ES modules, is refused by TypeScript itself', async () => {
-    expect(new Set(await compile(join(FOLDER, 'refused'), 'node16 from CommonJS'))).toEqual(new Set(['TS1479']));
+  it.each<Resolution>([
+    'nodenext from CommonJS',
+    'node20 from CommonJS',
+    'node16 from ESM',
+    'node16 from CommonJS',
+    'bundler',
+    'commonjs',
+  ])('every entry has its types under %s', async (resolution) => {
+    expect(await compile(join(FOLDER, resolution), resolution)).toEqual([]);
   });
 
   describe('on Nest 12 as ESM', () => {
@@ -124,12 +120,21 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       expect(entries.filter(({ specifier }) => !exported[specifier]?.length)).toEqual([]);
     });
 
+    it('require() and import return the same classes', async () => {
+      const program = join(FOLDER, 'require-all.cjs');
+      copyFileSync(new URL('require-all.cjs', import.meta.url), program);
+      const { stdout } = await execute(process.execPath, [program, ...Object.keys(exported)]);
+      expect(Object.values(JSON.parse(stdout))).toEqual(
+        Object.values(exported).map((names) => ({ names, isShared: true })),
+      );
+    });
+
     it('a client library is loaded by the subpaths that are for it, and none by the root entry', () => {
       const loading = entries.map(({ subpath, code }) => {
         const packages = packagesFrom(graph, pathToFileURL(join(UNPACKED, code)).href);
         return [subpath, packages.filter((name) => optionalPeers.includes(name))] as const;
       });
-      expect(Object.fromEntries(loading.filter(([, names]) => names.length > 0))).toEqual(CLIENTS);
+      expect(loading).toEqual(entries.map((entry) => [entry.subpath, peersOf(entry)]));
     });
   });
 

@@ -26,8 +26,9 @@ export async function importOptional<T>(name: string): Promise<T | undefined> {
   try {
     return (await import(name)) as T;
   } catch (error) {
-    if (typeof error === 'object' && error !== null && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND')
-      return undefined;
+    const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
+    // The second code comes from require(), which the CommonJS build and bundlers use.
+    if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return undefined;
     throw error;
   }
 }
