@@ -1,14 +1,15 @@
 import { execFile } from 'node:child_process';
-import { chmod, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { chmod, cp, mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 
 const execute = promisify(execFile);
 const LIBRARY = fileURLToPath(new URL('../../libs/outbox', import.meta.url));
-const TEMPLATE = fileURLToPath(new URL('template', import.meta.url));
-const QUIET = ['--no-audit', '--no-fund', '--loglevel=error'];
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+export const QUIET = ['--no-audit', '--no-fund', '--loglevel=error'];
 
 /** A folder outside the repository in which packages are installed and applications built; `close()` removes it. */
 export class Workshop {
@@ -26,25 +27,26 @@ export class Workshop {
     return rm(this.folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** Builds and packs the library as it would be published. */
-  async pack() {
-    const answer = await run('npm', ['pack', '--json', '--pack-destination', this.folder, ...QUIET], { cwd: LIBRARY });
+  /** Packs the library as it would be published. With `isBuilt`, its dist folder is only read. */
+  async pack({ isBuilt }) {
+    const options = ['--json', `--ignore-scripts=${isBuilt}`, '--pack-destination', this.folder, ...QUIET];
+    const answer = await run('npm', ['pack', ...options], { cwd: LIBRARY });
     const [packed] = Object.values(JSON.parse(answer.slice(answer.search(/^[[{]/m))));
-    this.tarball = join(this.folder, packed.filename);
-    return packed;
+    return { ...packed, tarball: join(this.folder, packed.filename) };
   }
 
-  /** The packed library, as a dependency. */
-  get library() {
-    return { 'nestjs-transactional-outbox': `file:${this.tarball}` };
-  }
-
-  /** Installs these packages, by name and version, in a folder of their own. */
-  async install(name, dependencies) {
-    const folder = join(this.folder, name);
-    await mkdir(folder);
-    await writeFile(join(folder, 'package.json'), JSON.stringify({ private: true, dependencies }));
-    await run('npm', ['install', ...QUIET], { cwd: folder });
+  /** Commits the tracked files and the library's new ones, as they are now, to a new repository. @returns its git URL. */
+  async commit() {
+    const cwd = join(this.folder, 'repository');
+    const list = async (...args) => (await run('git', ['ls-files', '-z', ...args], { cwd: ROOT })).split('\0');
+    for (const file of [...(await list()), ...(await list('--others', '--exclude-standard', 'libs/outbox'))]) {
+      if (file !== '' && existsSync(join(ROOT, file))) await cp(join(ROOT, file), join(cwd, file));
+    }
+    const settings = ['user.name=compat', 'user.email=compat@example.com', 'commit.gpgsign=false'];
+    await run('git', ['init', '--quiet'], { cwd });
+    await run('git', ['add', '--all'], { cwd });
+    await run('git', [...settings.flatMap((one) => ['-c', one]), 'commit', '--quiet', '--message=snapshot'], { cwd });
+    return `git+${pathToFileURL(cwd)}`;
   }
 
   /** Installs one program from conda-forge, in a folder of its own below `programs`. */
@@ -57,26 +59,20 @@ export class Workshop {
     );
   }
 
-  /** What `nest new` would make, with the template's sources, built by `nest build`. */
-  async build(stack, application, options) {
-    const folder = join(this.folder, stack);
-    const named = [`--name=${application}`, '--package-manager=npm', '--language=ts', ...options];
-    await run('npx', ['schematics', '@nestjs/schematics:application', ...named], { cwd: folder });
-    const source = join(folder, application, 'src');
-    await rm(source, { recursive: true });
-    await cp(TEMPLATE, source, { recursive: true });
-    await run('npx', ['nest', 'build'], { cwd: dirname(source) });
+  /** Installs a major version of the Nest CLI. @returns its folder. */
+  async installCli(major) {
+    const prefix = join(this.folder, `cli-${major}`);
+    await run('npm', ['install', '--prefix', prefix, `@nestjs/cli@${major}`, ...QUIET], { cwd: this.folder });
+    return prefix;
   }
 
-  /** The line that the application prints, as an object. */
-  async runApplication({ stack, application }, node, env) {
-    const program = join(this.folder, stack, application, 'dist/main.js');
-    return JSON.parse(await run(node, [program], { env: { ...process.env, ...env } }));
-  }
-
-  async versionOf(stack, name) {
-    const file = join(this.folder, stack, 'node_modules', name, 'package.json');
-    return JSON.parse(await readFile(file, 'utf8')).version;
+  /** Runs the schematic behind `nest new`, without prompts. @returns the application's folder. */
+  async generate(cli, name, { type }) {
+    const options = [`--name=${name}`, '--package-manager=npm', '--language=ts', ...(type ? [`--type=${type}`] : [])];
+    await run('npx', ['--no', '--', 'schematics', '@nestjs/schematics:application', ...options], { cwd: cli });
+    // Moved, so that it cannot resolve the CLI's packages.
+    await rename(join(cli, name), join(this.folder, name));
+    return join(this.folder, name);
   }
 }
 

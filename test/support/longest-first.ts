@@ -6,6 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  */
 const LONGEST = [
   'test/faults/kafka-under-load.spec.ts',
+  'test/compat/',
   'test/e2e/bench.spec.ts',
   'test/e2e/demo.spec.ts',
   'test/e2e/golevelup.spec.ts',

@@ -1,0 +1,18 @@
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { describe, expect, inject, it } from 'vitest';
+
+const PROGRAM = fileURLToPath(new URL('main.mjs', import.meta.url));
+
+// Concurrent, because much of the time is spent waiting for the registry.
+describe.concurrent("a new Nest 11 application passes its Jest tests and runs the README's files", () => {
+  it.each([
+    ['the tarball', 'nest-11'],
+    ['a git URL', 'git-url'],
+  ])('with the library installed from %s', { timeout: 900_000 }, async (_source, row) => {
+    const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];
+    const { stdout } = await promisify(execFile)(process.execPath, args);
+    expect(stdout).toContain('1 of 1');
+  });
+});
