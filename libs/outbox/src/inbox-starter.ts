@@ -33,7 +33,7 @@ export class InboxStarter implements OnModuleInit {
     this.telemetry.beginAtZero(this.handlers.consumers);
     refuseUnverifiableRoutes(this.handlers.routes, this.options);
     if (this.handlers.routes.length > 0) warnAboutBodyParser(this.host);
-    refuseUnsafeServers(this.modules, this.handlers.subscribed);
+    await refuseUnsafeServers(this.modules, this.handlers.subscribed);
     refuseUnsafeSubscribers(this.modules, this.handlers.subscribed);
     await ensureSchema(this.dataSource, this.database.component, this.options.migrate);
     await checkInboxAtStart(examinedAt(this.dataSource, undefined, examinedInbox(this.database, this.options)));

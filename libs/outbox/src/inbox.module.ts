@@ -246,7 +246,7 @@ function brokerProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: ServerSupervisor,
-      useFactory: (
+      useFactory: async (
         failures: FailedMessages,
         health: ConsumerHealth,
         hold: MessageHold,
@@ -254,7 +254,7 @@ function brokerProviders(dataSource: InjectionToken): Provider[] {
         handlers: InboxHandlers,
       ) => {
         const supervisor = new ServerSupervisor(failures, health, hold);
-        supervisor.attach(modules, handlers);
+        await supervisor.attach(modules, handlers);
         return supervisor;
       },
       inject: [FailedMessages, ConsumerHealth, MessageHold, ModulesContainer, InboxHandlers],

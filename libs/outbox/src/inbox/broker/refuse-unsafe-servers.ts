@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import { ConfigurationError } from '../../errors/index.js';
 import type { HandlerMethod } from '../handler-method.js';
+import { microserviceServers } from './microservice-servers.js';
 
 /** What is looked at of Nest's servers, which have no name but that of their class. */
 interface MicroserviceServer {
@@ -16,11 +17,15 @@ interface MicroserviceServer {
  *
  * @throws ConfigurationError
  */
-export function refuseUnsafeServers(modules: ModulesContainer, handlers: readonly HandlerMethod[]): void {
+export async function refuseUnsafeServers(
+  modules: ModulesContainer,
+  handlers: readonly HandlerMethod[],
+): Promise<void> {
   if (handlers.every(({ subscription }) => subscription === undefined)) return;
+  const servers = await microserviceServers<MicroserviceServer>(modules);
   const problems: string[] = [];
   let isStarting = true;
-  modules.getRpcTargetRegistry<MicroserviceServer>().subscribe((server) => {
+  servers.subscribe((server) => {
     const problem = gets(handlers, server) ? problemOf(server) : undefined;
     if (problem === undefined) return;
     if (isStarting) problems.push(problem);

@@ -6,6 +6,7 @@ import type { ConsumerHealth, ServerState } from './consumer-health.js';
 import { isKafkaServer } from './kafka-server.js';
 import { superviseKafka } from './kafka-supervision.js';
 import type { MessageHold } from './message-hold.js';
+import { microserviceServers } from './microservice-servers.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
 import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
 
@@ -23,10 +24,10 @@ export class ServerSupervisor {
   ) {}
 
   /** Call it before any lifecycle hook: a hybrid application starts its servers before `onModuleInit`. */
-  attach(modules: ModulesContainer, handlers: InboxHandlers): void {
+  async attach(modules: ModulesContainer, handlers: InboxHandlers): Promise<void> {
+    const servers = await microserviceServers<MicroserviceServer>(modules);
     let isReplaying = true;
-    // Early versions of Nest 11 have no registry.
-    modules.getRpcTargetRegistry?.<MicroserviceServer>().subscribe((server) => {
+    servers.subscribe((server) => {
       if (!isReplaying) handlers.expectMessages();
       const consumer = handlers.candidates
         .filter(({ subscription }) => [undefined, server.transportId].includes(subscription?.transportId))

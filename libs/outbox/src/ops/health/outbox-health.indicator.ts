@@ -1,7 +1,8 @@
-import { Injectable } from '@nestjs/common';
-import { type HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
+import { Inject, Injectable, Optional } from '@nestjs/common';
+import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import { describeError } from '../../errors/index.js';
 import { type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
 /** What the health endpoint shows beside the status: for each destination that is not well, and for `the relay`, why. */
 interface Details {
@@ -18,24 +19,24 @@ interface Details {
 export class OutboxHealthIndicator {
   constructor(
     private readonly health: OutboxHealthService,
-    private readonly indicators: HealthIndicatorService,
+    @Optional() @Inject(INDICATOR_SERVICE) private readonly indicators?: HealthIndicatorService,
   ) {}
 
-  /** @throws ConfigurationError for thresholds out of bounds. Never for what it finds: that is the result. */
+  /** @throws ConfigurationError for thresholds out of bounds. Terminus 10 also receives `down` as a `HealthCheckError`. */
   async isHealthy<const Key extends string>(
     key: Key,
     thresholds: HealthThresholds = {},
   ): Promise<HealthIndicatorResult<Key>> {
-    const indicator = this.indicators.check(key);
+    const indicator = indicatorSession(this.indicators, key);
     let health: OutboxHealth;
     try {
       health = await this.health.check(thresholds);
     } catch (error) {
-      return indicator.down(describeError(error));
+      return indicator.down({ message: describeError(error) });
     }
     const details = detailsOf(health);
     if (health.status === 'down') return indicator.down(details);
-    if (health.status === 'degraded' && 'degraded' in indicator) return indicator.degraded(details);
+    if (health.status === 'degraded' && indicator.degraded) return indicator.degraded(details);
     return indicator.up(details);
   }
 }
