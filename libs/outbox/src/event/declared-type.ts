@@ -1,5 +1,7 @@
-/** The type headers of the CloudEvents bindings for AMQP, Kafka and NATS. */
-const TYPE_HEADERS = ['cloudEvents_type', 'cloudEvents:type', 'ce_type', 'ce-type'];
+import { unescape as unescapeHeader } from 'node:querystring';
+
+/** The type headers of the CloudEvents bindings for AMQP and Kafka. */
+const TYPE_HEADERS = ['cloudEvents_type', 'cloudEvents:type', 'ce_type'];
 
 /**
  * The event type that a broker message declares: in a CloudEvents header, in a structured CloudEvent (also inside the
@@ -8,6 +10,7 @@ const TYPE_HEADERS = ['cloudEvents_type', 'cloudEvents:type', 'ce_type', 'ce-typ
 export function declaredType(headers: Readonly<Record<string, string>>, body: unknown): string | undefined {
   const candidates = [
     ...TYPE_HEADERS.map((name) => headers[name]),
+    unescapeHeader(headers['ce-type'] ?? ''), // percent-encoded in the bindings for NATS and HTTP
     structuredType(body),
     isRecord(body) && 'pattern' in body ? structuredType(body.data) : undefined,
     ...(headers.id === undefined ? [] : [headers.eventType, headers.type]),
