@@ -1,6 +1,6 @@
 import type { HandlerMethod } from '../handler-method.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
-import type { KafkaServer } from './kafka-server.js';
+import type { KafkaDelivery, KafkaServer } from './kafka-server.js';
 import { repeatSeek } from './kafka-source.js';
 import { subscribeWithoutGaps } from './kafka-subscription.js';
 import { watchKafkaServer } from './kafka-watch.js';
@@ -32,6 +32,7 @@ function accompanyHandlers(server: KafkaServer): void {
   const intervalMs = (server.options.consumer?.heartbeatInterval ?? HEARTBEAT_INTERVAL_MS) / 2;
   const handleMessage = server.handleMessage.bind(server);
   server.handleMessage = async (delivery) => {
+    await confirmMembership(delivery);
     // An error, such as a rebalance, recurs at KafkaJS's own heartbeat after this message and is handled there.
     const timer = setInterval(() => delivery.heartbeat().catch(() => undefined), intervalMs).unref();
     try {
@@ -41,4 +42,17 @@ function accompanyHandlers(server: KafkaServer): void {
       repeatSeek(delivery);
     }
   };
+}
+
+/**
+ * Throws before a message is handled if the group's coordinator is gone. KafkaJS looks for the new one only when the old one
+ * responds that it has moved. Without that response it retries the commit of every fetched batch, which takes minutes.
+ */
+async function confirmMembership(delivery: KafkaDelivery): Promise<void> {
+  try {
+    await delivery.heartbeat();
+  } catch (error) {
+    const isResponse = !(error instanceof Error) || 'type' in error;
+    throw isResponse ? error : Object.assign(error, { type: 'NOT_COORDINATOR_FOR_GROUP' });
+  }
 }
