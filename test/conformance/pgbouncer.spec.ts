@@ -15,7 +15,7 @@ import { mayLackPgBouncer, type PgBouncer, startPgBouncer } from '../support/pgb
 
 const HOUR_MS = 3_600_000;
 /** What the documentation tells people to write. */
-const [DOCUMENTED] = codeBlocks('ini').map(({ text }) => text);
+const DOCUMENTED = codeBlocks('ini').find(({ text }) => text.includes('pool_mode'))?.text;
 const LISTENERS = `select pid from pg_stat_activity
   where datname = current_database() and application_name like '%:outbox-listen' and query like 'listen%'`;
 
