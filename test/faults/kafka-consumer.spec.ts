@@ -19,7 +19,7 @@ interface Behavior {
   readonly subscribe?: NonNullable<KafkaOptions['options']>['subscribe'];
   readonly inHandler?: (context: KafkaContext) => unknown;
   /** Runs in an interceptor, after the inbox has settled the message. */
-  readonly afterInbox?: () => unknown;
+  readonly afterInbox?: (context: KafkaContext) => unknown;
 }
 
 describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: KAFKA_TIMEOUT_MS }, () => {
@@ -72,25 +72,36 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
   });
 
   it('a handler that is slower than the session timeout stays in its group', async () => {
-    let members = 0;
+    // Every broker must have records: KafkaJS does send heartbeats after an empty fetch.
+    topic = randomUUID();
+    await cluster.createTopics([topic], { partitions: 3 });
+    await publish(...Array.from({ length: 20 }, (_, index) => index));
+    let members: number | undefined;
     await start({
-      async inHandler(context) {
+      subscribe: { fromBeginning: true },
+      inHandler: vi.fn().mockImplementationOnce(async (context: KafkaContext) => {
         await delay(SESSION_TIMEOUT_MS * 1.5);
         members = (await context.getConsumer().describeGroup()).members.length;
-      },
+      }),
     });
-    await publish(1);
-    await expectProcessed(1);
+    await expect.poll(() => members, PATIENT).toBeDefined();
     expect(members).toBe(1);
   });
 
   it('a failed message is not skipped when its leader moves before an interceptor returns', async () => {
     await start({
       inHandler: vi.fn().mockRejectedValueOnce(new Error('the handler failed')),
-      afterInbox: vi.fn().mockImplementationOnce(async () => {
-        const { fetches } = wire;
+      afterInbox: vi.fn().mockImplementationOnce(async (context: KafkaContext) => {
+        // Extends the inbox's pause until KafkaJS has finished with the message, as a longer redelivery delay would.
+        const consumer = context.getConsumer();
+        await vi.waitUntil(() => consumer.paused().every(({ partitions }) => partitions.length === 0), PATIENT);
+        consumer.pause([{ topic }]);
+        consumer.on(consumer.events.END_BATCH_PROCESS, () => consumer.resume([{ topic }]));
         await cluster.moveLeader(topic, 0);
-        await vi.waitUntil(() => wire.fetches > fetches, PATIENT);
+        // Enough idle rounds for the metadata to expire, so that the new leader's fetcher takes the partition.
+        const onFetch = vi.fn();
+        consumer.on(consumer.events.FETCH, onFetch);
+        await vi.waitUntil(() => onFetch.mock.calls.length > 30, PATIENT);
       }),
     });
     await publish(1, 2);
@@ -121,7 +132,8 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
   /** Resolves when the consumer has chosen its start offset. */
   async function start({ subscribe, inHandler, afterInbox }: Behavior = {}): Promise<InboxMicroservice> {
     const interceptor: NestInterceptor = {
-      intercept: (_, next) => next.handle().pipe(concatMap(async () => afterInbox?.())),
+      intercept: (context, next) =>
+        next.handle().pipe(concatMap(async () => afterInbox?.(context.switchToRpc().getContext()))),
     };
     @Controller()
     @UseInterceptors(interceptor)
@@ -158,7 +170,7 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
   async function publish(...payloads: number[]): Promise<void> {
     const transport = new KafkaTransport({ kafka: { brokers: cluster.brokers }, topic: () => topic });
     for (const payload of payloads) {
-      const event = outgoingEvent({ payload });
+      const event = outgoingEvent({ payload, aggregateId: `order-${payload}` });
       await expect.poll(() => publishOne(transport, event), PATIENT).toEqual({ kind: 'delivered' });
     }
     await transport.close();

@@ -3,10 +3,9 @@ import type { KafkaProducer } from './kafka-producer.js';
 import type { KafkaRecord } from './kafka-record.js';
 import { ProducerGuard } from './producer-guard.js';
 
-const CONNECT_TIMEOUT_MS = 20_000;
 const DISCONNECT_TIMEOUT_MS = 3000;
 
-/** One producer from `connect()` to `disconnect()`, each with a deadline. */
+/** One producer from `connect()` to `disconnect()`. */
 export class ProducerSession {
   readonly #ended = new AbortController();
   #ending: Promise<void> | undefined;
@@ -14,12 +13,10 @@ export class ProducerSession {
   constructor(readonly producer: KafkaProducer) {}
 
   async connect(): Promise<void> {
-    const connecting = Promise.resolve(this.producer.connect());
     try {
-      await withDeadline('Kafka', CONNECT_TIMEOUT_MS, connecting);
+      await this.producer.connect();
     } catch (error) {
-      const disconnect = (): Promise<void> => this.#disconnect();
-      void connecting.then(disconnect, disconnect);
+      await this.end(); // it may have connected to some brokers
       throw error;
     }
   }
