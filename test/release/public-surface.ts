@@ -1,0 +1,48 @@
+import { posix } from 'node:path';
+import { RequestMethod } from '@nestjs/common';
+import { MetadataScanner } from '@nestjs/core';
+import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
+import ts from 'typescript';
+import { outboxHere } from '../cli/outbox-cli.js';
+import { PublicApi } from '../docs/reference/public-api.js';
+
+/** One line for each export with its members, each CLI command with its flags, and each dashboard route. */
+export async function readPublicSurface(): Promise<string[]> {
+  return [...exportedNames(), ...(await commandFlags([])), ...dashboardRoutes()];
+}
+
+function exportedNames(): string[] {
+  const { subpaths, checker } = new PublicApi();
+  const isPublic = ({ name, valueDeclaration }: ts.Symbol) =>
+    /^[a-z]/i.test(name) &&
+    valueDeclaration?.getSourceFile().isDeclarationFile === false &&
+    !(ts.getCombinedModifierFlags(valueDeclaration) & ts.ModifierFlags.NonPublicAccessibilityModifier);
+  return subpaths.flatMap(({ name, exports }) =>
+    exports.map((symbol) => {
+      const members = [...checker.getDeclaredTypeOfSymbol(symbol).getProperties(), ...(symbol.exports?.values() ?? [])];
+      const kind = symbol.flags & ts.SymbolFlags.Value ? '(value)' : '(type)';
+      return [`${name} ${symbol.name}:`, kind, ...members.filter(isPublic).map((member) => member.name)].join(' ');
+    }),
+  );
+}
+
+async function commandFlags(command: string[]): Promise<string[]> {
+  const [options = '', commands = ''] = (await outboxHere([...command, '--help'])).out.split('\nCommands:');
+  const lines = [`${['outbox', ...command].join(' ')}: ${options.match(/(?<=^ {2}(-\w, )?)--[\w-]+/gm)?.join(' ')}`];
+  for (const name of commands.match(/(?<=^ {2})[a-z][\w-]*/gm) ?? []) {
+    if (name !== 'help') lines.push(...(await commandFlags([...command, name])));
+  }
+  return lines;
+}
+
+function dashboardRoutes(): string[] {
+  const { controllers = [] } = OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] });
+  return controllers.flatMap((controller) =>
+    new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {
+      const handler = controller.prototype[name];
+      const method = RequestMethod[Reflect.getMetadata('method', handler)];
+      const paths = [Reflect.getMetadata('path', handler) ?? []].flat();
+      return paths.map((path) => `dashboard ${posix.join(Reflect.getMetadata('path', controller), path)}: ${method}`);
+    }),
+  );
+}
