@@ -80,11 +80,12 @@ module.exports = {
     {
       name: 'no-deep-import-of-another-room',
       severity: 'error',
-      comment: 'A room is what its index.ts exports (a transport: what its own index.ts exports).',
+      comment:
+        'A room is what its index.ts exports (a transport or a subject of the store: what its own index.ts exports).',
       from: { path: `${SOURCE}([^/]+)` },
       to: {
         path: `${SOURCE}[^/]+/`,
-        pathNot: [`${SOURCE}$1/`, `${SOURCE}[^/]+/index[.]ts$`, `${SOURCE}transports/[^/]+/index[.]ts$`],
+        pathNot: [`${SOURCE}$1/`, `${SOURCE}[^/]+/index[.]ts$`, `${SOURCE}(transports|store)/[^/]+/index[.]ts$`],
       },
     },
     {

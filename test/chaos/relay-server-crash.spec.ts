@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/index.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/index.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
 import { queuedSteps, startWalApp } from '../support/wal-app.js';

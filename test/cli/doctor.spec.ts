@@ -6,7 +6,7 @@ import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { resolveOptions } from '../../libs/outbox/src/config/index.js';
 import { diagnose, type ExaminedInbox, examinedAt, type Finding } from '../../libs/outbox/src/ops/index.js';
-import { inboxDatabaseOf } from '../../libs/outbox/src/store/index.js';
+import { inboxDatabaseOf } from '../../libs/outbox/src/store/inbox/index.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { OrderNoted, startOutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Completion } from '../../libs/outbox/src/config/index.js';
-import type { ClaimAnswer } from '../../libs/outbox/src/store/index.js';
+import type { ClaimAnswer } from '../../libs/outbox/src/store/queue/index.js';
 import {
   DESTINATION,
   OTHER_DESTINATION,

@@ -2,23 +2,22 @@ import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { type Completion, resolveTables } from '../../libs/outbox/src/config/index.js';
 import { orderingKey } from '../../libs/outbox/src/event/index.js';
-import { toEventRows } from '../../libs/outbox/src/store/event-rows.js';
+import { outboxNames, type SqlClient } from '../../libs/outbox/src/store/db/index.js';
+import { runSteps } from '../../libs/outbox/src/store/db/run-steps.js';
+import type { SqlSteps } from '../../libs/outbox/src/store/db/sql-client.js';
+import { PostgresDeadLetterStore } from '../../libs/outbox/src/store/dead-letters/index.js';
+import { PostgresBreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
+import { toEventRows } from '../../libs/outbox/src/store/event-log/event-rows.js';
+import type { StorableEvent } from '../../libs/outbox/src/store/event-log/index.js';
+import { insertOrderedEventsSql } from '../../libs/outbox/src/store/event-log/insert-events.sql.js';
+import { outboxSchemaSql } from '../../libs/outbox/src/store/migrations/index.js';
 import {
   type Claim,
   type ClaimAnswer,
   type ClaimRequest,
   type Finalization,
-  outboxNames,
-  outboxSchemaSql,
-  PostgresBreakerStore,
-  PostgresDeadLetterStore,
   PostgresDeliveryStore,
-  type SqlClient,
-  type StorableEvent,
-} from '../../libs/outbox/src/store/index.js';
-import { runSteps } from '../../libs/outbox/src/store/run-steps.js';
-import { insertOrderedEventsSql } from '../../libs/outbox/src/store/sql/insert-events.sql.js';
-import type { SqlSteps } from '../../libs/outbox/src/store/sql-client.js';
+} from '../../libs/outbox/src/store/queue/index.js';
 import {
   DESTINATION,
   type DeliveryState,

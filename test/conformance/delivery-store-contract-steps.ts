@@ -1,4 +1,4 @@
-import type { Claim, ClaimRequest, Finalization } from '../../libs/outbox/src/store/index.js';
+import type { Claim, ClaimRequest, Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import {
   claimRequest,
   DESTINATION,

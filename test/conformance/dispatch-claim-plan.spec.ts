@@ -1,7 +1,7 @@
 import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { SESSION_SETTINGS } from '../../libs/outbox/src/store/dispatcher-pool.js';
-import { claimDeliveriesSql } from '../../libs/outbox/src/store/sql/claim-deliveries.sql.js';
+import { SESSION_SETTINGS } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
+import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
 import { type OutboxQueue, startOutboxQueue, tableNames } from '../support/outbox-queue.js';
 import { partitionOf } from '../support/partitioned-log.js';
 import { explain } from '../support/query-plan.js';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { DeliveryStore } from '../../libs/outbox/src/store/index.js';
+import type { DeliveryStore } from '../../libs/outbox/src/store/queue/index.js';
 import { eventually } from '../support/eventually.js';
 import {
   finalization,

@@ -1,16 +1,17 @@
 import { readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
-import { CLAIM_COLUMNS } from '../../libs/outbox/src/store/claimed-row.js';
-import { inboxSchemaSql, outboxNames, outboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/index.js';
-import { claimDeliveriesSql } from '../../libs/outbox/src/store/sql/claim-deliveries.sql.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { inboxSchemaSql, outboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
+import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
+import { CLAIM_COLUMNS } from '../../libs/outbox/src/store/queue/claimed-row.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 /** Names that are right only when they are quoted wherever they stand. */
 const SCHEMA = 'Mess"aging select';
 const TABLES = { event: 'the "log"', delivery: 'Order', lane: 'select', aggregate: 'a.b', destination: "it's" };
 const COMPLETIONS = ['delete', 'keep', 'archive'];
-const SQL_FOLDER = new URL('../../libs/outbox/src/store/sql/', import.meta.url);
+const SQL_FOLDER = new URL('../../libs/outbox/src/store/', import.meta.url);
 
 const schema = resolveSchema(SCHEMA);
 const names = {
@@ -36,7 +37,8 @@ function textsOf(name: string, make: (...args: unknown[]) => unknown): Statement
 
 async function allStatements(): Promise<Statement[]> {
   const statements: Statement[] = [];
-  for (const file of await readdir(SQL_FOLDER)) {
+  const files = await readdir(SQL_FOLDER, { recursive: true });
+  for (const file of files.filter((name) => name.endsWith('.sql.ts'))) {
     const module: Record<string, unknown> = await import(new URL(file, SQL_FOLDER).href);
     const made = Object.entries(module).flatMap(([name, value]) =>
       // Every function of this folder takes the names, and a completion at most, and answers a text; where it may be
@@ -64,7 +66,7 @@ describe('the statements of the store', () => {
 
   it('fit the migrated schema, each of them, whatever schema and tables are called', async () => {
     const statements = await allStatements();
-    expect(statements.length).toBeGreaterThanOrEqual(20);
+    expect(statements.length).toBe(108);
     const refused: string[] = [];
     // The search path finds nothing: every table must be named with its schema.
     for (const { name, text } of statements) {

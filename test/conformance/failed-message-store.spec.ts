@@ -10,7 +10,7 @@ import {
   inboxDatabaseOf,
   type MessageFailure,
   type RawMessage,
-} from '../../libs/outbox/src/store/index.js';
+} from '../../libs/outbox/src/store/inbox/index.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 const FAILURE: MessageFailure = { consumer: 'shipping', messageId: 'e1', eventType: 'order.placed', error: 'no stock' };

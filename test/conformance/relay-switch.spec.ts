@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore, PostgresRelayControl } from '../../libs/outbox/src/store/index.js';
+import { PostgresReadingStore, PostgresRelayControl } from '../../libs/outbox/src/store/relay/index.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';

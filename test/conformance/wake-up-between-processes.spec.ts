@@ -5,7 +5,8 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveTables } from '../../libs/outbox/src/config/index.js';
-import { outboxNames, wakeUpChannel } from '../../libs/outbox/src/store/index.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { wakeUpChannel } from '../../libs/outbox/src/store/wake-up/index.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 

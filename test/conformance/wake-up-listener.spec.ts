@@ -1,12 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import {
-  DataSourceClient,
-  type SqlClient,
-  WakeUpListener,
-  type WakeUpListenerTimes,
-} from '../../libs/outbox/src/store/index.js';
+import { DataSourceClient, type SqlClient } from '../../libs/outbox/src/store/db/index.js';
+import { WakeUpListener, type WakeUpListenerTimes } from '../../libs/outbox/src/store/wake-up/index.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';

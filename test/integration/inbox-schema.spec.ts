@@ -1,14 +1,14 @@
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { PostgresInboxStore } from '../../libs/outbox/src/store/inbox/index.js';
 import {
   ensureSchema,
   inboxComponent,
   inboxMigrations,
   inboxSchemaSql,
   outboxMigrations,
-  PostgresInboxStore,
   resolveInboxNames,
-} from '../../libs/outbox/src/store/index.js';
+} from '../../libs/outbox/src/store/migrations/index.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 const NAMES = [

@@ -1,4 +1,9 @@
-import type { ClaimAnswer, ClaimedDelivery, ClaimRequest, ReapedDelivery } from '../../libs/outbox/src/store/index.js';
+import type {
+  ClaimAnswer,
+  ClaimedDelivery,
+  ClaimRequest,
+  ReapedDelivery,
+} from '../../libs/outbox/src/store/queue/index.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
 import { changedLanes, changedRows, type QueueSnapshot } from './queue-snapshot.js';
 

@@ -1,4 +1,5 @@
-import type { Claim, Finalization, TripRequest } from '../../libs/outbox/src/store/index.js';
+import type { TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
+import type { Claim, Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { Effect } from './check-claim.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
 import { changedLanes, changedRows } from './queue-snapshot.js';

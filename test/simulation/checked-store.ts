@@ -1,12 +1,11 @@
+import type { BreakerStore, TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
 import type {
-  BreakerStore,
   Claim,
   ClaimAnswer,
   ClaimRequest,
   DeliveryStore,
   Finalization,
-  TripRequest,
-} from '../../libs/outbox/src/store/index.js';
+} from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';

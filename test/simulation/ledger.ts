@@ -1,5 +1,5 @@
 import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
-import type { Claim } from '../../libs/outbox/src/store/index.js';
+import type { Claim } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryDelivery } from '../../libs/outbox/src/testing/in-memory/index.js';
 
 /** What is known of a delivery from the calls alone, without believing the store. */

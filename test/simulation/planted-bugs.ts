@@ -1,7 +1,7 @@
 import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { LeaseKeeper } from '../../libs/outbox/src/dispatch/lease-keeper.js';
 import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
-import type { Finalization } from '../../libs/outbox/src/store/index.js';
+import type { Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import type { Store } from './checked-store.js';
 

@@ -1,12 +1,12 @@
 import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
+import type { TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   ClaimRequest,
   Finalization,
-  TripRequest,
-} from '../../libs/outbox/src/store/index.js';
+} from '../../libs/outbox/src/store/queue/index.js';
 import type { Store } from './checked-store.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
 import type { Network } from './network.js';

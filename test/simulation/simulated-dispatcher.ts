@@ -6,7 +6,8 @@ import { DestinationLoop } from '../../libs/outbox/src/dispatch/destination-loop
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { OnDead } from '../../libs/outbox/src/event/index.js';
 import type { Random } from '../../libs/outbox/src/runtime/index.js';
-import type { BreakerStore, DeliveryStore } from '../../libs/outbox/src/store/index.js';
+import type { BreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
+import type { DeliveryStore } from '../../libs/outbox/src/store/queue/index.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/index.js';
 import type { Trace } from './trace.js';
 import type { Owner, VirtualTime } from './virtual-time.js';

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
-import { isDelivery } from '../../libs/outbox/src/store/claimed-row.js';
-import { DispatcherPool } from '../../libs/outbox/src/store/dispatcher-pool.js';
-import type { StepResult } from '../../libs/outbox/src/store/sql-client.js';
+import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
+import type { StepResult } from '../../libs/outbox/src/store/db/sql-client.js';
+import { isDelivery } from '../../libs/outbox/src/store/queue/claimed-row.js';
 import { eventually } from './eventually.js';
 
 export interface ClaimWatch {

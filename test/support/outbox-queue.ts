@@ -1,16 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { type Completion, resolveTables } from '../../libs/outbox/src/config/index.js';
+import { DispatcherPool, outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { type BreakerStore, PostgresBreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
 import {
-  type BreakerStore,
   type Claim,
   type ClaimRequest,
   type DeliveryStore,
-  DispatcherPool,
   type Finalization,
-  outboxNames,
-  PostgresBreakerStore,
   PostgresDeliveryStore,
-} from '../../libs/outbox/src/store/index.js';
+} from '../../libs/outbox/src/store/queue/index.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
 
 export const DESTINATION = 'memory';

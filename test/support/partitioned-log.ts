@@ -1,4 +1,5 @@
-import { DataSourceClient, PostgresPartitionStore, Turns } from '../../libs/outbox/src/store/index.js';
+import { DataSourceClient, Turns } from '../../libs/outbox/src/store/db/index.js';
+import { PostgresPartitionStore } from '../../libs/outbox/src/store/partitions/index.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';
 

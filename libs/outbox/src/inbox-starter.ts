@@ -10,7 +10,8 @@ import {
   warnAboutBodyParser,
 } from './inbox/index.js';
 import { checkInboxAtStart, examinedAt, examinedInbox } from './ops/index.js';
-import { ensureSchema, type InboxDatabase } from './store/index.js';
+import type { InboxDatabase } from './store/inbox/index.js';
+import { ensureSchema } from './store/migrations/index.js';
 import type { InboxTelemetry } from './telemetry/index.js';
 
 /** Prepares the handlers before Nest registers their routes, and refuses what the inbox could not keep its promise for. */

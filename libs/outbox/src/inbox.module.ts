@@ -45,7 +45,7 @@ import {
 } from './inbox/index.js';
 import { InboxStarter } from './inbox-starter.js';
 import { systemRandom } from './runtime/index.js';
-import { type InboxDatabase, inboxDatabaseOf } from './store/index.js';
+import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
 import { TransactionContext } from './transaction/index.js';
 

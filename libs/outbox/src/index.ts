@@ -113,40 +113,34 @@ export {
   RetentionService,
 } from './ops/index.js';
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
+export type { ManualChange, Operation } from './store/audit/index.js';
+export type { DestinationBacklog } from './store/backlog/index.js';
+export type {
+  AttemptRecord,
+  BlockedKey,
+  BlockedKeyFilter,
+  DeadLetter,
+  DeadLetterDetails,
+  DeadLetterFilter,
+} from './store/dead-letters/index.js';
+export type { DestinationState } from './store/destinations/index.js';
+export type { ConsumerBacklog, ParkedMessage, ParkedMessageFilter, RawMessage } from './store/inbox/index.js';
 export {
-  type AttemptRecord,
-  type BlockedKey,
-  type BlockedKeyFilter,
-  type ConsumerBacklog,
-  type DeadLetter,
-  type DeadLetterDetails,
-  type DeadLetterFilter,
-  type DestinationBacklog,
-  type DestinationState,
-  type DestinationTally,
   type InboxMigrationOptions,
   type InboxSchemaOptions,
   inboxMigrations,
   inboxSchemaSql,
-  type LogPartition,
-  type LostEvents,
-  type ManualChange,
   type MigrationClass,
-  type Operation,
   type OutboxSchemaOptions,
   outboxMigrations,
   outboxSchemaSql,
   outboxWakeUpTriggerDownSql,
   outboxWakeUpTriggerSql,
-  type ParkedMessage,
-  type ParkedMessageFilter,
-  type PartitionContents,
-  type PrunedRows,
-  type RawMessage,
-  type RelayState,
-  type ReplayFilter,
-  type ReplayPreview,
-} from './store/index.js';
+} from './store/migrations/index.js';
+export type { LogPartition, PartitionContents } from './store/partitions/index.js';
+export type { DestinationTally, LostEvents, RelayState } from './store/relay/index.js';
+export type { ReplayFilter, ReplayPreview } from './store/replay/index.js';
+export type { PrunedRows } from './store/retention/index.js';
 export { type CurrentManager, type IsolationLevel, outsideTransaction } from './transaction/index.js';
 export type {
   Dead,

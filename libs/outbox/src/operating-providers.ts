@@ -19,17 +19,13 @@ import {
   retentionServiceOn,
 } from './ops/index.js';
 import type { Signal } from './runtime/index.js';
-import {
-  DataSourceClient,
-  type OutboxNames,
-  PostgresBacklogStore,
-  PostgresBlockedKeyStore,
-  PostgresDeadLetterStore,
-  PostgresDestinationStore,
-  PostgresOperationStore,
-  PostgresRelayControl,
-  PostgresReplayStore,
-} from './store/index.js';
+import { PostgresOperationStore } from './store/audit/index.js';
+import { PostgresBacklogStore } from './store/backlog/index.js';
+import { DataSourceClient, type OutboxNames } from './store/db/index.js';
+import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from './store/dead-letters/index.js';
+import { PostgresDestinationStore } from './store/destinations/index.js';
+import { PostgresRelayControl } from './store/relay/index.js';
+import { PostgresReplayStore } from './store/replay/index.js';
 import type { OutboxTelemetry } from './telemetry/index.js';
 
 /** The services with which people see and mend an outbox. */

@@ -2,7 +2,8 @@ import type { OnApplicationShutdown, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from './config/index.js';
 import { checkAtStart, examinedAt } from './ops/index.js';
-import { ensureSchema, type OutboxNames, outboxComponent, ownTables } from './store/index.js';
+import { type OutboxNames, ownTables } from './store/db/index.js';
+import { ensureSchema, outboxComponent } from './store/migrations/index.js';
 
 /** Owns the tables for the life of the application and makes sure, at its start, that they fit this library. */
 export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {

@@ -25,7 +25,8 @@ import { describeError } from './errors/index.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
 import { logLine, Signal } from './runtime/index.js';
-import { OUTBOX_NAMES, type OutboxNames, outboxNames, PostgresEventStore } from './store/index.js';
+import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
+import { PostgresEventStore } from './store/event-log/index.js';
 import { OutboxTelemetry } from './telemetry/index.js';
 import { TransactionContext } from './transaction/index.js';
 

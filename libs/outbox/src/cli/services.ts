@@ -14,19 +14,14 @@ import {
   retentionServiceOn,
 } from '../ops/index.js';
 import { Signal } from '../runtime/index.js';
-import {
-  DatabaseInspection,
-  DataSourceClient,
-  notifyDestinations,
-  type OutboxNames,
-  PostgresBacklogStore,
-  PostgresBlockedKeyStore,
-  PostgresDeadLetterStore,
-  PostgresDestinationStore,
-  PostgresOperationStore,
-  PostgresReplayStore,
-  wakeUpChannel,
-} from '../store/index.js';
+import { PostgresOperationStore } from '../store/audit/index.js';
+import { PostgresBacklogStore } from '../store/backlog/index.js';
+import { DataSourceClient, type OutboxNames } from '../store/db/index.js';
+import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from '../store/dead-letters/index.js';
+import { PostgresDestinationStore } from '../store/destinations/index.js';
+import { DatabaseInspection } from '../store/inspection/index.js';
+import { PostgresReplayStore } from '../store/replay/index.js';
+import { notifyDestinations, wakeUpChannel } from '../store/wake-up/index.js';
 
 /** The services of an outbox without its application. */
 export interface OutboxServices {

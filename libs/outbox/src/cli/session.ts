@@ -2,16 +2,10 @@ import type { DataSource, DataSourceOptions } from 'typeorm';
 import { type ResolvedOptions, resolveOptions, resolveSchema, resolveTables } from '../config/index.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../inbox/index.js';
 import { schemaVerdict } from '../ops/index.js';
-import {
-  DatabaseInspection,
-  type InboxDatabase,
-  inboxDatabaseOf,
-  type OutboxNames,
-  outboxComponent,
-  outboxNames,
-  readVersion,
-  type SchemaComponent,
-} from '../store/index.js';
+import { type OutboxNames, outboxNames } from '../store/db/index.js';
+import { type InboxDatabase, inboxDatabaseOf } from '../store/inbox/index.js';
+import { DatabaseInspection } from '../store/inspection/index.js';
+import { outboxComponent, readVersion, type SchemaComponent } from '../store/migrations/index.js';
 import { Failure, UsageError } from './cli-error.js';
 import { connect } from './configuration/connect.js';
 import { loadConfig } from './configuration/load-config.js';

@@ -1,7 +1,14 @@
 import type { ResolvedDestination } from '../config/index.js';
 import type { OnDead } from '../event/index.js';
 import { fullJitterMs, monotonicMs, type Random, waitFor } from '../runtime/index.js';
-import type { Claim, ClaimAnswer, ClaimedDelivery, ClaimRequest, DeliveryStore, Finalization } from '../store/index.js';
+import type {
+  Claim,
+  ClaimAnswer,
+  ClaimedDelivery,
+  ClaimRequest,
+  DeliveryStore,
+  Finalization,
+} from '../store/queue/index.js';
 import type { DestinationTelemetry } from '../telemetry/index.js';
 import { held, type PublishOutcome } from '../transports/index.js';
 import type { Breaker } from './breaker.js';

@@ -1,7 +1,7 @@
 import type { ResolvedDestination } from '../config/index.js';
 import { storableText } from '../errors/index.js';
 import { monotonicMs, type Random } from '../runtime/index.js';
-import type { BreakerStore } from '../store/index.js';
+import type { BreakerStore } from '../store/destinations/index.js';
 import type { DispatchLog } from './dispatch-log.js';
 
 /** A pause is looked at again this often at least: another dispatcher may have reached the destination meanwhile. */

@@ -1,6 +1,6 @@
 import { describeError } from '../errors/index.js';
 import { monotonicMs, waitFor } from '../runtime/index.js';
-import type { Claim } from '../store/index.js';
+import type { Claim } from '../store/queue/index.js';
 import {
   type AnsweredClaim,
   BatchDispatch,

@@ -1,7 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import { describeError } from '../errors/index.js';
 import { logLine, monotonicMs } from '../runtime/index.js';
-import type { Claim } from '../store/index.js';
+import type { Claim } from '../store/queue/index.js';
 
 /** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
 export class DispatchLog {

@@ -4,13 +4,9 @@ import type { ResolvedOptions } from '../config/index.js';
 import { describeError } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { logLine, systemRandom } from '../runtime/index.js';
-import {
-  DispatcherPool,
-  type OutboxNames,
-  PostgresBreakerStore,
-  PostgresDeliveryStore,
-  PostgresDestinationStore,
-} from '../store/index.js';
+import { DispatcherPool, type OutboxNames } from '../store/db/index.js';
+import { PostgresBreakerStore, PostgresDestinationStore } from '../store/destinations/index.js';
+import { PostgresDeliveryStore } from '../store/queue/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { Breaker } from './breaker.js';
 import { DestinationDispatch } from './destination-dispatch.js';

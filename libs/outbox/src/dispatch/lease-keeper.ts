@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { monotonicMs, waitFor } from '../runtime/index.js';
-import type { Claim, DeliveryStore } from '../store/index.js';
+import type { Claim, DeliveryStore } from '../store/queue/index.js';
 
 /** Why the publishes of a claim are interrupted. */
 export class LeaseLost extends Error {}

@@ -4,7 +4,7 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { rememberContext, type Signal } from '../runtime/index.js';
-import type { OutboxNames } from '../store/index.js';
+import type { OutboxNames } from '../store/db/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';

@@ -2,7 +2,7 @@ import type { ResolvedDestination } from '../config/index.js';
 import { storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { fullJitterMs, type Random } from '../runtime/index.js';
-import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/index.js';
+import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { PublishOutcome } from '../transports/index.js';
 
 /** What the decision needs to know beside the outcome. */

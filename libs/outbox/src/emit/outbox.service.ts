@@ -3,7 +3,7 @@ import type { ResolvedOptions } from '../config/index.js';
 import { EventNotStoredError, InvalidEventError, NoActiveTransactionError, OutboxError } from '../errors/index.js';
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { EventStore } from '../store/index.js';
+import type { EventStore } from '../store/event-log/index.js';
 import { carriesTrace, type OutboxTelemetry } from '../telemetry/index.js';
 import { type BoundTicket, dataSourceOf, type IsolationLevel, type TransactionContext } from '../transaction/index.js';
 import type { EmitOptions } from './emit-options.js';

@@ -10,7 +10,7 @@ import {
   orderingKey,
   toPayloadJson,
 } from '../event/index.js';
-import type { StorableEvent } from '../store/index.js';
+import type { StorableEvent } from '../store/event-log/index.js';
 import { carriesTrace } from '../telemetry/index.js';
 import type { EmitOptions } from './emit-options.js';
 import { validateEvent } from './validate-event.js';

@@ -1,5 +1,5 @@
 import { wholeNumber } from '../config/index.js';
-import type { ConsumerBacklog, InboxBacklogStore } from '../store/index.js';
+import type { ConsumerBacklog, InboxBacklogStore } from '../store/inbox/index.js';
 
 const DAY_MS = 86_400_000;
 const FIVE_MINUTES_MS = 300_000;

@@ -1,6 +1,6 @@
 import { type MigrateMode, resolveDatabaseTimeout, wholeNumber } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
-import { type InboxSchemaOptions, resolveInboxNames } from '../store/index.js';
+import { type InboxSchemaOptions, resolveInboxNames } from '../store/migrations/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
 import type { InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
 

@@ -1,5 +1,5 @@
 import { monotonicMs } from '../runtime/index.js';
-import type { BacklogStore, DestinationBacklog } from '../store/index.js';
+import type { BacklogStore, DestinationBacklog } from '../store/backlog/index.js';
 
 interface Reading {
   readonly startedAt: number;

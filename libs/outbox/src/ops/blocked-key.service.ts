@@ -1,6 +1,7 @@
 import { wholeNumber } from '../config/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore, ManualChange } from '../store/index.js';
+import type { ManualChange } from '../store/audit/index.js';
+import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from '../store/dead-letters/index.js';
 import { checkChange, checkCondition } from './check-change.js';
 
 const MAX_LISTED = 10_000;

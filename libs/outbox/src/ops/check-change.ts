@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../errors/index.js';
-import type { ManualChange } from '../store/index.js';
+import type { ManualChange } from '../store/audit/index.js';
 
 const LONGEST_NAME = 200;
 const LONGEST_REASON = 1000;

@@ -1,14 +1,13 @@
 import { wholeNumber } from '../config/index.js';
 import type { Signal } from '../runtime/index.js';
+import type { ChangedDeliveries, ManualChange } from '../store/audit/index.js';
 import type {
-  ChangedDeliveries,
   DeadLetter,
   DeadLetterDetails,
   DeadLetterFilter,
   DeadLetterReader,
   DeadLetterStore,
-  ManualChange,
-} from '../store/index.js';
+} from '../store/dead-letters/index.js';
 import { checkChange, checkCondition, checkDeliveryIds } from './check-change.js';
 
 const MAX_LISTED = 10_000;

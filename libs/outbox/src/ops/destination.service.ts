@@ -1,6 +1,7 @@
 import { ConfigurationError } from '../errors/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { DestinationState, DestinationStore, ManualChange } from '../store/index.js';
+import type { ManualChange } from '../store/audit/index.js';
+import type { DestinationState, DestinationStore } from '../store/destinations/index.js';
 import { checkChange } from './check-change.js';
 
 /** Shows whether destinations can be reached and how much goes through them; pauses and resumes them for all dispatchers. */

@@ -1,5 +1,6 @@
 import { wholeNumber } from '../config/index.js';
-import type { RelayControl, VitalSigns, VitalSignsStore } from '../store/index.js';
+import type { VitalSigns, VitalSignsStore } from '../store/backlog/index.js';
+import type { RelayControl } from '../store/relay/index.js';
 import { type RelayHealth, relayHealthOf } from './relay-health.js';
 
 const DAY_MS = 86_400_000;

@@ -1,5 +1,5 @@
 import { wholeNumber } from '../config/index.js';
-import type { Operation, OperationStore } from '../store/index.js';
+import type { Operation, OperationStore } from '../store/audit/index.js';
 
 /** Who changed what by hand, and why. */
 export class OperationLogService {

@@ -1,5 +1,6 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import type { Backlog, BacklogStore, RelayControl } from '../store/index.js';
+import type { Backlog, BacklogStore } from '../store/backlog/index.js';
+import type { RelayControl } from '../store/relay/index.js';
 import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../telemetry/index.js';
 import { relayHealthOf } from './relay-health.js';
 

@@ -1,18 +1,17 @@
 import { wholeNumber } from '../config/index.js';
 import { UpkeepPostponedError } from '../errors/index.js';
 import { fullJitterMs, systemRandom, waitFor } from '../runtime/index.js';
+import { isLockTimeout, type Turn } from '../store/db/index.js';
 import {
   coversDay,
   DAY_MS,
-  isLockTimeout,
   type LogConversion,
   type LogLayout,
   type LogPartition,
   type PartitionContents,
   type PartitionStore,
   startOfDay,
-  type Turn,
-} from '../store/index.js';
+} from '../store/partitions/index.js';
 import { ageMs, lockTimeoutMs } from './upkeep-bounds.js';
 
 /**

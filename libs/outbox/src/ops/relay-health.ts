@@ -1,4 +1,4 @@
-import type { RelayState } from '../store/index.js';
+import type { RelayState } from '../store/relay/index.js';
 
 /** How the reading of the WAL is; bytes. */
 export interface RelayHealth {

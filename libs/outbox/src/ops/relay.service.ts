@@ -1,16 +1,16 @@
 import type { Relay } from '../config/index.js';
 import { RelayNotChangedError } from '../errors/index.js';
 import { monotonicMs, pause, type Signal, wallClockMs } from '../runtime/index.js';
+import type { ManualChange } from '../store/audit/index.js';
 import type {
   DestinationTally,
   HoldBounds,
   LostEvents,
-  ManualChange,
   RelayChange,
   RelayControl,
   RelayState,
   RelayTallies,
-} from '../store/index.js';
+} from '../store/relay/index.js';
 import { checkChange } from './check-change.js';
 
 /** What `switchTo()` came to. */

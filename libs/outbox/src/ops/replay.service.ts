@@ -1,7 +1,8 @@
 import { wholeNumber } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { type Signal, waitFor } from '../runtime/index.js';
-import type { ManualChange, ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from '../store/index.js';
+import type { ManualChange } from '../store/audit/index.js';
+import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from '../store/replay/index.js';
 import { checkChange, checkCondition, checkEventIds } from './check-change.js';
 
 const DEFAULT_AT_MOST = 100_000;

@@ -1,14 +1,9 @@
 import type { DataSource } from 'typeorm';
 import type { Signal } from '../runtime/index.js';
-import {
-  DataSourceClient,
-  type OutboxNames,
-  PostgresLogConversion,
-  PostgresPartitionStore,
-  PostgresRelayControl,
-  PostgresRetentionStore,
-  Turns,
-} from '../store/index.js';
+import { DataSourceClient, type OutboxNames, Turns } from '../store/db/index.js';
+import { PostgresLogConversion, PostgresPartitionStore } from '../store/partitions/index.js';
+import { PostgresRelayControl } from '../store/relay/index.js';
+import { PostgresRetentionStore } from '../store/retention/index.js';
 import { PartitionService } from './partition.service.js';
 import { RelayService } from './relay.service.js';
 import { RetentionService } from './retention.service.js';

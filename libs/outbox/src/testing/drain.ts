@@ -3,7 +3,7 @@ import type { INestApplicationContext } from '@nestjs/common';
 import type { DispatchSummary } from '../dispatch/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { waitFor } from '../runtime/index.js';
-import type { UnfinishedDelivery } from '../store/index.js';
+import type { UnfinishedDelivery } from '../store/testing/index.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 
 /** Between two rounds of which the first could not do anything, in ms: a dispatcher leaves an unreachable destination alone. */

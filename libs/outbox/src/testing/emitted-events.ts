@@ -1,7 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { type OutboxTableOptions, resolveSchema, resolveTables } from '../config/index.js';
 import { type EventClass, requireEventDefinition } from '../event/index.js';
-import { type EmittedEvent, outboxNames, PostgresTestStore } from '../store/index.js';
+import { outboxNames } from '../store/db/index.js';
+import { type EmittedEvent, PostgresTestStore } from '../store/testing/index.js';
 
 /** Where the log is: the options of the same names that OutboxModule has. */
 export interface LogPlace {

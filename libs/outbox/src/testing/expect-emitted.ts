@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert';
 import { type EventClass, requireEventDefinition } from '../event/index.js';
-import type { EmittedEvent } from '../store/index.js';
+import type { EmittedEvent } from '../store/testing/index.js';
 import { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
 import { matchesPayload, type PayloadMatch } from './payload-match.js';
 

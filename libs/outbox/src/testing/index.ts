@@ -1,4 +1,4 @@
-export type { EmittedEvent, UnfinishedDelivery } from '../store/index.js';
+export type { EmittedEvent, UnfinishedDelivery } from '../store/testing/index.js';
 export { clearOutbox } from './clear-outbox.js';
 export { type Drained, type DrainOptions, drain } from './drain.js';
 export { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';

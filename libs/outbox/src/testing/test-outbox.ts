@@ -4,7 +4,8 @@ import { outboxToken } from '../config/index.js';
 import { OutboxDispatcher } from '../dispatch/index.js';
 import { OutboxService } from '../emit/index.js';
 import { ConfigurationError } from '../errors/index.js';
-import { DataSourceClient, OUTBOX_NAMES, type OutboxNames, PostgresTestStore } from '../store/index.js';
+import { DataSourceClient, OUTBOX_NAMES, type OutboxNames } from '../store/db/index.js';
+import { PostgresTestStore } from '../store/testing/index.js';
 
 /** Which outbox of the application is meant. */
 export interface OutboxChoice {

@@ -21,10 +21,10 @@ interface LibrarySql {
 /** The library's own statements, which are no part of its public interface, hence by path. */
 async function librarySql(): Promise<LibrarySql> {
   const store = (file: string): string => new URL(`../../../../libs/outbox/dist/store/${file}`, import.meta.url).href;
-  const { claimDeliveriesSql } = await import(store('sql/claim-deliveries.sql.js'));
-  const { finalizeDeliveredSql } = await import(store('sql/finalize-delivered.sql.js'));
-  const { releaseLaneSql } = await import(store('sql/release-lane.sql.js'));
-  const { SESSION_SETTINGS } = await import(store('dispatcher-pool.js'));
+  const { claimDeliveriesSql } = await import(store('queue/claim-deliveries.sql.js'));
+  const { finalizeDeliveredSql } = await import(store('queue/finalize-delivered.sql.js'));
+  const { releaseLaneSql } = await import(store('queue/release-lane.sql.js'));
+  const { SESSION_SETTINGS } = await import(store('db/dispatcher-pool.js'));
   const { outboxNames } = await import(store('table-names.js'));
   const { resolveTables } = await import(new URL('../../../../libs/outbox/dist/config/index.js', import.meta.url).href);
   const names = outboxNames('public', resolveTables(undefined));

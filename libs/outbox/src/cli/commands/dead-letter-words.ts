@@ -1,4 +1,4 @@
-import type { DeadLetter, DeadLetterDetails } from '../../store/index.js';
+import type { DeadLetter, DeadLetterDetails } from '../../store/dead-letters/index.js';
 import { counted } from '../print/counted.js';
 import { facts, table, visible } from '../print/table.js';
 import { when } from '../print/when.js';

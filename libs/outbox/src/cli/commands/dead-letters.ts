@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { DeadLetterFilter } from '../../store/index.js';
+import type { DeadLetterFilter } from '../../store/dead-letters/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { wholeNumber } from '../arguments.js';

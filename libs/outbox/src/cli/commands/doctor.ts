@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import { ConfigurationError } from '../../errors/index.js';
 import { type DebeziumPlace, diagnose, examinedAt, examinedInbox, type Finding } from '../../ops/index.js';
-import { applicationPoolSize } from '../../store/index.js';
+import { applicationPoolSize } from '../../store/db/index.js';
 import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

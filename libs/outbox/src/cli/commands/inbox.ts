@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { outboxToken } from '../../config/index.js';
 import { describeError } from '../../errors/index.js';
 import { ParkedMessageService } from '../../inbox/index.js';
-import type { ParkedMessage, ParkedMessageFilter } from '../../store/index.js';
+import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';

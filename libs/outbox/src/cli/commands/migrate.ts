@@ -1,4 +1,4 @@
-import { latestVersion, migrate, readVersion, type SchemaComponent } from '../../store/index.js';
+import { latestVersion, migrate, readVersion, type SchemaComponent } from '../../store/migrations/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { addCommand, type Call, type Shelf, withChange } from '../command.js';

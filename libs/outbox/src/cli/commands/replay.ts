@@ -1,4 +1,4 @@
-import type { ReplayFilter, ReplayPreview } from '../../store/index.js';
+import type { ReplayFilter, ReplayPreview } from '../../store/replay/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { wholeNumber } from '../arguments.js';

@@ -1,4 +1,4 @@
-import { inboxSchemaSql, outboxSchemaSql } from '../../store/index.js';
+import { inboxSchemaSql, outboxSchemaSql } from '../../store/migrations/index.js';
 import type { Answer } from '../answer.js';
 import { addCommand, type Call, type Shelf } from '../command.js';
 

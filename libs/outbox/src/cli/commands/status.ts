@@ -1,5 +1,7 @@
 import { bytesInWords, durationInWords, type RelayHealth, relayHealthOf } from '../../ops/index.js';
-import type { DestinationBacklog, DestinationState, RelayState } from '../../store/index.js';
+import type { DestinationBacklog } from '../../store/backlog/index.js';
+import type { DestinationState } from '../../store/destinations/index.js';
+import type { RelayState } from '../../store/relay/index.js';
 import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

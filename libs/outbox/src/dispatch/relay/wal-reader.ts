@@ -11,7 +11,7 @@ import {
   type ReadProgress,
   readEventMessage,
   type WalChange,
-} from '../../store/index.js';
+} from '../../store/relay/index.js';
 
 export interface WalReaderEvents {
   /** Names of the destinations that have something new. */

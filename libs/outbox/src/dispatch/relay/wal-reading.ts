@@ -1,7 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { logLine, waitFor } from '../../runtime/index.js';
-import { type Reading, type ReadingStore, WalStream } from '../../store/index.js';
+import { type Reading, type ReadingStore, WalStream } from '../../store/relay/index.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 
 export interface WalReadingParts {

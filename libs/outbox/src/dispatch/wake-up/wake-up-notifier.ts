@@ -1,7 +1,8 @@
 import type { Logger } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
 import { logLine, waitFor } from '../../runtime/index.js';
-import { notifyDestinations, type SqlClient } from '../../store/index.js';
+import type { SqlClient } from '../../store/db/index.js';
+import { notifyDestinations } from '../../store/wake-up/index.js';
 import { gapMs } from './gap.js';
 
 /** Longest wait for the last statement; a database that does not answer must not keep the process. */

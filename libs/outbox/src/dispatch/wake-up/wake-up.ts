@@ -2,7 +2,8 @@ import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { describeError } from '../../errors/index.js';
 import { logLine, Signal } from '../../runtime/index.js';
-import { ApplicationPool, type OutboxNames, WakeUpListener, wakeUpChannel } from '../../store/index.js';
+import { ApplicationPool, type OutboxNames } from '../../store/db/index.js';
+import { WakeUpListener, wakeUpChannel } from '../../store/wake-up/index.js';
 import { LookPacer } from './look-pacer.js';
 import { WakeUpNotifier } from './wake-up-notifier.js';
 

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../store/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 import { bodyOf } from './body-of.js';
 import { headerTexts } from './header-texts.js';
 import type { KafkaConsumer, KafkaDelivery, KafkaPosition } from './kafka-server.js';

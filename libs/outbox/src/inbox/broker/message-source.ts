@@ -1,5 +1,5 @@
 import type { ReceivedEvent } from '../../event/index.js';
-import type { RawMessage } from '../../store/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 
 /**
  * One kind of broker, as the contexts of Nest's servers show its messages. Contract: `accept` is called once for a

@@ -1,6 +1,6 @@
 import { InboxRefusedError } from '../../errors/index.js';
 import { declaredType, type ReceivedEvent } from '../../event/index.js';
-import type { RawMessage } from '../../store/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 import { mediaTypeOf } from '../cloud-event/media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
 import { readCloudEvent } from '../cloud-event/read-cloud-event.js';

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../store/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 import type { MessageSource } from './message-source.js';
 
 /** What the contexts of this library's own servers have in common; a custom server may bring the same. */

@@ -7,7 +7,7 @@ import {
   InboxUnavailableError,
 } from '../../errors/index.js';
 import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
-import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/index.js';
+import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import type { ConsumerHealth } from '../broker/consumer-health.js';
 import type { Refusal } from '../refusal.js';

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../store/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 import type { MessageSource } from '../broker/message-source.js';
 
 /** What a handler gets by `@Ctx()` when a parked message is redriven. */

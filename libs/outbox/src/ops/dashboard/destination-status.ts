@@ -1,4 +1,5 @@
-import type { DestinationBacklog, DestinationState } from '../../store/index.js';
+import type { DestinationBacklog } from '../../store/backlog/index.js';
+import type { DestinationState } from '../../store/destinations/index.js';
 import type { DestinationHealth } from '../health.service.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 

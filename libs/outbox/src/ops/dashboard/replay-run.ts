@@ -1,7 +1,8 @@
 import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
 import { rememberContext } from '../../runtime/index.js';
-import type { ManualChange, ReplayFilter } from '../../store/index.js';
+import type { ManualChange } from '../../store/audit/index.js';
+import type { ReplayFilter } from '../../store/replay/index.js';
 import type { ReplayService } from '../replay.service.js';
 
 /** A replay that somebody started from the page. */

@@ -1,16 +1,10 @@
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../../config/index.js';
-import {
-  applicationPoolSize,
-  DatabaseInspection,
-  DataSourceClient,
-  type OutboxNames,
-  outboxComponent,
-  PostgresDestinationStore,
-  PostgresRelayControl,
-  ReplicationInspection,
-  readVersion,
-} from '../../store/index.js';
+import { applicationPoolSize, DataSourceClient, type OutboxNames } from '../../store/db/index.js';
+import { PostgresDestinationStore } from '../../store/destinations/index.js';
+import { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
+import { outboxComponent, readVersion } from '../../store/migrations/index.js';
+import { PostgresRelayControl } from '../../store/relay/index.js';
 import type { Examined, ExaminedDebezium, ExaminedInbox } from './examined.js';
 
 export interface OutboxPlace {

@@ -1,5 +1,6 @@
 import type { ResolvedInboxOptions } from '../../inbox/index.js';
-import { type InboxDatabase, resolveInboxNames } from '../../store/index.js';
+import type { InboxDatabase } from '../../store/inbox/index.js';
+import { resolveInboxNames } from '../../store/migrations/index.js';
 import type { ExaminedInbox } from './examined.js';
 
 export function examinedInbox(

@@ -1,14 +1,10 @@
 import type { ResolvedOptions } from '../../config/index.js';
-import type {
-  DatabaseInspection,
-  DestinationStore,
-  FailedMessageStore,
-  OutboxNames,
-  RelayControl,
-  ReplicationInspection,
-  SchemaComponent,
-  SchemaVersion,
-} from '../../store/index.js';
+import type { OutboxNames } from '../../store/db/index.js';
+import type { DestinationStore } from '../../store/destinations/index.js';
+import type { FailedMessageStore } from '../../store/inbox/index.js';
+import type { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
+import type { SchemaComponent, SchemaVersion } from '../../store/migrations/index.js';
+import type { RelayControl } from '../../store/relay/index.js';
 
 /** The configuration, as far as it is known, and the live database. */
 export interface Examined {

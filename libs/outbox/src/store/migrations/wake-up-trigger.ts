@@ -1,6 +1,6 @@
 import { resolveSchema, resolveTables } from '../../config/index.js';
 import { type OutboxNames, outboxNames } from '../table-names.js';
-import { wakeUpChannel } from '../wake-up-channel.js';
+import { wakeUpChannel } from '../wake-up/wake-up-channel.js';
 import type { OutboxSchemaOptions } from './schema-sql.js';
 
 /**

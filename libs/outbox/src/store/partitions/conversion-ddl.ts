@@ -1,6 +1,6 @@
 import { literal } from '../migrations/schema-dialect.js';
-import { PROMISE } from '../sql/convert-log.sql.js';
 import type { OutboxNames } from '../table-names.js';
+import { PROMISE } from './convert-log.sql.js';
 
 // What defines tables and locks them; it cannot be prepared, unlike the statements in ../sql.
 

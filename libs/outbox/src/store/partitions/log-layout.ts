@@ -1,8 +1,8 @@
 import { ConfigurationError } from '../../errors/index.js';
-import { READ_LOG_LAYOUT_SQL } from '../sql/read-log-layout.sql.js';
-import type { SqlClient, SqlRow } from '../sql-client.js';
+import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { DAY_MS, startOfDay, timeOfId } from './event-day.js';
+import { READ_LOG_LAYOUT_SQL } from './read-log-layout.sql.js';
 
 /** A part of a partitioned event log. */
 export interface LogPartition {

@@ -1,5 +1,5 @@
-import { LONG_HOLDER_SQL } from '../sql/long-holder.sql.js';
-import type { SqlClient } from '../sql-client.js';
+import type { SqlClient } from '../db/sql-client.js';
+import { LONG_HOLDER_SQL } from './long-holder.sql.js';
 
 /** Somebody in whose way it would be to lock the tables against everybody; undefined when nobody is seen. */
 export async function longHolder(

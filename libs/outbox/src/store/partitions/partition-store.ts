@@ -1,4 +1,4 @@
-import type { Turn } from '../turns.js';
+import type { Turn } from '../db/turns.js';
 import type { LogLayout, LogPartition } from './log-layout.js';
 
 /** What a partition holds that keeps it from being dropped; all zero when nothing does. */

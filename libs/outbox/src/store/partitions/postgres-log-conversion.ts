@@ -1,12 +1,9 @@
 import { ConfigurationError } from '../../errors/index.js';
-import { CARRY_OVER_SQL } from '../sql/carry-over.sql.js';
-import { findOtherIdSql, isEmptySql, READ_PROMISE_SQL } from '../sql/convert-log.sql.js';
-import { LOG_OBSTACLES_SQL } from '../sql/log-obstacles.sql.js';
-import { TAKE_OVER_OWNER_SQL } from '../sql/make-partition.sql.js';
-import type { SqlClient, SqlRow } from '../sql-client.js';
-import { sqlStateOf } from '../sql-state.js';
+import type { SqlClient, SqlRow } from '../db/sql-client.js';
+import { sqlStateOf } from '../db/sql-state.js';
+import type { Turn, Turns } from '../db/turns.js';
 import type { OutboxNames } from '../table-names.js';
-import type { Turn, Turns } from '../turns.js';
+import { CARRY_OVER_SQL } from './carry-over.sql.js';
 import {
   attachLegacySql,
   createDefaultSql,
@@ -17,9 +14,12 @@ import {
   replaceLogSql,
   withdrawBoundSql,
 } from './conversion-ddl.js';
+import { findOtherIdSql, isEmptySql, READ_PROMISE_SQL } from './convert-log.sql.js';
 import { lowestIdAt } from './event-day.js';
 import { readLogLayout } from './log-layout.js';
+import { LOG_OBSTACLES_SQL } from './log-obstacles.sql.js';
 import { longHolder } from './long-holder.js';
+import { TAKE_OVER_OWNER_SQL } from './make-partition.sql.js';
 import { dropPartitionSql } from './partition-ddl.js';
 import type { LogConversion, Promised, Swap } from './partition-store.js';
 

@@ -1,12 +1,12 @@
-import { countPartitionContentsSql } from '../sql/count-partition-contents.sql.js';
-import { mustPartitionStaySql } from '../sql/drop-partition.sql.js';
-import { countInDefaultSql, moveFromDefaultSql, TAKE_OVER_OWNER_SQL } from '../sql/make-partition.sql.js';
-import type { SqlClient } from '../sql-client.js';
+import type { SqlClient } from '../db/sql-client.js';
+import type { Turn, Turns } from '../db/turns.js';
 import type { OutboxNames } from '../table-names.js';
-import type { Turn, Turns } from '../turns.js';
+import { countPartitionContentsSql } from './count-partition-contents.sql.js';
+import { mustPartitionStaySql } from './drop-partition.sql.js';
 import { DAY_MS, dayName, lowestIdAt } from './event-day.js';
 import { coversDay, type LogLayout, type LogPartition, readLogLayout } from './log-layout.js';
 import { longHolder } from './long-holder.js';
+import { countInDefaultSql, moveFromDefaultSql, TAKE_OVER_OWNER_SQL } from './make-partition.sql.js';
 import {
   attachPartitionSql,
   createPartitionSql,

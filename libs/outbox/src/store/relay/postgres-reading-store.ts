@@ -1,13 +1,13 @@
 import { describeError, storableText } from '../../errors/index.js';
-import { queueReadEventsSql } from '../sql/queue-read-events.sql.js';
-import { CHECK_SENT_EVENT_SQL, queueSentEventsSql } from '../sql/queue-sent-events.sql.js';
-import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from '../sql/take-reading.sql.js';
-import type { SqlClient, SqlSteps, Statement } from '../sql-client.js';
-import { sqlStateOf } from '../sql-state.js';
+import type { SqlClient, SqlSteps, Statement } from '../db/sql-client.js';
+import { sqlStateOf } from '../db/sql-state.js';
 import type { OutboxNames } from '../table-names.js';
 import type { EventMessage } from './event-message.js';
 import { lsnText, parseLsn } from './lsn.js';
+import { queueReadEventsSql } from './queue-read-events.sql.js';
+import { CHECK_SENT_EVENT_SQL, queueSentEventsSql } from './queue-sent-events.sql.js';
 import type { QueueAnswer, Reading, ReadingStore, ReadProgress } from './reading-store.js';
+import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from './take-reading.sql.js';
 
 /** How long a reader may be without a connection to its slot before another takes its place. */
 const LONGEST_UNCONNECTED_MS = 5000;

@@ -1,22 +1,18 @@
 import type { DataSource } from 'typeorm';
 import { monotonicMs } from '../../runtime/index.js';
 import { withConnection } from '../../transaction/index.js';
-import { DataSourceClient } from '../data-source-client.js';
-import { byTheRelay, type ManualChange } from '../manual-change.js';
-import { HOLD_SENDERS_SQL } from '../sql/hold-senders.sql.js';
-import { recordRelayChangeSql } from '../sql/record-relay-change.sql.js';
-import { beginReadingSql, endReadingSql, setRelayModeSql, trustPublicationSql } from '../sql/relay-mode.sql.js';
-import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from '../sql/replication-slot.sql.js';
-import { giveReadingBackSql, seizeReadingSql } from '../sql/take-reading.sql.js';
-import { tallyEventsSql } from '../sql/tally-events.sql.js';
-import type { SqlClient } from '../sql-client.js';
-import { isLockTimeout } from '../sql-state.js';
+import { byTheRelay, type ManualChange } from '../audit/manual-change.js';
+import { DataSourceClient } from '../db/data-source-client.js';
+import type { SqlClient } from '../db/sql-client.js';
+import { isLockTimeout } from '../db/sql-state.js';
+import { Turns } from '../db/turns.js';
 import type { OutboxNames } from '../table-names.js';
-import { Turns } from '../turns.js';
 import { sendersOf } from './event-message.js';
+import { HOLD_SENDERS_SQL } from './hold-senders.sql.js';
 import { lsnText, parseLsn } from './lsn.js';
 import { NOTHING_QUEUED, type QueuedNow, queueUnread, queueUnreadSoFar, together } from './queue-unread.js';
 import { readRelay } from './read-relay.js';
+import { recordRelayChangeSql } from './record-relay-change.sql.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type {
   DestinationTally,
@@ -27,8 +23,12 @@ import type {
   RelayTallies,
 } from './relay-control.js';
 import { holdEmittersSql } from './relay-ddl.js';
+import { beginReadingSql, endReadingSql, setRelayModeSql, trustPublicationSql } from './relay-mode.sql.js';
 import { RelaySlots } from './relay-slots.js';
 import { type RelayState, relayNumber } from './relay-state.js';
+import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
+import { giveReadingBackSql, seizeReadingSql } from './take-reading.sql.js';
+import { tallyEventsSql } from './tally-events.sql.js';
 
 /** Longest wait for transactions that emit, and so the longest that others wait behind it. */
 const LOCK_TIMEOUT_MS = 3000;

@@ -1,7 +1,7 @@
 import { orderingKey } from '../../event/index.js';
-import { moveHorizonSql, queueUnreadEventsSql, READ_SNAPSHOT_SQL } from '../sql/queue-unread-events.sql.js';
-import type { SqlClient, SqlRow } from '../sql-client.js';
+import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
+import { moveHorizonSql, queueUnreadEventsSql, READ_SNAPSHOT_SQL } from './queue-unread-events.sql.js';
 import type { RelayChange } from './relay-control.js';
 import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from './relay-ddl.js';
 

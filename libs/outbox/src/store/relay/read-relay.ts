@@ -1,7 +1,7 @@
 import { ConfigurationError } from '../../errors/index.js';
-import { readRelaySql } from '../sql/read-relay.sql.js';
-import type { SqlClient } from '../sql-client.js';
+import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
+import { readRelaySql } from './read-relay.sql.js';
 import { type RelayState, toRelayState } from './relay-state.js';
 
 /** @throws ConfigurationError when the relay's only row is gone. */

@@ -1,10 +1,10 @@
 import { monotonicMs, pause } from '../../runtime/index.js';
-import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from '../sql/replication-slot.sql.js';
-import type { SqlClient } from '../sql-client.js';
+import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { parseLsn } from './lsn.js';
 import { readRelay } from './read-relay.js';
 import type { RelayState } from './relay-state.js';
+import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';
 
 const LOOK_EVERY_MS = 20;
 /** A reader that comes to the end so fast is near it. */

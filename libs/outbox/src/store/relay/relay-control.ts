@@ -1,4 +1,4 @@
-import type { ManualChange } from '../manual-change.js';
+import type { ManualChange } from '../audit/manual-change.js';
 import type { Lsn } from './lsn.js';
 import type { RelayState } from './relay-state.js';
 

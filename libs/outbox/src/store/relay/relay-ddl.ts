@@ -1,5 +1,5 @@
-import { findUnreadEventsSql } from '../sql/queue-unread-events.sql.js';
 import { type OutboxNames, quoteIdentifier } from '../table-names.js';
+import { findUnreadEventsSql } from './queue-unread-events.sql.js';
 
 // What defines, locks and reads on; it cannot be prepared, unlike the statements in ../sql.
 

@@ -1,6 +1,11 @@
 import { describeError, RelayNotChangedError } from '../../errors/index.js';
 import { monotonicMs, pause } from '../../runtime/index.js';
-import { findPublicationSql } from '../sql/find-publication.sql.js';
+import type { SqlClient } from '../db/sql-client.js';
+import { sqlStateOf } from '../db/sql-state.js';
+import type { OutboxNames } from '../table-names.js';
+import { findPublicationSql } from './find-publication.sql.js';
+import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
+import { replicationObstacles } from './replication-obstacles.js';
 import {
   BOUND_WAITS_SQL,
   DROP_SLOT_SQL,
@@ -8,12 +13,7 @@ import {
   FIND_SENDER_SQL,
   NAME_SLOT_SQL,
   READ_REPLICATION_SETTINGS_SQL,
-} from '../sql/replication-slot.sql.js';
-import type { SqlClient } from '../sql-client.js';
-import { sqlStateOf } from '../sql-state.js';
-import type { OutboxNames } from '../table-names.js';
-import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
-import { replicationObstacles } from './replication-obstacles.js';
+} from './replication-slot.sql.js';
 
 /** Longest wait for the transactions that had written when a slot was asked for. */
 const SLOT_TIMEOUT_MS = 60_000;

@@ -1,7 +1,7 @@
 import type { Relay } from '../../config/index.js';
-import { SWITCH_TO_POLLING } from '../sql/take-reading.sql.js';
-import type { SqlRow } from '../sql-client.js';
+import type { SqlRow } from '../db/sql-client.js';
 import { type Lsn, parseLsn } from './lsn.js';
+import { SWITCH_TO_POLLING } from './take-reading.sql.js';
 
 /** How events get into the queue, and what the reading of the WAL is like. Sizes in bytes, times in ms. */
 export interface RelayState {

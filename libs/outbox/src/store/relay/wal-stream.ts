@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError, describeError } from '../../errors/index.js';
 import { waitFor } from '../../runtime/index.js';
-import { sqlStateOf } from '../sql-state.js';
+import { sqlStateOf } from '../db/sql-state.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';
 
 /** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */

@@ -1,4 +1,4 @@
-import type { ClaimRequest } from '../../store/index.js';
+import type { ClaimRequest } from '../../store/queue/index.js';
 import type { InMemoryDelivery, InMemoryLane, InMemoryQueue } from './in-memory-queue.js';
 
 /** Stored as the error of a delivery whose last attempt ended without an outcome. */

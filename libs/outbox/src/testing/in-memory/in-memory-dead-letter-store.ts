@@ -1,4 +1,5 @@
-import type { ChangedDeliveries, DeadLetter, DeadLetterFilter, DeadLetterStore } from '../../store/index.js';
+import type { ChangedDeliveries } from '../../store/audit/index.js';
+import type { DeadLetter, DeadLetterFilter, DeadLetterStore } from '../../store/dead-letters/index.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryDeadLetterStore implements DeadLetterStore {

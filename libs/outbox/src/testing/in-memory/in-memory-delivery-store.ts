@@ -7,7 +7,7 @@ import type {
   DeliveryStore,
   Finalization,
   ReapedDelivery,
-} from '../../store/index.js';
+} from '../../store/queue/index.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { isSpent, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';

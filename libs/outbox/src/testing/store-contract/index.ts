@@ -1,22 +1,17 @@
+export type { ChangedDeliveries, ManualChange } from '../../store/audit/index.js';
+export type { DeadLetter, DeadLetterFilter, DeadLetterStore, RedriveRequest } from '../../store/dead-letters/index.js';
+export type { BreakerStore, TripRequest } from '../../store/destinations/index.js';
 export type {
-  BreakerStore,
-  ChangedDeliveries,
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   ClaimRequest,
-  DeadLetter,
   DeadLettered,
-  DeadLetterFilter,
-  DeadLetterStore,
   DeliveryStore,
   Finalization,
-  ManualChange,
   ReapedDelivery,
-  RedriveRequest,
   Rescheduled,
-  TripRequest,
-} from '../../store/index.js';
+} from '../../store/queue/index.js';
 export type { ContractCase } from '../transport-contract/index.js';
 export { storeContract } from './store-contract.js';
 export type { DeliveryState, Emitted, LaneState, QueueState, StoreUnderTest } from './store-under-test.js';

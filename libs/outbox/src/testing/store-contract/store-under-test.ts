@@ -1,13 +1,7 @@
-import type {
-  BreakerStore,
-  Claim,
-  ClaimAnswer,
-  ClaimRequest,
-  DeadLetterStore,
-  DeliveryStore,
-  Finalization,
-  ManualChange,
-} from '../../store/index.js';
+import type { ManualChange } from '../../store/audit/index.js';
+import type { DeadLetterStore } from '../../store/dead-letters/index.js';
+import type { BreakerStore } from '../../store/destinations/index.js';
+import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } from '../../store/queue/index.js';
 
 /** A delivery to be written: ordered within `aggregate` when that is given. */
 export interface Emitted {

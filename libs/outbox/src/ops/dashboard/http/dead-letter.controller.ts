@@ -1,5 +1,5 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
-import type { DeadLetterDetails } from '../../../store/index.js';
+import type { DeadLetterDetails } from '../../../store/dead-letters/index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { DEAD_LETTER_FILTER, deadLetterFilter } from './filters.js';

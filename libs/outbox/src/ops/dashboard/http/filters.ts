@@ -1,4 +1,5 @@
-import type { BlockedKeyFilter, DeadLetterFilter, ReplayFilter } from '../../../store/index.js';
+import type { BlockedKeyFilter, DeadLetterFilter } from '../../../store/dead-letters/index.js';
+import type { ReplayFilter } from '../../../store/replay/index.js';
 import type { Fields } from './fields.js';
 
 export const DEAD_LETTER_FILTER = [

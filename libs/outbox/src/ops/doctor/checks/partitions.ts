@@ -1,4 +1,4 @@
-import { coversDay, DAY_MS, startOfDay } from '../../../store/index.js';
+import { coversDay, DAY_MS, startOfDay } from '../../../store/partitions/index.js';
 import { type Check, ok, warning } from '../finding.js';
 
 const AHEAD_DAYS = 2;

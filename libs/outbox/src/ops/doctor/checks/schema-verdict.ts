@@ -1,4 +1,4 @@
-import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../../store/index.js';
+import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../../store/migrations/index.js';
 import { ok, problem, type Verdict, warning } from '../finding.js';
 
 export function schemaVerdict(component: SchemaComponent, { version, compatibleFrom }: SchemaVersion): Verdict {

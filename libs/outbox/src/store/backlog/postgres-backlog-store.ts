@@ -1,0 +1,75 @@
+import type { SqlClient } from '../db/sql-client.js';
+import type { OutboxNames } from '../table-names.js';
+import type { Backlog, BacklogStore, DestinationBacklog } from './backlog-store.js';
+import { readBacklogSql } from './read-backlog.sql.js';
+import { readVitalSignsSql } from './read-vital-signs.sql.js';
+import type { VitalSigns, VitalSignsStore } from './vital-signs-store.js';
+
+interface BacklogRow {
+  /** Null in the only row of an empty queue. */
+  readonly destination: string | null;
+  readonly reads_wal: boolean;
+  readonly pending: number;
+  readonly processing: number;
+  readonly expired_leases: number;
+  readonly dead: number;
+  readonly oldest_ms: number | null;
+  readonly attempts: string;
+}
+
+interface VitalSignsRow {
+  readonly destination: string;
+  readonly failures: number;
+  readonly last_error: string | null;
+  readonly is_paused: boolean;
+  readonly progress_ms: number | null;
+  readonly oldest_ms: number | null;
+  readonly due_ms: number | null;
+  readonly reads_wal: boolean;
+  readonly dead: number;
+}
+
+export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  async read(): Promise<Backlog> {
+    // The columns are those of the statement; a test prepares it against the migrated schema.
+    const rows = (await this.client.query(readBacklogSql(this.names), [])).rows as unknown as readonly BacklogRow[];
+    const destinations = rows.flatMap(({ destination, ...row }) =>
+      destination === null ? [] : [toBacklog(destination, row)],
+    );
+    return { destinations, isReadFromWal: rows[0]?.reads_wal === true };
+  }
+
+  async readVitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]> {
+    const { rows } = await this.client.query(readVitalSignsSql(this.names), [destinations]);
+    // As above.
+    return (rows as unknown as readonly VitalSignsRow[]).map((row) => ({
+      destination: row.destination,
+      failures: row.failures,
+      error: row.last_error ?? undefined,
+      isPaused: row.is_paused,
+      progressMs: row.progress_ms ?? undefined,
+      oldestMs: row.oldest_ms ?? undefined,
+      dueMs: row.due_ms ?? undefined,
+      isReadFromWal: row.reads_wal,
+      dead: row.dead,
+    }));
+  }
+}
+
+function toBacklog(destination: string, row: Omit<BacklogRow, 'destination'>): DestinationBacklog {
+  const attempts = Object.entries(JSON.parse(row.attempts) as Record<string, number>);
+  return {
+    destination,
+    pending: row.pending,
+    processing: row.processing,
+    expiredLeases: row.expired_leases,
+    dead: row.dead,
+    oldestUndeliveredMs: row.oldest_ms ?? undefined,
+    attempts: new Map(attempts.map(([tries, total]) => [Number(tries), total])),
+  };
+}

@@ -1,0 +1,50 @@
+import { endedError, type TransactionTicket } from '../../transaction/index.js';
+import { type Statement, statementOf } from '../db/statement.js';
+import { relayNumber } from '../relay/relay-state.js';
+import type { OutboxNames } from '../table-names.js';
+import { toEventRows } from './event-rows.js';
+import type { EventStore, StorableEvent, StoredEvents } from './event-store.js';
+import { insertEventsWithoutSlotSql, insertOrderedEventsSql, insertUnorderedEventsSql } from './insert-events.sql.js';
+import { sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
+
+export class PostgresEventStore implements EventStore {
+  private readonly unordered: Statement;
+  private readonly ordered: Statement;
+  private readonly sent: Statement;
+  private readonly sentToIdleSlot: Statement;
+  private readonly withoutSlot: Statement;
+  /** As it was last seen; each statement looks for itself whether it still is, and does nothing when not. */
+  private isSending = false;
+
+  /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
+  constructor(names: OutboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
+    this.unordered = statementOf('outbox_emit', insertUnorderedEventsSql(names), { preparesStatements });
+    this.ordered = statementOf('outbox_emit', insertOrderedEventsSql(names), { preparesStatements });
+    this.sent = statementOf('outbox_emit', sendEventsSql(names), { preparesStatements });
+    this.sentToIdleSlot = statementOf('outbox_emit', sendEventsToIdleSlotSql(names), { preparesStatements });
+    this.withoutSlot = statementOf('outbox_emit', insertEventsWithoutSlotSql(names), { preparesStatements });
+  }
+
+  async insert(ticket: TransactionTicket, events: readonly StorableEvent[]): Promise<StoredEvents> {
+    if (events.length === 0) return { areQueued: false };
+    const inserted = events.some((event) => event.orderingKey !== undefined) ? this.ordered : this.unordered;
+    const rowsJson = toEventRows(events);
+    const execute = async (statement: Statement) => {
+      const { rows } = await ticket.query((transactionId) => ({ ...statement, values: [rowsJson, transactionId] }));
+      const [row = {}] = rows;
+      return { isStored: row.stored === events.length, mode: row.mode, mayReadRelay: row.may_read_relay === true };
+    };
+    for (;;) {
+      const { isSending } = this;
+      const { isStored, mode, mayReadRelay } = await execute(isSending ? this.sent : inserted);
+      if (isStored) return { areQueued: mode === relayNumber('poll') };
+      this.isSending = mode === relayNumber('wal-only');
+      if (this.isSending !== isSending) continue;
+      if (!isSending) throw endedError();
+      // No reader streams the slot. The transaction now shares the senders' lock, so the mode cannot change.
+      if (mayReadRelay && (await execute(this.sentToIdleSlot)).isStored) return { areQueued: false };
+      if ((await execute(this.withoutSlot)).isStored) return { areQueued: false };
+      throw endedError();
+    }
+  }
+}

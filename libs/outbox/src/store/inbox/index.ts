@@ -1,0 +1,12 @@
+export { type InboxDatabase, inboxDatabaseOf } from './choose-inbox-database.js';
+export type {
+  FailedMessageStore,
+  MessageFailure,
+  ParkedMessage,
+  ParkedMessageFilter,
+  RawMessage,
+} from './failed-message-store.js';
+export type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
+export type { InboxStore, ProcessedEntry, ProcessedEvent } from './inbox-store.js';
+export { PostgresInboxStore } from './postgres-inbox-store.js';
+export type { ProcessedEventRetention } from './processed-event-retention.js';

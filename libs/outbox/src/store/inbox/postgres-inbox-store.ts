@@ -1,0 +1,63 @@
+import type { EntityManager } from 'typeorm';
+import { ticketOf } from '../../transaction/index.js';
+import { type Statement, statementOf } from '../db/statement.js';
+import { isTransientError } from '../db/transient-error.js';
+import type { InboxNames } from '../table-names.js';
+import { findProcessedEventSql } from './find-processed-event.sql.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
+import { keepProcessedResultSql } from './keep-processed-result.sql.js';
+import { recordProcessedEventSql } from './record-processed-event.sql.js';
+
+/**
+ * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
+ * system error. 08P01 is excluded: a statement with the wrong number of parameters raises it every time.
+ */
+const TRANSIENT = /^(40001|40P01|55P03|25006|080..|53...|57P0.|58...)$/;
+
+interface ProcessedRow {
+  readonly content_digest: Buffer;
+  readonly result: unknown;
+}
+
+/** Of the statement that records; the record that was there, if it could be seen. */
+type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
+
+/** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
+export class PostgresInboxStore implements InboxStore {
+  private readonly recordStatement: Statement;
+  private readonly findSql: string;
+  private readonly keepResultSql: string;
+
+  /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
+  constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
+    this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
+    this.findSql = findProcessedEventSql(names);
+    this.keepResultSql = keepProcessedResultSql(names);
+  }
+
+  async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
+    const { consumer, eventId, eventType, contentDigest } = entry;
+    const values = [consumer, eventId, eventType, contentDigest, String(Math.max(1, Math.ceil(waitMs)))];
+    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
+    const row = rows[0] as unknown as RecordRow;
+    if (row.is_recorded) return { isRecorded: true };
+    return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
+  }
+
+  async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
+    const [row] = await manager.query<ProcessedRow[]>(this.findSql, [consumer, eventId]);
+    return row && toProcessedEvent(row);
+  }
+
+  async keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void> {
+    await manager.query(this.keepResultSql, [consumer, eventId, resultJson]);
+  }
+
+  isTransient(error: unknown): boolean {
+    return isTransientError(error, TRANSIENT);
+  }
+}
+
+function toProcessedEvent(row: ProcessedRow): ProcessedEvent {
+  return { contentDigest: row.content_digest, result: row.result ?? undefined };
+}

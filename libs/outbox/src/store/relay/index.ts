@@ -1,0 +1,17 @@
+export { type EventMessage, eventPrefixOf, readEventMessage } from './event-message.js';
+export { type Lsn, lsnText } from './lsn.js';
+export { PostgresReadingStore } from './postgres-reading-store.js';
+export { PostgresRelayControl } from './postgres-relay-control.js';
+export type { QueueAnswer, ReadEvent, Reading, ReadingStore, ReadPart, ReadProgress } from './reading-store.js';
+export { milestoneOf } from './relay-catch-up.js';
+export type {
+  DestinationTally,
+  HoldBounds,
+  LostEvents,
+  RelayChange,
+  RelayControl,
+  RelayTallies,
+} from './relay-control.js';
+export type { RelayState } from './relay-state.js';
+export { replicationObstacles } from './replication-obstacles.js';
+export { type WalChange, WalStream } from './wal-stream.js';

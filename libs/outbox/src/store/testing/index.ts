@@ -1,0 +1,1 @@
+export { type EmittedEvent, PostgresTestStore, type UnfinishedDelivery } from './postgres-test-store.js';

@@ -1,0 +1,108 @@
+import type { EventEnvelope, EventHeaders } from '../../event/index.js';
+import type { SqlClient } from '../db/sql-client.js';
+import type { OutboxNames } from '../table-names.js';
+import { clearOutboxSql } from './clear-outbox.sql.js';
+import { makeRetriesDueSql } from './make-retries-due.sql.js';
+import { readEmittedEventsSql } from './read-emitted-events.sql.js';
+import { readUnfinishedSql } from './read-unfinished.sql.js';
+
+/** An event in the log, and where it is to go. */
+export interface EmittedEvent extends EventEnvelope {
+  /** Names of the destinations that its type was routed to when it was emitted. */
+  readonly destinations: readonly string[];
+}
+
+/** A delivery that has not arrived. */
+export interface UnfinishedDelivery {
+  readonly id: string;
+  readonly eventId: string;
+  readonly destination: string;
+  /** Undefined when the event is not in the log any more. */
+  readonly type: string | undefined;
+  /**
+   * `waiting` for its retry; `due`, and not claimed yet; `blocked`: behind a dead letter of its aggregate; `unreachable` or `paused`: due, but
+   * its destination could not be reached, or somebody has paused it; `processing`: under a lease; `dead`: a dead letter.
+   */
+  readonly state: 'waiting' | 'due' | 'blocked' | 'unreachable' | 'paused' | 'processing' | 'dead';
+  readonly attempts: number;
+  /** Why its last attempt failed, or why its destination could not be reached. */
+  readonly error: string | undefined;
+  /** Milliseconds until its retry is due; 0 for one that does not wait. */
+  readonly dueInMs: number;
+}
+
+interface EventRow {
+  readonly id: string;
+  readonly type: string;
+  readonly aggregatetype: string;
+  readonly aggregateid: string;
+  readonly payload: string | null;
+  readonly headers: string;
+  readonly version: number;
+  readonly sequence: string | null;
+  readonly destinations: readonly string[];
+  readonly created_at: Date;
+}
+
+interface UnfinishedRow {
+  readonly id: string;
+  readonly event_id: string;
+  readonly destination: string;
+  readonly type: string | null;
+  readonly state: UnfinishedDelivery['state'];
+  readonly attempts: number;
+  readonly last_error: string | null;
+  readonly due_in_ms: number;
+}
+
+/** What tests of applications see of their outbox and change in it. */
+export class PostgresTestStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  /** @param type of the events; undefined for all. */
+  async emitted(type?: string): Promise<EmittedEvent[]> {
+    return (await this.rows<EventRow>(readEmittedEventsSql(this.names), [type ?? null])).map((row) => ({
+      id: row.id,
+      type: row.type,
+      aggregateType: row.aggregatetype,
+      aggregateId: row.aggregateid,
+      payload: row.payload === null ? null : JSON.parse(row.payload),
+      headers: JSON.parse(row.headers) as EventHeaders,
+      version: row.version,
+      sequence: row.sequence === null ? undefined : BigInt(row.sequence),
+      createdAt: row.created_at,
+      destinations: row.destinations,
+    }));
+  }
+
+  async unfinished(): Promise<UnfinishedDelivery[]> {
+    return (await this.rows<UnfinishedRow>(readUnfinishedSql(this.names))).map((row) => ({
+      id: row.id,
+      eventId: row.event_id,
+      destination: row.destination,
+      type: row.type ?? undefined,
+      state: row.state,
+      attempts: row.attempts,
+      error: row.last_error ?? undefined,
+      dueInMs: Math.max(0, Math.round(row.due_in_ms)),
+    }));
+  }
+
+  /** @returns how many deliveries waited. */
+  async makeRetriesDue(): Promise<number> {
+    return (await this.rows<{ moved: number }>(makeRetriesDueSql(this.names)))[0]?.moved ?? 0;
+  }
+
+  /** @returns how many events there were. */
+  async clear(): Promise<number> {
+    return (await this.rows<{ events: number }>(clearOutboxSql(this.names)))[0]?.events ?? 0;
+  }
+
+  private async rows<Row>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {
+    // The columns are those of the statement; a test prepares it against the migrated schema.
+    return (await this.client.query(text, values)).rows as unknown as readonly Row[];
+  }
+}
