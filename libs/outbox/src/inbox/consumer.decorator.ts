@@ -2,8 +2,8 @@ import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import { ConfigurationError } from '../errors/index.js';
 import type { EventClass } from '../event/index.js';
-import { InboxGuard } from './inbox.guard.js';
-import { MAX_CONSUMER_CHARACTERS } from './processed-entry.js';
+import { InboxGuard } from './pipeline/inbox.guard.js';
+import { MAX_CONSUMER_CHARACTERS } from './pipeline/processed-entry.js';
 
 /** What a consumer takes, and whether its answer is kept. */
 export interface InboxConsumerOptions {

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { ConfigurationError } from '../errors/index.js';
 import { type EventClass, findEventDefinition } from '../event/index.js';
-import { Delivery, findDelivery } from './delivery.js';
+import { Delivery, findDelivery } from './pipeline/delivery.js';
 
 /** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');

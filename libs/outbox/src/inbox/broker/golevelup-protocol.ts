@@ -1,11 +1,11 @@
 import { type ExecutionContext, Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../event/index.js';
 import { logLine, pause } from '../../runtime/index.js';
-import type { GuardedHandler } from '../guarded-handler.js';
-import type { InboundProtocol } from '../inbound-protocol.js';
-import type { InboxResult } from '../inbox-message.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
-import type { Refusal } from '../refusal.js';
+import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { InboxResult } from '../pipeline/inbox-message.js';
+import type { Refusal } from '../pipeline/refusal.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import { type MessageHold, TRY_AGAIN } from './message-hold.js';

@@ -1,4 +1,4 @@
-import type { HandlerMethod } from '../handler-method.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
 import type { KafkaDelivery, KafkaServer } from './kafka-server.js';
 import { repeatSeek } from './kafka-source.js';

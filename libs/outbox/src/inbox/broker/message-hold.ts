@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { OnModuleDestroy } from '@nestjs/common';
 import { waitFor } from '../../runtime/index.js';
-import type { GuardedHandler } from '../guarded-handler.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { ConsumerHealth } from './consumer-health.js';
 
 /** Returned by an attempt that left its message unsettled in order to be repeated. */

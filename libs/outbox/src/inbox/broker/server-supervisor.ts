@@ -1,6 +1,6 @@
 import type { ModulesContainer } from '@nestjs/core';
-import { consumerOf } from '../describe-handler.js';
-import type { InboxHandlers } from '../inbox-handlers.js';
+import { consumerOf } from '../discovery/describe-handler.js';
+import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
 import { isKafkaServer } from './kafka-server.js';

@@ -5,10 +5,10 @@ import { InboxRefusedError, InboxUnavailableError } from '../../errors/index.js'
 import type { ReceivedEvent } from '../../event/index.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
 import { type ReceivedMessage, readCloudEvent } from '../cloud-event/read-cloud-event.js';
-import type { GuardedHandler } from '../guarded-handler.js';
-import type { InboundProtocol } from '../inbound-protocol.js';
-import type { InboxResult } from '../inbox-message.js';
-import type { Refusal } from '../refusal.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { InboxResult } from '../pipeline/inbox-message.js';
+import type { Refusal } from '../pipeline/refusal.js';
 import {
   headerOf,
   type InboundRequest,

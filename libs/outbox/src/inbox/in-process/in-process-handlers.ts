@@ -1,6 +1,6 @@
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventHandlers, ReceivedEvent } from '../../event/index.js';
-import type { InboxHandlers } from '../inbox-handlers.js';
+import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../parking/handler-caller.js';
 import { InProcessContext } from './in-process-context.js';
 

@@ -10,7 +10,7 @@ import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import type { ConsumerHealth } from '../broker/consumer-health.js';
-import type { Refusal } from '../refusal.js';
+import type { Refusal } from '../pipeline/refusal.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
 
 /** What is to become of a message that failed: it was parked, or it comes again. */

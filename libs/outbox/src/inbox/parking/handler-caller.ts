@@ -1,7 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
-import type { HandlerMethod } from '../handler-method.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 
 /** `RpcParamtype` of `@nestjs/microservices`, which not everybody has installed. */
 const PAYLOAD = 3;

@@ -2,7 +2,7 @@ import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import type { FailedMessageStore, ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import { readMessage } from '../broker/read-message.js';
-import type { InboxHandlers } from '../inbox-handlers.js';
+import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import type { HandlerCaller } from './handler-caller.js';
 import { ParkedMessageContext } from './parked-message-context.js';
 

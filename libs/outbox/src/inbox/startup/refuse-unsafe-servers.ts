@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import { ConfigurationError } from '../../errors/index.js';
-import type { HandlerMethod } from '../handler-method.js';
-import { microserviceServers } from './microservice-servers.js';
+import { microserviceServers } from '../broker/microservice-servers.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 
 /** What is looked at of Nest's servers, which have no name but that of their class. */
 interface MicroserviceServer {

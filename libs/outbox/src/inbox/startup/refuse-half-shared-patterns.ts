@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import type { HandlerMethod } from './handler-method.js';
+import { ConfigurationError } from '../../errors/index.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 
 /**
  * Refuses event handlers of one pattern of which one takes it from every server and another from one kind only: a message of that

@@ -1,15 +1,20 @@
 import type { EntityManager } from 'typeorm';
-import { InboxConflictError, InboxUnavailableError, NoActiveTransactionError, OutboxError } from '../errors/index.js';
-import { toPayloadJson } from '../event/index.js';
-import { monotonicMs } from '../runtime/index.js';
-import { isCanceled } from '../store/db/index.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../store/inbox/index.js';
-import type { InboxTelemetry } from '../telemetry/index.js';
-import { hasLostConnection, type TransactionContext } from '../transaction/index.js';
+import {
+  InboxConflictError,
+  InboxUnavailableError,
+  NoActiveTransactionError,
+  OutboxError,
+} from '../../errors/index.js';
+import { toPayloadJson } from '../../event/index.js';
+import { monotonicMs } from '../../runtime/index.js';
+import { isCanceled } from '../../store/db/index.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
+import type { InboxTelemetry } from '../../telemetry/index.js';
+import { hasLostConnection, type TransactionContext } from '../../transaction/index.js';
+import type { ResolvedInboxOptions } from '../resolve-inbox-options.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 import { toProcessedEntry } from './processed-entry.js';
-import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
 const MAX_RESULT_BYTES = 1_048_576;
 

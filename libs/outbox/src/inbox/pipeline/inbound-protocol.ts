@@ -1,6 +1,6 @@
 import type { ExecutionContext } from '@nestjs/common';
-import type { ReceivedEvent } from '../event/index.js';
-import type { GuardedHandler } from './guarded-handler.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import type { Refusal } from './refusal.js';
 

@@ -1,4 +1,4 @@
-import type { EventClass } from '../event/index.js';
+import type { EventClass } from '../../event/index.js';
 
 /** What the decorators of one guarded handler say. */
 export interface GuardedHandler {

@@ -1,10 +1,10 @@
 import type { ExecutionContext } from '@nestjs/common';
-import { ConfigurationError, InboxRefusedError } from '../errors/index.js';
-import type { ReceivedEvent } from '../event/index.js';
-import type { InboxTelemetry } from '../telemetry/index.js';
-import { isRealType } from './broker/read-message.js';
+import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import type { InboxTelemetry } from '../../telemetry/index.js';
+import { isRealType } from '../broker/read-message.js';
+import type { GuardedHandler, GuardedHandlers } from '../discovery/guarded-handler.js';
 import { Delivery, letIn, PassingDelivery, RefusedDelivery } from './delivery.js';
-import type { GuardedHandler, GuardedHandlers } from './guarded-handler.js';
 import type { InboundProtocol } from './inbound-protocol.js';
 import type { InboxService } from './inbox.service.js';
 import type { Refusal } from './refusal.js';

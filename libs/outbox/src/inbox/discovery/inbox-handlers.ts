@@ -1,18 +1,18 @@
 import type { InjectionToken } from '@nestjs/common';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { nameOfToken } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { isRealType } from './broker/read-message.js';
+import { nameOfToken } from '../../config/index.js';
+import { ConfigurationError } from '../../errors/index.js';
+import { isRealType } from '../broker/read-message.js';
+import { putInboxInterceptor } from '../pipeline/inbox.interceptor.js';
+import { refuseHalfSharedPatterns } from '../startup/refuse-half-shared-patterns.js';
+import { refuseSharedEvents } from '../startup/refuse-shared-events.js';
+import { refuseUnsafeMethods } from '../startup/refuse-unsafe-methods.js';
 import { chooseInbox } from './choose-inbox.js';
 import { consumerOf, describeHandler } from './describe-handler.js';
 import type { GuardedHandler, GuardedHandlers } from './guarded-handler.js';
 import { methodOf } from './handler-identity.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
-import { putInboxInterceptor } from './inbox.interceptor.js';
-import { refuseHalfSharedPatterns } from './refuse-half-shared-patterns.js';
-import { refuseSharedEvents } from './refuse-shared-events.js';
-import { refuseUnsafeMethods } from './refuse-unsafe-methods.js';
 
 /** Finds the guarded handlers of the application and prepares those that belong to this inbox. */
 export class InboxHandlers implements GuardedHandlers {

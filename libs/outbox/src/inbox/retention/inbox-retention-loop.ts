@@ -1,8 +1,8 @@
 import { Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
-import { describeError } from '../errors/index.js';
-import { logLine, Recurrence, systemRandom } from '../runtime/index.js';
+import { describeError } from '../../errors/index.js';
+import { logLine, Recurrence, systemRandom } from '../../runtime/index.js';
+import type { ResolvedInboxRetention } from '../resolve-inbox-options.js';
 import type { InboxRetentionService } from './inbox-retention.service.js';
-import type { ResolvedInboxRetention } from './resolve-inbox-options.js';
 
 /** Prunes the inbox by itself, from the start of the application to its end. */
 export class InboxRetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {

@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../../errors/index.js';
-import type { WebhookVerifierOptions } from './webhook-verifier.js';
+import type { WebhookVerifierOptions } from '../http/webhook-verifier.js';
 
 /**
  * Whoever reaches a route can state any fact, unless the sender is verified.

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import type { GuardedHandler } from './guarded-handler.js';
+import { ConfigurationError } from '../../errors/index.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 
 /**
  * Refuses two handlers that process the same event type under the same name: whichever gets an event second would take

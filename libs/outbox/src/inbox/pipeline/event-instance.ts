@@ -1,7 +1,7 @@
 import { plainToInstance } from 'class-transformer';
 import { type ValidationError, validate } from 'class-validator';
-import { ConfigurationError, InboxRefusedError } from '../errors/index.js';
-import type { EventClass, ReceivedEvent } from '../event/index.js';
+import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
+import type { EventClass, ReceivedEvent } from '../../event/index.js';
 
 /**
  * Makes an instance of the payload and checks it with the class-validator rules of its class; a class without rules

@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../errors/index.js';
-import type { ReceivedEvent } from '../event/index.js';
-import { logLine } from '../runtime/index.js';
-import type { GuardedHandler } from './guarded-handler.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import { logLine } from '../../runtime/index.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 
 /** Logs what the inbox itself decided. An error of the handler is left to the application. */
 export function reportRefusal(error: unknown, handler: GuardedHandler, event?: ReceivedEvent): void {

@@ -1,7 +1,7 @@
 import type { ModulesContainer } from '@nestjs/core';
 import { ConfigurationError } from '../../errors/index.js';
-import type { HandlerMethod } from '../handler-method.js';
-import type { GolevelupHandler } from './golevelup-handler.js';
+import type { GolevelupHandler } from '../discovery/golevelup-handler.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 
 /** What is looked at of golevelup's `AmqpConnection`. */
 interface AmqpConnection {

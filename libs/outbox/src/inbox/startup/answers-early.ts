@@ -7,7 +7,7 @@ import {
   SSE_METADATA,
 } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
-import type { HandlerMethod } from './handler-method.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
 
 /** Decorators with which Nest does not let the interceptor decide about the answer. */
 const ANSWERING_DECORATORS = [

@@ -1,9 +1,9 @@
-import { ConfigurationError } from '../errors/index.js';
-import { type EventClass, findEventDefinition } from '../event/index.js';
-import { type ConsumerDeclaration, findConsumer } from './consumer.decorator.js';
+import { ConfigurationError } from '../../errors/index.js';
+import { type EventClass, findEventDefinition } from '../../event/index.js';
+import { type ConsumerDeclaration, findConsumer } from '../consumer.decorator.js';
+import { inboxParametersOf } from '../parameter.decorators.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import type { HandlerMethod } from './handler-method.js';
-import { inboxParametersOf } from './parameter.decorators.js';
 
 /** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
 export function describeHandler(handler: HandlerMethod, takersOfItsPattern: number): GuardedHandler {

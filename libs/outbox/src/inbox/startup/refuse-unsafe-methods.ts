@@ -1,8 +1,8 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../../errors/index.js';
+import { findConsumer } from '../consumer.decorator.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
+import { inboxParametersOf } from '../parameter.decorators.js';
 import { answersEarlyBy } from './answers-early.js';
-import { findConsumer } from './consumer.decorator.js';
-import type { HandlerMethod } from './handler-method.js';
-import { inboxParametersOf } from './parameter.decorators.js';
 
 /**
  * Refuses, while the application starts, what the inbox could not protect: routes that speak of it without its guard,

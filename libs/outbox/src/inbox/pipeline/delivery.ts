@@ -1,10 +1,10 @@
 import type { ExecutionContext } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError } from '../errors/index.js';
-import type { ReceivedEvent } from '../event/index.js';
+import { ConfigurationError } from '../../errors/index.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import { methodOf } from '../discovery/handler-identity.js';
 import { toEventInstance } from './event-instance.js';
-import type { GuardedHandler } from './guarded-handler.js';
-import { methodOf } from './handler-identity.js';
 import type { InboundProtocol } from './inbound-protocol.js';
 import type { InboxService } from './inbox.service.js';
 import type { InboxResult } from './inbox-message.js';

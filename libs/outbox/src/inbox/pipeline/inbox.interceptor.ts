@@ -2,8 +2,8 @@ import 'reflect-metadata';
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
 import { defer, from, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
+import { rememberMethod } from '../discovery/handler-identity.js';
 import { findDelivery } from './delivery.js';
-import { rememberMethod } from './handler-identity.js';
 
 /**
  * Runs the handler of a message that the guard let in inside the transaction that records it; the answer leaves after

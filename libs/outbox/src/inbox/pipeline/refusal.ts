@@ -1,5 +1,5 @@
-import type { ReceivedEvent } from '../event/index.js';
-import type { GuardedHandler } from './guarded-handler.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import type { GuardedHandler } from '../discovery/guarded-handler.js';
 
 /** A message that was not processed, and why. */
 export interface Refusal {

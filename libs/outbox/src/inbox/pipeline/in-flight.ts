@@ -1,4 +1,4 @@
-import { monotonicMs, waitFor } from '../runtime/index.js';
+import { monotonicMs, waitFor } from '../../runtime/index.js';
 
 /**
  * Lets the deliveries of one event through one at a time, inside this process. The database would do it as well, but

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
-import { findGolevelupHandler, type GolevelupHandler } from './broker/golevelup-handler.js';
-import { isInProcessHandler } from './in-process/on-outbox-event.decorator.js';
-import { InboxGuard } from './inbox.guard.js';
+import { isInProcessHandler } from '../in-process/on-outbox-event.decorator.js';
+import { InboxGuard } from '../pipeline/inbox.guard.js';
+import { findGolevelupHandler, type GolevelupHandler } from './golevelup-handler.js';
 
 /** A method of a controller or provider, as Nest would call it. */
 export interface HandlerMethod {
