@@ -83,7 +83,7 @@ function install(name) {
   return once(`install ${name}`, async () => {
     say(`installs ${name}`);
     const definition = applications[name];
-    const cli = await once(`cli ${definition.cli}`, () => workshop.installCli(definition.cli));
+    const cli = await once(`cli ${definition.cli}`, () => workshop.installSchematics(definition.cli));
     const application = new Application(await workshop.generate(cli, name, definition), definition);
     await application.install(definition.source === 'git' ? await workshop.commit() : (await pack()).tarball);
     return application;

@@ -59,17 +59,17 @@ export class Workshop {
     );
   }
 
-  /** Installs a major version of the Nest CLI. @returns its folder. */
-  async installCli(major) {
+  /** Installs a major version of the Nest CLI's schematics. @returns its folder. */
+  async installSchematics(major) {
     const prefix = join(this.folder, `cli-${major}`);
-    await run('npm', ['install', '--prefix', prefix, `@nestjs/cli@${major}`, ...QUIET], { cwd: this.folder });
+    await run('npm', ['install', '--prefix', prefix, `@nestjs/schematics@${major}`, 'typescript@6', ...QUIET], { cwd: this.folder });
     return prefix;
   }
 
   /** Runs the schematic behind `nest new`, without prompts. @returns the application's folder. */
   async generate(cli, name, { type }) {
     const options = [`--name=${name}`, '--package-manager=npm', '--language=ts', ...(type ? [`--type=${type}`] : [])];
-    await run('npx', ['--no', '--', 'schematics', '@nestjs/schematics:application', ...options], { cwd: cli });
+    await run(join(ROOT, 'node_modules/.bin/schematics'), ['@nestjs/schematics:application', ...options], { cwd: cli });
     // Moved, so that it cannot resolve the CLI's packages.
     await rename(join(cli, name), join(this.folder, name));
     return join(this.folder, name);
