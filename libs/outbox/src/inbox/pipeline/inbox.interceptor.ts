@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
-import { defer, from, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
+import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
 import { rememberMethod } from '../discovery/handler-identity.js';
 import { findDelivery } from './delivery.js';
 
@@ -18,7 +18,9 @@ export class InboxInterceptor implements NestInterceptor {
     let values: readonly unknown[] = [];
     // Both the call and the subscription must happen inside the transaction, or the handler is not in its context.
     const callHandler = async (): Promise<unknown> => {
-      values = await lastValueFrom(next.handle().pipe(toArray()));
+      // Nest passes on an Observable of another copy of rxjs as a value. Unsubscribed, its work would never run.
+      const results = next.handle().pipe(mergeMap((value) => (isObservable(value) ? value : of(value))));
+      values = await lastValueFrom(results.pipe(toArray()));
       return values.at(-1);
     };
     // A request over a broker is answered with every value; the last of them is the one that is kept.
