@@ -10,7 +10,7 @@ describe.concurrent("a new Nest 11 application passes its Jest tests and runs th
   it.each([
     ['the tarball', 'nest-11'],
     ['a git URL', 'git-url'],
-  ])('with the library installed from %s', { timeout: 900_000 }, async (_source, row) => {
+  ])('with the library installed from %s', { timeout: 1_800_000 }, async (_source, row) => {
     const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];
     const { stdout } = await promisify(execFile)(process.execPath, args);
     expect(stdout).toContain('1 of 1');

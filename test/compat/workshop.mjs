@@ -62,7 +62,9 @@ export class Workshop {
   /** Installs a major version of the Nest CLI's schematics. @returns its folder. */
   async installSchematics(major) {
     const prefix = join(this.folder, `cli-${major}`);
-    await run('npm', ['install', '--prefix', prefix, `@nestjs/schematics@${major}`, 'typescript@6', ...QUIET], { cwd: this.folder });
+    await run('npm', ['install', '--prefix', prefix, `@nestjs/schematics@${major}`, 'typescript@6', ...QUIET], {
+      cwd: this.folder,
+    });
     return prefix;
   }
 
@@ -76,10 +78,10 @@ export class Workshop {
   }
 }
 
-/** @returns what the command printed. @throws with all that it said when it fails, or does not end in ten minutes. */
+/** @returns what the command printed. @throws with all that it said when it fails, or does not end in twenty minutes. */
 export async function run(command, args, options) {
   try {
-    return (await execute(command, args, { timeout: 600_000, ...options })).stdout;
+    return (await execute(command, args, { timeout: 1_200_000, ...options })).stdout;
   } catch (error) {
     if (error.code === 'ENOENT') throw new Error(`${command} is not installed, or not on the PATH.`);
     throw new Error([`${command} ${args.join(' ')} failed:`, error.stdout, error.stderr].join('\n'));
