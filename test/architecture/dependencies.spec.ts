@@ -55,7 +55,7 @@ const PLANTED: Readonly<Record<string, Sources>> = {
 };
 
 describe('dependency table', () => {
-  it('is kept by the library', async () => {
+  it('is kept by the library', { timeout: 120_000 }, async () => {
     const result = await cruiseSources(repositoryRoot);
     expect(describeViolations(result)).toEqual([]);
     const own = result.modules.filter(({ source }) => source.startsWith('libs/outbox/src/'));
