@@ -1,3 +1,5 @@
+import { DEAD, DONE } from '../db/delivery-state.js';
+import { POLL } from '../db/relay-mode.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -7,13 +9,13 @@ import type { OutboxNames } from '../table-names.js';
  */
 export function readBacklogSql(names: OutboxNames): string {
   return `with grouped as (
-  select destination, attempts, status = 1 as is_dead,
+  select destination, attempts, status = ${DEAD} as is_dead,
     case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
     count(*) as total, min(created_at) as oldest
-  from ${names.delivery} where status <> 2
+  from ${names.delivery} where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )
-select g.destination, m.last_value > 1 as reads_wal,
+select g.destination, m.last_value > ${POLL} as reads_wal,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'none'), 0)::int as pending,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'held'), 0)::int as processing,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'ended'), 0)::int as expired_leases,

@@ -1,4 +1,6 @@
-import { LANES } from '../event-log/insert-events.sql.js';
+import { DEAD, PENDING } from '../db/delivery-state.js';
+import { POLL } from '../db/relay-mode.js';
+import { LANES } from '../queue/lanes.js';
 import type { OutboxNames } from '../table-names.js';
 
 /** Dead letters are counted up to here. */
@@ -14,25 +16,25 @@ const MOST_DEAD_COUNTED = 1000;
 export function readVitalSignsSql(names: OutboxNames): string {
   const { delivery } = names;
   const first = `(select d.available_at, d.created_at from ${delivery} d
-    where d.destination = n.destination and d.lane is null and d.status = 0 order by d.available_at, d.id limit 1)`;
+    where d.destination = n.destination and d.lane is null and d.status = ${PENDING} order by d.available_at, d.id limit 1)`;
   const firstOfLane = `(select d.available_at, d.created_at from ${delivery} d
-      where d.destination = n.destination and d.lane = l.lane and d.status = 0 order by d.lane, d.id limit 1)`;
+      where d.destination = n.destination and d.lane = l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
   const firstFree = `(select d.available_at from ${delivery} d
-      where d.destination = n.destination and d.lane = l.lane and d.status = 0
+      where d.destination = n.destination and d.lane = l.lane and d.status = ${PENDING}
         and (d.available_at <= now() or not d.holds_key)
         and d.ordering_key not in (select h.ordering_key from ${delivery} h
-          where h.destination = n.destination and h.holds_key and (h.status = 1 or h.available_at > now()))
+          where h.destination = n.destination and h.holds_key and (h.status = ${DEAD} or h.available_at > now()))
       order by d.lane, d.id limit 1)`;
   return `with named as (
   select unnest($1::text[]) as destination union select destination from ${names.destination}
 )
-select n.destination, (select last_value > 1 from ${names.relayMode}) as reads_wal,
+select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as reads_wal,
   coalesce(t.failures, 0) as failures, t.last_error, t.paused_at is not null as is_paused,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(u.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
   (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, o.due_since)) * 1000)::float8 as due_ms,
   (select count(*) from (
-    select from ${delivery} d where d.destination = n.destination and d.status = 1 limit ${MOST_DEAD_COUNTED}) x)::int as dead
+    select from ${delivery} d where d.destination = n.destination and d.status = ${DEAD} limit ${MOST_DEAD_COUNTED}) x)::int as dead
 from named n
 left join ${names.destination} t on t.destination = n.destination
 left join lateral ${first} u on true

@@ -1,4 +1,5 @@
 import { operationId, recordOperation } from '../audit/record-operation.js';
+import { DEAD, PENDING } from '../db/delivery-state.js';
 import { withRedrive } from '../queue/attempt-history.js';
 import type { OutboxNames } from '../table-names.js';
 
@@ -6,7 +7,7 @@ import type { OutboxNames } from '../table-names.js';
  * Each null for all: $1 destination, $2 delivery ids, $3 event type, $4 aggregate type, $5 aggregate id, $6 created before,
  * $7 created after. Rides `…_dead` (destination, id).
  */
-const SELECTED = `d.status = 1 and ($1::text is null or d.destination = $1) and ($2::bigint[] is null or d.id = any ($2::bigint[]))
+const SELECTED = `d.status = ${DEAD} and ($1::text is null or d.destination = $1) and ($2::bigint[] is null or d.id = any ($2::bigint[]))
   and ($3::text is null or e.type = $3) and ($4::text is null or e.aggregatetype = $4)
   and ($5::text is null or e.aggregateid = $5)
   and ($6::timestamptz is null or d.created_at < $6) and ($7::timestamptz is null or d.created_at >= $7)`;
@@ -37,9 +38,9 @@ export function showDeadLetterSql(names: OutboxNames): string {
   e.payload::text as payload, e.headers, e.version, e.sequence::text, e.created_at as emitted_at,
   (select count(*) from ${names.delivery} f
     where d.holds_key and f.destination = d.destination and f.lane = d.lane and f.ordering_key = d.ordering_key
-      and f.status = 0 and f.id > d.id)::int as followers
+      and f.status = ${PENDING} and f.id > d.id)::int as followers
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-where d.id = $1 and d.status = 1`;
+where d.id = $1 and d.status = ${DEAD}`;
 }
 
 /**
@@ -53,11 +54,11 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
   select id, row_number() over (order by id) - 1 as place from selected
 ), changed as (
   update ${names.delivery} d
-  set status = 0, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
+  set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
     available_at = clock_timestamp() + n.place * coalesce($12::float8, 0) * interval '1 millisecond',
     holds_key = d.holds_key or (d.lane is not null and n.place > 0 and $12::float8 > 0),
     history = ${withRedrive('$9::text')}
-  from numbered n where d.id = n.id and d.status = 1
+  from numbered n where d.id = n.id and d.status = ${DEAD}
   returning d.destination
 ), ${recordOperation(names, 'redrive', OPERATION)}
 select destination, count(*)::int as count from changed group by destination`;
@@ -68,7 +69,7 @@ export function discardDeadLettersSql(names: OutboxNames): string {
   return `with ${operationId(names)}, selected as materialized (
   ${selectedForChange(names)}
 ), changed as (
-  delete from ${names.delivery} d using selected s where d.id = s.id and d.status = 1
+  delete from ${names.delivery} d using selected s where d.id = s.id and d.status = ${DEAD}
   returning d.id, d.event_id, d.destination, d.attempts
 ), kept as (
   insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)

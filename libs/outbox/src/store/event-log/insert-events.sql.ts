@@ -1,7 +1,6 @@
+import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
+import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
-
-/** Lanes of each destination; a power of two. Part of the stored data: changing it needs a migration. */
-export const LANES = 32;
 
 /**
  * $1 is the list of events as one JSON text (event-rows.ts), because a set of arrays costs three times as much to take
@@ -22,9 +21,9 @@ export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coal
  *
  * In mode 3 events have no rows until they are read (send-events.sql.ts): then there are none here, unless `lastMode` is 3.
  */
-function relayAndInput(names: OutboxNames, lastMode = 2): string {
+function relayAndInput(names: OutboxNames, lastMode = WAL): string {
   return `relay as materialized (
-  select last_value::int as mode, last_value > 1 as reads_wal from ${names.relayMode}
+  select last_value::int as mode, last_value > ${POLL} as reads_wal from ${names.relayMode}
 ), input as materialized (
   ${EMITTED} and (select mode from relay) <= ${lastMode}
 )`;
@@ -43,13 +42,17 @@ const ANSWER =
  * Answers one row. `stored`: how many events were written, either all or none. `mode`: of the relay; 3 stores none.
  */
 export function insertUnorderedEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'i.id',
+    destination: 'd.destination',
+    payload_bytes: 'i.payload_bytes',
+  });
   return `with ${relayAndInput(names)}, stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, wal_xid)
   select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, ${walXid('relay')}
   from input i
 ), queued as (
-  insert into ${names.delivery} (event_id, destination, payload_bytes)
-  select i.id, d.destination, i.payload_bytes
+  ${insert}
   from input i cross join lateral unnest(i.destinations) as d(destination)
   where not (select reads_wal from relay)
 )
@@ -70,10 +73,16 @@ export function insertOrderedEventsSql(names: OutboxNames): string {
 
 /** As insertOrderedEventsSql, in mode 3 too: without a usable slot, rows are the only safe place for events. */
 export function insertEventsWithoutSlotSql(names: OutboxNames): string {
-  return insertOrdered(names, relayAndInput(names, 3));
+  return insertOrdered(names, relayAndInput(names, WAL_ONLY));
 }
 
 function insertOrdered(names: OutboxNames, input: string): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'n.id',
+    destination: 'd.destination',
+    ordering_key: 'n.ordering_key',
+    payload_bytes: 'n.payload_bytes',
+  });
   return `with ${input}, counted as materialized (
   insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, i.adds
@@ -82,7 +91,7 @@ function insertOrdered(names: OutboxNames, input: string): string {
   on conflict (aggregatetype, aggregateid) do update set sequence = a.sequence + excluded.sequence
   returning a.aggregatetype, a.aggregateid, a.sequence
 ), settled as materialized (
-  select last_value > 1 as reads_wal from ${names.relayMode} where (select count(*) from counted) >= 0
+  select last_value > ${POLL} as reads_wal from ${names.relayMode} where (select count(*) from counted) >= 0
 ), numbered as materialized (
   select i.*, c.sequence - i.behind as sequence
   from input i
@@ -93,8 +102,7 @@ function insertOrdered(names: OutboxNames, input: string): string {
   select n.id, n.aggregatetype, n.aggregateid, n.type, n.payload, n.headers, n.version, n.sequence, n.destinations, ${walXid('settled')}
   from numbered n
 ), queued as (
-  insert into ${names.delivery} (event_id, destination, ordering_key, lane, payload_bytes)
-  select n.id, d.destination, n.ordering_key, n.ordering_key & ${LANES - 1}, n.payload_bytes
+  ${insert}
   from numbered n cross join lateral unnest(n.destinations) as d(destination)
   where not (select reads_wal from settled)
   order by n.place

@@ -1,6 +1,6 @@
 import { endedError, type TransactionTicket } from '../../transaction/index.js';
+import { POLL, WAL_ONLY } from '../db/relay-mode.js';
 import { type Statement, statementOf } from '../db/statement.js';
-import { relayNumber } from '../relay/relay-state.js';
 import type { OutboxNames } from '../table-names.js';
 import { toEventRows } from './event-rows.js';
 import type { EventStore, StorableEvent, StoredEvents } from './event-store.js';
@@ -37,8 +37,8 @@ export class PostgresEventStore implements EventStore {
     for (;;) {
       const { isSending } = this;
       const { isStored, mode, mayReadRelay } = await execute(isSending ? this.sent : inserted);
-      if (isStored) return { areQueued: mode === relayNumber('poll') };
-      this.isSending = mode === relayNumber('wal-only');
+      if (isStored) return { areQueued: mode === POLL };
+      this.isSending = mode === WAL_ONLY;
       if (this.isSending !== isSending) continue;
       if (!isSending) throw endedError();
       // No reader streams the slot. The transaction now shares the senders' lock, so the mode cannot change.

@@ -1,3 +1,4 @@
+import { WAL_ONLY } from '../db/relay-mode.js';
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from '../relay/event-message.js';
 import { slotNameOf } from '../relay/relay-ddl.js';
 import type { OutboxNames } from '../table-names.js';
@@ -48,7 +49,7 @@ function sendIf(names: OutboxNames, usableSlot: string): string {
 ), relay as materialized (
   select case when count(*) > 0 then (select last_value::int from ${names.relayMode}) end as mode from sending
 ), input as materialized (
-  ${EMITTED} and case when (select mode from relay) = 3 then exists (${usableSlot}) end
+  ${EMITTED} and case when (select mode from relay) = ${WAL_ONLY} then exists (${usableSlot}) end
 ), sent as materialized (
   select pg_logical_emit_message(true, ${literal(eventPrefixOf(names))}, convert_to(row_to_json(m)::text, 'UTF8')) as lsn
   from (

@@ -1,10 +1,11 @@
+import { DEAD, PENDING } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /** The conditions of the partial indexes that begin with the destination. */
 const QUEUES = {
-  unordered: 'd.status = 0 and d.lane is null',
-  ordered: 'd.status = 0 and d.lane is not null',
-  dead: 'd.status = 1',
+  unordered: `d.status = ${PENDING} and d.lane is null`,
+  ordered: `d.status = ${PENDING} and d.lane is not null`,
+  dead: `d.status = ${DEAD}`,
 } as const;
 
 /**

@@ -1,3 +1,4 @@
+import { DEAD } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -7,5 +8,5 @@ import type { OutboxNames } from '../table-names.js';
 export function readAgesSql(names: OutboxNames): string {
   const age = (since: string): string => `(extract(epoch from clock_timestamp() - ${since}) * 1000)::float8`;
   return `select ${age(`(select e.created_at from ${names.event} e order by e.id limit 1)`)} as oldest_event_ms,
-  ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = 1)`)} as oldest_dead_ms`;
+  ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD})`)} as oldest_dead_ms`;
 }

@@ -1,3 +1,4 @@
+import { DEAD, DONE, PENDING } from '../db/delivery-state.js';
 import { isUnread, mayBeUnread } from '../event-log/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
@@ -8,10 +9,10 @@ import type { OutboxNames } from '../table-names.js';
  */
 export function countPartitionContentsSql(names: OutboxNames, partition = names.event): string {
   return `select
-  (count(*) filter (where d.status = 0)
+  (count(*) filter (where d.status = ${PENDING})
     + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}))::int as undelivered,
-  count(*) filter (where d.status = 1)::int as dead_letters,
-  (count(*) filter (where d.status = 2)
+  count(*) filter (where d.status = ${DEAD})::int as dead_letters,
+  (count(*) filter (where d.status = ${DONE})
     + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2
       and (a.outcome <> 'discarded' or a.done_at >= now() - $3 * interval '1 millisecond')))::int as kept,
   (select count(*)::int from ${partition} e

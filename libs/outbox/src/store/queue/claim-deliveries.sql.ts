@@ -1,3 +1,4 @@
+import { DEAD, PENDING } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 import { withFailedAttempt } from './attempt-history.js';
 
@@ -41,12 +42,12 @@ export function claimDeliveriesSql(names: OutboxNames): string {
 ), gate as materialized (
   select exists (select from probe) as is_probe, (t.failures = 0 or exists (select from probe)) and t.paused_at is null as is_open,
     t.paused_at is not null as is_paused, extract(epoch from t.resume_at - now()) * 1000 as resume_ms,
-    (select d.id from ${delivery} d where d.destination = $1 and d.lane >= 0 and d.status = 0
+    (select d.id from ${delivery} d where d.destination = $1 and d.lane >= 0 and d.status = ${PENDING}
       order by d.lane, d.id limit 1) is not null as has_ordered
   from ${destination} t where t.destination = $1
 ), held_key as materialized (
   select h.ordering_key from ${delivery} h
-  where h.destination = $1 and h.holds_key and (h.status = 1 or h.available_at > now())
+  where h.destination = $1 and h.holds_key and (h.status = ${DEAD} or h.available_at > now())
 ), due_lane as materialized (
   select l.lane, l.revision from ${lane} l
   where (select is_open and has_ordered from gate) and l.destination = $1 and ${free}
@@ -66,7 +67,7 @@ export function claimDeliveriesSql(names: OutboxNames): string {
     on s.ordering_key = o.ordering_key and s.id < o.id
 ), unordered as materialized (
   select d.id, d.payload_bytes, d.available_at from ${delivery} d
-  where (select is_open from gate) and d.destination = $1 and d.lane is null and d.status = 0 and d.available_at <= now()
+  where (select is_open from gate) and d.destination = $1 and d.lane is null and d.status = ${PENDING} and d.available_at <= now()
     and d.available_at >= coalesce('epoch'::timestamptz + $7::float8 * interval '1 microsecond', '-infinity')
     and (d.lease_until is null or d.lease_until < now())
   order by d.available_at, d.id limit $4
@@ -89,7 +90,7 @@ export function claimDeliveriesSql(names: OutboxNames): string {
   returning l.lane
 ), claimed as materialized (
   update ${delivery} d
-  set status = case when ${spent} then 1 else 0 end,
+  set status = case when ${spent} then ${DEAD} else ${PENDING} end,
     holds_key = case when ${spent} then d.ordering_key is not null else d.holds_key end,
     attempts = case when ${spent} then d.attempts else d.attempts + 1 end,
     lease_owner = case when ${spent} then null else $2 end,
@@ -119,9 +120,9 @@ left join ${names.event} e on e.id = c.event_id`;
 /** The first times at which something that waits is due: of unordered deliveries one, of ordered ones those that hold a key. */
 function waiting({ delivery }: OutboxNames): string {
   return `(select d.available_at from ${delivery} d
-      where d.destination = $1 and d.lane is null and d.status = 0 and d.available_at > now() order by d.available_at limit 1)
+      where d.destination = $1 and d.lane is null and d.status = ${PENDING} and d.available_at > now() order by d.available_at limit 1)
     union all select h.available_at from ${delivery} h
-      where h.destination = $1 and h.holds_key and h.status = 0 and h.available_at > now()`;
+      where h.destination = $1 and h.holds_key and h.status = ${PENDING} and h.available_at > now()`;
 }
 
 /**
@@ -131,7 +132,7 @@ function waiting({ delivery }: OutboxNames): string {
  */
 function dueInLane(names: OutboxNames, lane: string, columns: string, limit: string): string {
   return `select ${columns} from ${names.delivery} d
-  where d.destination = $1 and d.lane >= ${lane} and d.lane <= ${lane} and d.status = 0
+  where d.destination = $1 and d.lane >= ${lane} and d.lane <= ${lane} and d.status = ${PENDING}
     and (d.available_at <= now() or not d.holds_key)
     and d.ordering_key not in (select ordering_key from held_key)
   order by d.lane, d.id limit ${limit}`;

@@ -1,5 +1,6 @@
 import { describeError } from '../../errors/index.js';
 import type { EventEnvelope, EventHeaders } from '../../event/index.js';
+import { DEAD } from '../db/delivery-state.js';
 import type { TextRow } from '../db/sql-client.js';
 import type { ClaimedDelivery, ReapedDelivery } from './delivery-store.js';
 
@@ -44,7 +45,7 @@ export const CLAIM_COLUMNS = {
 const NO_HEADERS = '{}';
 /** Seconds in double precision are off by less than this; a time is cut to milliseconds, as by node-postgres. */
 const ROUNDING_MS = 0.0005;
-const REAPED = '1';
+const REAPED = String(DEAD);
 
 export function isDelivery(row: TextRow): boolean {
   return row[CLAIM_COLUMNS.id] !== null;

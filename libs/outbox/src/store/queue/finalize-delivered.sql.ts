@@ -1,4 +1,5 @@
 import type { Completion } from '../../config/index.js';
+import { DONE } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -8,12 +9,12 @@ import type { OutboxNames } from '../table-names.js';
  * $1 token, $2 ids. Rides the primary key. The count of rows is that of the deliveries that carried the token.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
-  const ours = 'id = any ($2::bigint[]) and lease_version = $1 and status <> 2';
+  const ours = `id = any ($2::bigint[]) and lease_version = $1 and status <> ${DONE}`;
   switch (completion) {
     case 'delete':
       return `delete from ${names.delivery} where ${ours}`;
     case 'keep':
-      return `update ${names.delivery} set status = 2, done_at = clock_timestamp(), holds_key = false,
+      return `update ${names.delivery} set status = ${DONE}, done_at = clock_timestamp(), holds_key = false,
   lease_owner = null, lease_until = null, last_error = null
 where ${ours}`;
     case 'archive':

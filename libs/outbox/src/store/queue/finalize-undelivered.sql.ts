@@ -1,3 +1,4 @@
+import { DEAD, PENDING } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 import { withFailedAttempt } from './attempt-history.js';
 
@@ -11,7 +12,7 @@ import { withFailedAttempt } from './attempt-history.js';
  * keys. Answers one row, `changed`: how many deliveries carried the token.
  */
 export function finalizeUndeliveredSql(names: OutboxNames): string {
-  const ours = `d.lease_version = $1 and d.status = 0 and d.lease_until is not null
+  const ours = `d.lease_version = $1 and d.status = ${PENDING} and d.lease_until is not null
     and (d.lane is null or (select lane_is_ours from held))`;
   return `with held as materialized (
   select $3::smallint is null or exists (
@@ -26,7 +27,7 @@ export function finalizeUndeliveredSql(names: OutboxNames): string {
   returning d.id
 ), dead as (
   update ${names.delivery} d
-  set status = 1, holds_key = d.lane is not null and f.blocks, lease_owner = null, lease_until = null, last_error = f.error,
+  set status = ${DEAD}, holds_key = d.lane is not null and f.blocks, lease_owner = null, lease_until = null, last_error = f.error,
     history = ${withFailedAttempt('f.error')}
   from unnest($8::bigint[], $9::text[], $10::boolean[]) as f(id, error, blocks)
   where d.id = f.id and d.id = any ($8::bigint[]) and ${ours}

@@ -1,5 +1,5 @@
-import { LANES } from '../event-log/insert-events.sql.js';
 import type { OutboxNames } from '../table-names.js';
+import { LANES } from './lanes.js';
 
 /** Makes destination $1 and its lanes exist. Locks nothing that exists; zero rows mean that they were there. */
 export function prepareDestinationSql(names: OutboxNames): string {

@@ -1,3 +1,4 @@
+import { PENDING } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -13,7 +14,7 @@ export function renewLeasesSql(names: OutboxNames): string {
   returning lane
 ), renewed as (
   update ${names.delivery} set lease_until = clock_timestamp() + $3 * interval '1 millisecond'
-  where id = any ($2::bigint[]) and lease_version = $1 and status = 0 and lease_until is not null
+  where id = any ($2::bigint[]) and lease_version = $1 and status = ${PENDING} and lease_until is not null
     and (lane is null or exists (select from lane))
   returning id
 )

@@ -3,6 +3,7 @@ import { monotonicMs } from '../../runtime/index.js';
 import { withConnection } from '../../transaction/index.js';
 import { byTheRelay, type ManualChange } from '../audit/manual-change.js';
 import { DataSourceClient } from '../db/data-source-client.js';
+import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { isLockTimeout } from '../db/sql-state.js';
 import { Turns } from '../db/turns.js';
@@ -25,7 +26,7 @@ import type {
 import { holdEmittersSql } from './relay-ddl.js';
 import { beginReadingSql, endReadingSql, setRelayModeSql, trustPublicationSql } from './relay-mode.sql.js';
 import { RelaySlots } from './relay-slots.js';
-import { type RelayState, relayNumber } from './relay-state.js';
+import type { RelayState } from './relay-state.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
 import { giveReadingBackSql, seizeReadingSql } from './take-reading.sql.js';
 import { tallyEventsSql } from './tally-events.sql.js';
@@ -74,7 +75,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       return NOTHING_QUEUED;
     });
     // Only now is there somebody to leave the events to, whoever dies here.
-    if (result.kind === 'changed') await this.client.query(setRelayModeSql(this.names), [relayNumber('wal')]);
+    if (result.kind === 'changed') await this.client.query(setRelayModeSql(this.names), [WAL]);
     return result;
   }
 
@@ -84,7 +85,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       const { slot, slotState } = await readRelay(client, this.names);
       if (slot === undefined || slotState === 'lost') return { kind: 'another is at it' };
       await this.record(client, 'relay-wal', change, { slot }, 0);
-      await client.query(setRelayModeSql(this.names), [relayNumber('wal')]);
+      await client.query(setRelayModeSql(this.names), [WAL]);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: 0 };
     });
   }
@@ -98,7 +99,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       const sinceMs = await this.holdEmitters(client);
       // Rows are told of by the publication, which nobody watches from here on.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'not read to the end' };
-      await client.query(setRelayModeSql(this.names), [relayNumber('wal-only')]);
+      await client.query(setRelayModeSql(this.names), [WAL_ONLY]);
       await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null }, 0);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - sinceMs };
     });
@@ -115,7 +116,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       // The reader numbers what was sent; only then may emitters number on.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'not read to the end' };
       await client.query(trustPublicationSql(this.names), []);
-      await client.query(setRelayModeSql(this.names), [relayNumber('wal')]);
+      await client.query(setRelayModeSql(this.names), [WAL]);
       await this.record(client, 'relay-wal', change, { slot: state.slot ?? null }, 0);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - sinceMs };
     });
@@ -136,7 +137,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       const rest = isRead ? NOTHING_QUEUED : await queueUnread(client, this.names);
       const unread = together(this.queuedToPoll, rest);
       await client.query(endReadingSql(this.names), []);
-      await client.query(setRelayModeSql(this.names), [relayNumber('poll')]);
+      await client.query(setRelayModeSql(this.names), [POLL]);
       await this.record(client, 'relay-poll', change, { slot: state.slot ?? null }, unread.queued);
       return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs: monotonicMs() - sinceMs };
     });

@@ -1,3 +1,4 @@
+import { WAL_ONLY } from '../db/relay-mode.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -19,5 +20,5 @@ export function publicationOf(names: OutboxNames, name: string): string {
  * publication filters.
  */
 export function isPublished(names: OutboxNames): string {
-  return `((select last_value from ${names.relayMode}) = 3 or coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false))`;
+  return `((select last_value from ${names.relayMode}) = ${WAL_ONLY} or coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false))`;
 }

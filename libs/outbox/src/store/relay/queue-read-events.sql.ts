@@ -1,4 +1,4 @@
-import { LANES } from '../event-log/insert-events.sql.js';
+import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 import { fencedProgress, PROGRESS_FACTS } from './fenced-progress.js';
 
@@ -14,6 +14,12 @@ import { fencedProgress, PROGRESS_FACTS } from './fenced-progress.js';
  * Locks the row of the relay, and nothing else that exists. Rides the primary key of the log.
  */
 export function queueReadEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'f.id',
+    destination: 'd.destination',
+    ordering_key: 'f.ordering_key',
+    payload_bytes: 'f.payload_bytes',
+  });
   return `with input as materialized (
   select place, id, xid, ordering_key
   from json_to_recordset($7::json) as t(place int, id uuid, xid xid8, ordering_key bigint)
@@ -22,8 +28,7 @@ export function queueReadEventsSql(names: OutboxNames): string {
   from input i join ${names.event} e on e.id = i.id
   where exists (select from held)
 ), queued as (
-  insert into ${names.delivery} (event_id, destination, ordering_key, lane, payload_bytes)
-  select f.id, d.destination, f.ordering_key, f.ordering_key & ${LANES - 1}, f.payload_bytes
+  ${insert}
   from found f cross join lateral unnest(f.destinations) as d(destination)
   order by f.place
   on conflict (event_id, destination) do nothing

@@ -1,4 +1,4 @@
-import { LANES } from '../event-log/insert-events.sql.js';
+import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 import { fencedProgress, PROGRESS_FACTS } from './fenced-progress.js';
 
@@ -20,6 +20,12 @@ const COLUMNS = `id uuid, xid xid8, created_at timestamptz, aggregatetype varcha
  * Locks the row of the relay and, in key order, the counters of the aggregates. Rides the primary key of the log.
  */
 export function queueSentEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'n.id',
+    destination: 'd.destination',
+    ordering_key: 'n.ordering_key',
+    payload_bytes: 'coalesce(n.payload_bytes, 0)',
+  });
   return `with input as materialized (
   select m.place, m.message, e.*, row_number() over (partition by e.id order by m.place) as nth
   from json_array_elements($7::json) with ordinality as m(message, place)
@@ -51,8 +57,7 @@ export function queueSentEventsSql(names: OutboxNames): string {
   on conflict (id) do nothing
   returning id
 ), queued as (
-  insert into ${names.delivery} (event_id, destination, ordering_key, lane, payload_bytes)
-  select n.id, d.destination, n.ordering_key, n.ordering_key & ${LANES - 1}, coalesce(n.payload_bytes, 0)
+  ${insert}
   from numbered n cross join lateral unnest(n.destinations) as d(destination)
   where (n.id in (select id from stored)) is true
   order by n.place

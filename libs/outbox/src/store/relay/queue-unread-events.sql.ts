@@ -1,5 +1,5 @@
-import { LANES } from '../event-log/insert-events.sql.js';
 import { isUnread } from '../event-log/unread.js';
+import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 
 /** What is committed by now: a snapshot, and a time that no event which it shows was written after. */
@@ -24,9 +24,14 @@ order by e.sequence nulls first, e.id`;
 
 /** Queues the events $1 (JSON: place, id, ordering_key), in their order. Answers `queued`: deliveries that were not there yet. */
 export function queueUnreadEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'e.id',
+    destination: 'd.destination',
+    ordering_key: 'i.ordering_key',
+    payload_bytes: 'coalesce(octet_length(e.payload::text), 0)',
+  });
   return `with queued as (
-  insert into ${names.delivery} (event_id, destination, ordering_key, lane, payload_bytes)
-  select e.id, d.destination, i.ordering_key, i.ordering_key & ${LANES - 1}, coalesce(octet_length(e.payload::text), 0)
+  ${insert}
   from json_to_recordset($1::json) as i(place int, id uuid, ordering_key bigint)
   join ${names.event} e on e.id = i.id cross join lateral unnest(e.destinations) as d(destination)
   order by i.place

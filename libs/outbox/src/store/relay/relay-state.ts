@@ -1,4 +1,5 @@
 import type { Relay } from '../../config/index.js';
+import { relayOfMode } from '../db/relay-mode.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Lsn, parseLsn } from './lsn.js';
 import { SWITCH_TO_POLLING } from './take-reading.sql.js';
@@ -32,19 +33,12 @@ export interface RelayState {
   readonly error: string | undefined;
 }
 
-const RELAYS: readonly Relay[] = ['poll', 'wal', 'wal-only'];
-
-/** The value of the sequence that emitters look at. */
-export function relayNumber(relay: Relay): number {
-  return RELAYS.indexOf(relay) + 1;
-}
-
 /** From the row of read-relay.sql.ts. */
 export function toRelayState(row: SqlRow): RelayState {
   const isSeized = row.owner === SWITCH_TO_POLLING;
   const isHeld = row.owner !== null && Number(row.lease_ms) > 0;
   return {
-    relay: RELAYS[Number(row.mode) - 1] ?? 'poll',
+    relay: relayOfMode(Number(row.mode)),
     slot: row.slot === null ? undefined : String(row.slot),
     ...slotStateOf(row),
     isRestored: row.slot !== null && row.is_same_server !== true,

@@ -1,7 +1,6 @@
 import { orderingKey } from '../../event/index.js';
 import { type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient } from '../db/sql-client.js';
-import { LANES } from '../event-log/insert-events.sql.js';
 import type { OutboxNames } from '../table-names.js';
 import { beginReplaySql, previewReplaySql, queueReplayedSql, selectReplayedSql } from './replay.sql.js';
 import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from './replay-store.js';
@@ -51,7 +50,6 @@ export class PostgresReplayStore implements ReplayStore {
       deliveries.map(({ eventId }) => eventId),
       deliveries.map(({ destination }) => destination),
       keys,
-      keys.map((key) => (key === null ? null : Number(BigInt(key) & BigInt(LANES - 1)))),
       operation,
       by,
     ]);

@@ -1,5 +1,7 @@
+import { DONE, PENDING } from '../db/delivery-state.js';
 import { isUnread } from '../event-log/unread.js';
 import { withRedrive } from '../queue/attempt-history.js';
+import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -14,7 +16,7 @@ where ($1::text is null or t.destination = $1) and ($2::uuid[] is null or e.id =
   and ($5::text is null or e.aggregateid = $5)
   and ($6::timestamptz is null or e.created_at < $6) and ($7::timestamptz is null or e.created_at >= $7)
   and not exists (select from ${names.delivery} d
-    where d.event_id = e.id and d.destination = t.destination and d.status <> 2)
+    where d.event_id = e.id and d.destination = t.destination and d.status <> ${DONE})
   and ($8::boolean or $2::uuid[] is not null or not exists (select from ${names.archive} a
     where a.event_id = e.id and a.destination = t.destination and a.outcome = 'discarded'))
   and not ${isUnread(names, 'e')}`;
@@ -45,32 +47,42 @@ export function beginReplaySql(names: OutboxNames): string {
 }
 
 /**
- * Queues events again: $1 event ids, $2 destinations, $3 ordering keys or null, $4 lanes or null, $5 operation, $6 by whom.
+ * Queues events again: $1 event ids, $2 destinations, $3 ordering keys or null, $4 operation, $5 by whom.
  * Every delivery gets a new id, because ids determine the order in a lane.
  * A kept delivery becomes that one again, under no token: who finished it once must not finish it twice. Locks the kept and
  * archived deliveries. Answers `queued`; less than asked for when an event has gone, or is on its way again, since it was selected.
  */
 export function queueReplayedSql(names: OutboxNames): string {
+  const insert = insertDeliveries(
+    names,
+    {
+      event_id: 'a.event_id',
+      destination: 'a.destination',
+      ordering_key: 'a.ordering_key',
+      payload_bytes: 'a.payload_bytes',
+      redrives: '$4::int',
+      history: "jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', $5::text))",
+    },
+    'd',
+  );
   return `with asked as materialized (
   select a.*, coalesce(octet_length(e.payload::text), 0) as payload_bytes
-  from unnest($1::uuid[], $2::text[], $3::bigint[], $4::smallint[]) with ordinality
-    as a(event_id, destination, ordering_key, lane, place)
+  from unnest($1::uuid[], $2::text[], $3::bigint[]) with ordinality
+    as a(event_id, destination, ordering_key, place)
   join ${names.event} e on e.id = a.event_id
 ), unarchived as (
   delete from ${names.archive} r using asked a where r.event_id = a.event_id and r.destination = a.destination
 ), queued as (
-  insert into ${names.delivery} as d (event_id, destination, ordering_key, lane, payload_bytes, redrives, history)
-  select a.event_id, a.destination, a.ordering_key, a.lane, a.payload_bytes, $5::int,
-    jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', $6::text))
+  ${insert}
   from asked a order by a.place
   on conflict (event_id, destination) do update
-  set id = default, status = 0, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
+  set id = default, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
     created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
-    last_error = null, history = ${withRedrive('$6::text')}
-  where d.status = 2
+    last_error = null, history = ${withRedrive('$5::text')}
+  where d.status = ${DONE}
   returning 1
 ), counted as (
-  update ${names.operation} set affected = affected + (select count(*) from queued) where id = $5
+  update ${names.operation} set affected = affected + (select count(*) from queued) where id = $4
 )
 select count(*)::int as queued from queued`;
 }

@@ -1,3 +1,4 @@
+import { DONE } from '../db/delivery-state.js';
 import { isUnread } from '../event-log/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
@@ -11,7 +12,7 @@ import type { OutboxNames } from '../table-names.js';
 export function pruneDeliveriesSql(names: OutboxNames): string {
   return `with kept as (
   delete from ${names.delivery} where id = any (array(
-    select id from ${names.delivery} where status = 2 and done_at < now() - $1 * interval '1 millisecond'
+    select id from ${names.delivery} where status = ${DONE} and done_at < now() - $1 * interval '1 millisecond'
     order by id limit $2 for update skip locked))
   returning id
 ), archived as (

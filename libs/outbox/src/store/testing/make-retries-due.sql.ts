@@ -1,3 +1,4 @@
+import { PENDING } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -9,7 +10,7 @@ export function makeRetriesDueSql(names: OutboxNames): string {
   update ${names.destination} set resume_at = clock_timestamp() where resume_at > clock_timestamp()
 ), due as (
   update ${names.delivery} set available_at = clock_timestamp()
-  where status = 0 and available_at > clock_timestamp()
+  where status = ${PENDING} and available_at > clock_timestamp()
   returning id
 )
 select count(*)::int as moved from due`;

@@ -1,3 +1,4 @@
+import { DEAD, DONE } from '../db/delivery-state.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -6,13 +7,13 @@ import type { OutboxNames } from '../table-names.js';
  */
 export function readUnfinishedSql(names: OutboxNames): string {
   return `select d.id::text, d.event_id::text, d.destination, e.type,
-  case when d.status = 1 then 'dead'
+  case when d.status = ${DEAD} then 'dead'
     when d.lease_until >= clock_timestamp() then 'processing'
     when d.available_at > clock_timestamp() then 'waiting'
     when t.paused_at is not null then 'paused'
     when t.failures > 0 then 'unreachable'
     when exists (select 1 from ${names.delivery} b
-      where b.destination = d.destination and b.ordering_key = d.ordering_key and b.id < d.id and b.status = 1 and b.holds_key)
+      where b.destination = d.destination and b.ordering_key = d.ordering_key and b.id < d.id and b.status = ${DEAD} and b.holds_key)
     then 'blocked'
     else 'due' end as state,
   d.attempts, coalesce(d.last_error, t.last_error) as last_error,
@@ -20,6 +21,6 @@ export function readUnfinishedSql(names: OutboxNames): string {
 from ${names.delivery} d
 left join ${names.event} e on e.id = d.event_id
 left join ${names.destination} t on t.destination = d.destination
-where d.status <> 2
+where d.status <> ${DONE}
 order by d.id`;
 }
