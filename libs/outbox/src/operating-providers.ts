@@ -2,45 +2,23 @@ import type { InjectionToken, Provider } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { outboxToken, type ResolvedOptions } from './config/index.js';
 import {
-  BacklogService,
-  BlockedKeyService,
-  DeadLetterService,
-  DestinationService,
-  OperationLogService,
+  createOutboxOperations,
+  createPartitionService,
+  OPERATOR_SERVICES,
   OutboxGauges,
-  OutboxHealthService,
   PartitionService,
-  partitionServiceOn,
-  RelayService,
-  ReplayService,
   RetentionLoop,
   RetentionService,
-  relayServiceOn,
-  retentionServiceOn,
 } from './ops/index.js';
 import type { Signal } from './runtime/index.js';
-import { PostgresOperationStore } from './store/audit/index.js';
 import { PostgresBacklogStore } from './store/backlog/index.js';
 import { DataSourceClient, type OutboxNames } from './store/db/index.js';
-import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from './store/dead-letters/index.js';
-import { PostgresDestinationStore } from './store/destinations/index.js';
 import { PostgresRelayControl } from './store/relay/index.js';
-import { PostgresReplayStore } from './store/replay/index.js';
 import type { OutboxTelemetry } from './telemetry/index.js';
 
-/** The services with which people see and mend an outbox. */
-export const OPERATING_SERVICES = [
-  BacklogService,
-  BlockedKeyService,
-  DeadLetterService,
-  DestinationService,
-  OperationLogService,
-  OutboxHealthService,
-  PartitionService,
-  RelayService,
-  ReplayService,
-  RetentionService,
-] as const;
+const OPERATIONS = Symbol('OutboxModule:operations');
+
+export const OPERATING_SERVICES = Object.values(OPERATOR_SERVICES);
 
 /** What the module has for its other providers, by the tokens that only it knows. */
 export interface ModuleTokens {
@@ -73,70 +51,32 @@ export function operatingProviders(
       inject: [dataSource, NAMES, OPTIONS, TELEMETRY],
     },
     {
-      provide: outboxToken(BacklogService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames) =>
-        new BacklogService(new PostgresBacklogStore(new DataSourceClient(source), names)),
-      inject: [dataSource, NAMES],
-    },
-    {
-      provide: outboxToken(DeadLetterService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames, emitted: Signal<string>) =>
-        new DeadLetterService(new PostgresDeadLetterStore(new DataSourceClient(source), names), emitted),
-      inject: [dataSource, NAMES, EMITTED],
-    },
-    {
-      provide: outboxToken(BlockedKeyService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames, emitted: Signal<string>) =>
-        new BlockedKeyService(new PostgresBlockedKeyStore(new DataSourceClient(source), names), emitted),
-      inject: [dataSource, NAMES, EMITTED],
-    },
-    {
-      provide: outboxToken(DestinationService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions, emitted: Signal<string>) =>
-        new DestinationService(
-          new PostgresDestinationStore(new DataSourceClient(source), names),
-          [...options.destinations.keys()],
-          emitted,
-        ),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED],
-    },
-    {
-      provide: outboxToken(OutboxHealthService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions) =>
-        new OutboxHealthService(
-          new PostgresBacklogStore(new DataSourceClient(source), names),
-          [...options.destinations.keys()],
-          new PostgresRelayControl(source, names),
-        ),
-      inject: [dataSource, NAMES, OPTIONS],
-    },
-    {
-      provide: outboxToken(OperationLogService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames) =>
-        new OperationLogService(new PostgresOperationStore(new DataSourceClient(source), names)),
-      inject: [dataSource, NAMES],
-    },
-    {
-      provide: outboxToken(RelayService, dataSource),
-      useFactory: relayServiceOn,
-      inject: [dataSource, NAMES, EMITTED],
-    },
-    {
-      provide: outboxToken(ReplayService, dataSource),
-      useFactory: (source: DataSource, names: OutboxNames, emitted: Signal<string>) =>
-        new ReplayService(new PostgresReplayStore(new DataSourceClient(source), names), emitted),
-      inject: [dataSource, NAMES, EMITTED],
-    },
-    {
-      provide: outboxToken(RetentionService, dataSource),
-      useFactory: retentionServiceOn,
-      inject: [dataSource, NAMES, outboxToken(PartitionService, dataSource)],
-    },
-    {
       provide: outboxToken(PartitionService, dataSource),
-      useFactory: partitionServiceOn,
+      useFactory: createPartitionService,
       inject: [dataSource, NAMES],
     },
+    {
+      provide: OPERATIONS,
+      useFactory: (
+        source: DataSource,
+        names: OutboxNames,
+        { destinations }: ResolvedOptions,
+        emitted: Signal<string>,
+        partitions: PartitionService,
+      ) =>
+        createOutboxOperations(
+          { dataSource: source, names, destinations: [...destinations.keys()], emitted },
+          partitions,
+        ),
+      inject: [dataSource, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
+    },
+    ...Object.entries(OPERATOR_SERVICES)
+      .filter(([, service]) => service !== PartitionService)
+      .map(([name, service]) => ({
+        provide: outboxToken(service, dataSource),
+        useFactory: (operations: Record<string, unknown>) => operations[name],
+        inject: [OPERATIONS],
+      })),
     {
       provide: RetentionLoop,
       useFactory: (retention: RetentionService, { retention: policy, dispatcher }: ResolvedOptions) =>

@@ -25,6 +25,12 @@ export {
   OutboxHealthService,
 } from './health.service.js';
 export { OperationLogService } from './operation-log.service.js';
+export {
+  createOutboxOperations,
+  createPartitionService,
+  OPERATOR_SERVICES,
+  type OutboxOperations,
+} from './operations.js';
 export { OutboxGauges } from './outbox-gauges.js';
 export {
   type KeptPartition,
@@ -44,4 +50,3 @@ export {
   RetentionService,
 } from './retention.service.js';
 export { RetentionLoop } from './retention-loop.js';
-export { partitionServiceOn, relayServiceOn, retentionServiceOn } from './upkeep-services.js';

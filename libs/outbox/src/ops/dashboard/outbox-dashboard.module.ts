@@ -1,16 +1,7 @@
 import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
 import { outboxToken } from '../../config/index.js';
 import { InboxBacklogService, ParkedMessageService } from '../../inbox/index.js';
-import {
-  BacklogService,
-  BlockedKeyService,
-  DeadLetterService,
-  DestinationService,
-  OperationLogService,
-  OutboxHealthService,
-  RelayService,
-  ReplayService,
-} from '../index.js';
+import { OPERATOR_SERVICES } from '../index.js';
 import { DashboardFigures } from './dashboard-figures.js';
 import { DashboardHistory } from './dashboard-history.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
@@ -70,38 +61,17 @@ function servicesOf({ dataSource, inboxDataSource = dataSource }: OutboxDashboar
   return {
     provide: SERVICES,
     useFactory: (
-      backlog: BacklogService,
-      destinations: DestinationService,
-      deadLetters: DeadLetterService,
-      blockedKeys: BlockedKeyService,
-      replays: ReplayService,
-      operations: OperationLogService,
-      health: OutboxHealthService,
-      relay: RelayService,
-      inboxBacklog: InboxBacklogService | undefined,
+      backlog: InboxBacklogService | undefined,
       parked: ParkedMessageService | undefined,
-    ): DashboardServices => ({
-      backlog,
-      destinations,
-      deadLetters,
-      blockedKeys,
-      replays,
-      operations,
-      health,
-      relay,
-      inbox: inboxBacklog === undefined || parked === undefined ? undefined : { backlog: inboxBacklog, parked },
+      ...services: unknown[]
+    ) => ({
+      ...Object.fromEntries(Object.keys(OPERATOR_SERVICES).map((name, index) => [name, services[index]])),
+      inbox: backlog === undefined || parked === undefined ? undefined : { backlog, parked },
     }),
     inject: [
-      outboxToken(BacklogService, dataSource),
-      outboxToken(DestinationService, dataSource),
-      outboxToken(DeadLetterService, dataSource),
-      outboxToken(BlockedKeyService, dataSource),
-      outboxToken(ReplayService, dataSource),
-      outboxToken(OperationLogService, dataSource),
-      outboxToken(OutboxHealthService, dataSource),
-      outboxToken(RelayService, dataSource),
       optional(outboxToken(InboxBacklogService, inboxDataSource)),
       optional(outboxToken(ParkedMessageService, inboxDataSource)),
+      ...Object.values(OPERATOR_SERVICES).map((service) => outboxToken(service, dataSource)),
     ],
   };
 }

@@ -1,0 +1,84 @@
+import type { DataSource } from 'typeorm';
+import type { Signal } from '../runtime/index.js';
+import { PostgresOperationStore } from '../store/audit/index.js';
+import { PostgresBacklogStore } from '../store/backlog/index.js';
+import { DataSourceClient, type OutboxNames, Turns } from '../store/db/index.js';
+import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from '../store/dead-letters/index.js';
+import { PostgresDestinationStore } from '../store/destinations/index.js';
+import { PostgresLogConversion, PostgresPartitionStore } from '../store/partitions/index.js';
+import { PostgresRelayControl } from '../store/relay/index.js';
+import { PostgresReplayStore } from '../store/replay/index.js';
+import { PostgresRetentionStore } from '../store/retention/index.js';
+import { BacklogService } from './backlog.service.js';
+import { BlockedKeyService } from './blocked-key.service.js';
+import { DeadLetterService } from './dead-letter.service.js';
+import { DestinationService } from './destination.service.js';
+import { OutboxHealthService } from './health.service.js';
+import { OperationLogService } from './operation-log.service.js';
+import { PartitionService } from './partition.service.js';
+import { RelayService } from './relay.service.js';
+import { ReplayService } from './replay.service.js';
+import { RetentionService } from './retention.service.js';
+
+/** The operator services. The module derives its providers from this map, and the dashboard its injections. */
+export const OPERATOR_SERVICES = {
+  backlog: BacklogService,
+  blockedKeys: BlockedKeyService,
+  deadLetters: DeadLetterService,
+  destinations: DestinationService,
+  health: OutboxHealthService,
+  operations: OperationLogService,
+  partitions: PartitionService,
+  relay: RelayService,
+  replays: ReplayService,
+  retention: RetentionService,
+} as const;
+
+export type OutboxOperations = {
+  readonly [Name in keyof typeof OPERATOR_SERVICES]: InstanceType<(typeof OPERATOR_SERVICES)[Name]>;
+};
+
+interface OperatedOutbox {
+  readonly dataSource: DataSource;
+  readonly names: OutboxNames;
+  readonly destinations: readonly string[];
+  /** Raised with the name of a destination that has new work. */
+  readonly emitted: Signal<string>;
+}
+
+/**
+ * Constructs the operator services of one outbox. Applications and the CLI both call it, so they take the same
+ * advisory locks for maintenance.
+ *
+ * @param partitions passed by the module, so that retention uses an overridden provider.
+ */
+export function createOutboxOperations(
+  { dataSource, names, destinations, emitted }: OperatedOutbox,
+  partitions: PartitionService = createPartitionService(dataSource, names),
+): OutboxOperations {
+  const client = new DataSourceClient(dataSource);
+  const backlog = new PostgresBacklogStore(client, names);
+  const relay = new PostgresRelayControl(dataSource, names);
+  const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
+  return {
+    backlog: new BacklogService(backlog),
+    blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
+    deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
+    destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
+    health: new OutboxHealthService(backlog, destinations, relay),
+    operations: new OperationLogService(new PostgresOperationStore(client, names)),
+    partitions,
+    relay: new RelayService(relay, relay, emitted),
+    replays: new ReplayService(new PostgresReplayStore(client, names), emitted),
+    retention: new RetentionService(new PostgresRetentionStore(client, names, retentionTurns), partitions),
+  };
+}
+
+export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {
+  const client = new DataSourceClient(dataSource);
+  const turns = new Turns(dataSource, `partitions of ${names.event}`);
+  return new PartitionService(
+    new PostgresPartitionStore(client, names, turns),
+    new PostgresLogConversion(client, names, turns),
+  );
+}
