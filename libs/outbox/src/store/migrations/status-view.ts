@@ -1,4 +1,4 @@
-import { isUnread } from '../event-log/unread.js';
+import { isUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
 /** For people: one line for each event and destination. What has no row in the queue or the archive any more was delivered. */

@@ -1,5 +1,5 @@
 import { DEAD, DONE, PENDING } from '../db/delivery-state.js';
-import { isUnread, mayBeUnread } from '../event-log/unread.js';
+import { isUnread, mayBeUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**

@@ -1,4 +1,4 @@
-import { isUnread, mayBeUnread } from '../event-log/unread.js';
+import { isUnread, mayBeUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**

@@ -1,4 +1,4 @@
-import { isUnread } from '../event-log/unread.js';
+import { isUnread } from '../db/unread.js';
 import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 

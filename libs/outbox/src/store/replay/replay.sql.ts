@@ -1,5 +1,5 @@
 import { DONE, PENDING } from '../db/delivery-state.js';
-import { isUnread } from '../event-log/unread.js';
+import { isUnread } from '../db/unread.js';
 import { withRedrive } from '../queue/attempt-history.js';
 import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';

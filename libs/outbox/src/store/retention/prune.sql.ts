@@ -1,5 +1,5 @@
 import { DONE } from '../db/delivery-state.js';
-import { isUnread } from '../event-log/unread.js';
+import { isUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
 // By now() and not clock_timestamp(), which may change from row to row, so that no index can serve it.
