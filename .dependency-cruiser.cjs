@@ -42,6 +42,40 @@ const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
   to: { path: SOURCE, pathNot: `${SOURCE}(${[room, ...mayImport].join('|')})/` },
 }));
 
+/** The subjects of the store that a folder may import, in addition to `db`. `ops` and `cli` may import all of them. */
+const STORE_SUBJECTS = {
+  emit: ['event-log'],
+  inbox: ['inbox', 'migrations'],
+  dispatch: ['audit', 'destinations', 'queue', 'relay', 'wake-up'],
+  'store/audit': [],
+  'store/backlog': ['queue'],
+  'store/db': [],
+  'store/dead-letters': ['audit', 'queue'],
+  'store/destinations': ['audit'],
+  'store/event-log': ['queue', 'relay'],
+  'store/inbox': ['migrations', 'retention'],
+  'store/inspection': ['migrations', 'partitions', 'relay'],
+  'store/migrations': ['wake-up'],
+  'store/partitions': ['migrations'],
+  'store/queue': [],
+  'store/relay': ['audit', 'queue'],
+  'store/replay': ['audit', 'queue'],
+  'store/retention': ['partitions'],
+  'store/testing': [],
+  'store/wake-up': [],
+};
+
+const subjectRules = Object.entries(STORE_SUBJECTS).map(([folder, subjects]) => ({
+  name: `subjects-of-${folder}`,
+  severity: 'error',
+  comment: `Of the store, ${folder}/ may import ${['db', ...subjects].join(', ')}.`,
+  from: { path: `${SOURCE}${folder}/` },
+  to: {
+    path: `${SOURCE}store/[^/]+/`,
+    pathNot: [`${SOURCE}${folder}/`, `${SOURCE}store/(${['db', ...subjects].join('|')})/`],
+  },
+}));
+
 const REPLICATION_CLIENT = 'pg-logical-replication';
 
 const onlyIn = (name, folder, client) => ({
@@ -62,7 +96,15 @@ const clientRules = [
 module.exports = {
   forbidden: [
     ...roomRules,
+    ...subjectRules,
     ...clientRules,
+    {
+      name: 'inbox-never-reaches-the-relay',
+      severity: 'error',
+      comment: 'The inbox does not depend on the WAL reader, not even through another subject.',
+      from: { path: `${SOURCE}inbox/` },
+      to: { path: `${SOURCE}store/relay/`, reachable: true },
+    },
     {
       name: 'known-rooms-only',
       severity: 'error',

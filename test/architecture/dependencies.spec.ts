@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clients } from '../package/entries.js';
 import { brokenRules, cruiseSources, describeViolations, repositoryRoot, ruleNames } from './cruise.js';
@@ -8,15 +9,18 @@ const MINIMUM_MODULES = 100;
 
 const importing = (...specifiers: string[]): string => specifiers.map((name) => `import '${name}';\n`).join('');
 
+/** Read from the disk, so that a new subject without a rule fails. */
+const SUBJECTS = readdirSync(`${repositoryRoot}/libs/outbox/src/store`).filter((name) => !name.endsWith('.ts'));
+
 /** One violation per rule, and nothing else wrong with it. */
 const PLANTED: Readonly<Record<string, Sources>> = {
   'room-errors': { 'errors/planted.ts': importing('../runtime/index.js') },
   'room-runtime': { 'runtime/planted.ts': importing('../event/index.js') },
   'room-transaction': { 'transaction/planted.ts': importing('../runtime/index.js') },
-  'room-telemetry': { 'telemetry/planted.ts': importing('../store/index.js') },
+  'room-telemetry': { 'telemetry/planted.ts': importing('../store/db/index.js') },
   'room-event': { 'event/planted.ts': importing('../transaction/index.js') },
-  'room-transports': { 'transports/planted.ts': importing('../store/index.js') },
-  'room-config': { 'config/planted.ts': importing('../store/index.js') },
+  'room-transports': { 'transports/planted.ts': importing('../store/db/index.js') },
+  'room-config': { 'config/planted.ts': importing('../store/db/index.js') },
   'room-store': { 'store/planted.ts': importing('../transports/index.js') },
   'room-emit': { 'emit/planted.ts': importing('../dispatch/index.js') },
   'room-inbox': { 'inbox/planted.ts': importing('../transports/index.js') },
@@ -30,12 +34,26 @@ const PLANTED: Readonly<Record<string, Sources>> = {
       { 'transports/memory/planted.ts': importing(name) },
     ]),
   ),
+  'subjects-of-emit': { 'emit/planted.ts': importing('../store/relay/index.js') },
+  'subjects-of-inbox': { 'inbox/planted.ts': importing('../store/replay/index.js') },
+  'subjects-of-dispatch': { 'dispatch/planted.ts': importing('../store/replay/index.js') },
+  ...Object.fromEntries(
+    SUBJECTS.map((subject) => [
+      `subjects-of-store/${subject}`,
+      { [`store/${subject}/planted.ts`]: importing(`../${subject === 'replay' ? 'testing' : 'replay'}/index.js`) },
+    ]),
+  ),
+  'inbox-never-reaches-the-relay': {
+    'inbox/planted.ts': importing('../store/migrations/index.js'),
+    'store/migrations/index.ts': importing('../table-names.js'),
+    'store/table-names.ts': importing('./relay/index.js'),
+  },
   'optional-client-only-in-store-relay': { 'dispatch/planted.ts': importing('pg-logical-replication') },
   'known-rooms-only': { 'utilities/planted.ts': importing('../errors/index.js') },
   'no-circular': { 'event/one.ts': importing('./two.js'), 'event/two.ts': importing('./one.js') },
   'no-deep-import-of-another-room': {
-    'store/sql/claim.sql.ts': 'export const sql = 1;\n',
-    'dispatch/planted.ts': importing('../store/sql/claim.sql.js'),
+    'store/queue/claim.sql.ts': 'export const sql = 1;\n',
+    'dispatch/planted.ts': importing('../store/queue/claim.sql.js'),
   },
   'root-entry-imports-no-transport-folder': {
     'inbox.module.ts': importing('./transports/index.js'),
@@ -68,8 +86,8 @@ describe('dependency table', () => {
       'transports/transport.ts': 'export const port = 1;\n',
       'transports/http/planted.ts': importing('undici', '../transport.js', '../../event/index.js'),
       'transports/rabbitmq/index.ts': importing('amqplib', 'amqp-connection-manager'),
-      'store/sql/claim.sql.ts': 'export const sql = 1;\n',
-      'store/planted.ts': importing('./sql/claim.sql.js', '../transaction/index.js', 'node:crypto'),
+      'store/queue/claim.sql.ts': 'export const sql = 1;\n',
+      'store/planted.ts': importing('./queue/claim.sql.js', '../transaction/index.js', 'node:crypto'),
       'testing/planted.ts': importing('../transports/memory/index.js', '../dispatch/index.js'),
       'cli/main.ts': importing('commander', '../ops/index.js', '../inbox/index.js'),
     };
