@@ -1,5 +1,6 @@
 import {
   ConfigurableModuleBuilder,
+  type DynamicModule,
   Inject,
   type InjectionToken,
   Logger,
@@ -7,10 +8,15 @@ import {
   type Provider,
   type Type,
 } from '@nestjs/common';
-import { DiscoveryModule, DiscoveryService, ModuleRef } from '@nestjs/core';
+import { DiscoveryModule, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import {
+  collectFeatureRoutes,
+  FEATURE_ROUTES,
+  type FeatureRoutes,
+  featureModule,
   nameOfToken,
+  type OutboxFeatureOptions,
   type OutboxModuleExtras,
   type OutboxModuleOptions,
   outboxToken,
@@ -22,6 +28,7 @@ import {
 import { OutboxDispatcher } from './dispatch/index.js';
 import { EmitsEventExplorer, OutboxService, SilentChangeDetector } from './emit/index.js';
 import { describeError } from './errors/index.js';
+import { ListenerExplorer } from './inbox/index.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
 import { logLine, Signal } from './runtime/index.js';
@@ -71,7 +78,12 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
  * @see OutboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
  */
 @Module({ providers: [refuseBareImport('OutboxModule')] })
-export class OutboxModule extends ConfigurableModuleClass {}
+export class OutboxModule extends ConfigurableModuleClass {
+  /** Adds the routes of a feature module. Every process that emits these events must import that module. */
+  static forFeature(options: OutboxFeatureOptions): DynamicModule {
+    return featureModule(options);
+  }
+}
 
 /** Injects the OutboxService of the DataSource with this token; without one, that of the default DataSource. */
 export function InjectOutbox(dataSource?: InjectionToken): ReturnType<typeof Inject> {
@@ -88,7 +100,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
   const scheduleName = dataSource === DataSource ? 'outbox-dispatcher' : `outbox-dispatcher:${nameOfToken(dataSource)}`;
   return [
     withOptions,
-    { provide: OPTIONS, useFactory: resolveOptions, inject: [MODULE_OPTIONS_TOKEN] },
+    ...optionProviders(dataSource),
     {
       provide: NAMES,
       useFactory: ({ schema, tables }: ResolvedOptions) => outboxNames(schema, tables),
@@ -159,5 +171,28 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       inject: [dataSource, NAMES, OPTIONS, EMITTED, ModuleRef, TELEMETRY],
     },
     ...operatingProviders(dataSource, { OPTIONS, NAMES, EMITTED, TELEMETRY }),
+  ];
+}
+
+function optionProviders(dataSource: InjectionToken): Provider[] {
+  const featureRoutes = outboxToken(FEATURE_ROUTES, dataSource);
+  return [
+    {
+      provide: featureRoutes,
+      useFactory: (modules: ModulesContainer) => collectFeatureRoutes(modules, dataSource),
+      inject: [ModulesContainer],
+    },
+    {
+      provide: ListenerExplorer,
+      useFactory: (discovery: DiscoveryService, options: OutboxModuleOptions) =>
+        new ListenerExplorer(discovery, options),
+      inject: [DiscoveryService, MODULE_OPTIONS_TOKEN],
+    },
+    {
+      provide: OPTIONS,
+      useFactory: (options: OutboxModuleOptions, features: FeatureRoutes, { listeners }: ListenerExplorer) =>
+        resolveOptions(options, { features, listeners }),
+      inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
+    },
   ];
 }

@@ -1,9 +1,12 @@
 export { refuseBareImport, withOptions } from './bare-import.js';
+export { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './feature-routes.js';
 export type {
   Completion,
   DestinationOptions,
   DispatcherOptions,
+  ListenerOptions,
   MigrateMode,
+  OutboxFeatureOptions,
   OutboxModuleExtras,
   OutboxModuleOptions,
   OutboxRetentionOptions,
@@ -16,6 +19,7 @@ export type {
 export { wholeNumber } from './number-option.js';
 export { resolveDatabaseTimeout } from './resolve-database-timeout.js';
 export { resolveOptions } from './resolve-options.js';
+export type { DeclaredListener } from './resolve-routing.js';
 export { identifier, resolveSchema, resolveTables } from './resolve-tables.js';
 export type {
   ResolvedDestination,

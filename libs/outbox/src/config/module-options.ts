@@ -1,4 +1,4 @@
-import type { InjectionToken } from '@nestjs/common';
+import type { InjectionToken, Type } from '@nestjs/common';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
 import type { EventClass } from '../event/index.js';
 import type { CurrentManager } from '../transaction/index.js';
@@ -94,6 +94,23 @@ export interface RouteOptions {
   readonly to: readonly string[];
 }
 
+/** Settings of the destinations that `@OnOutboxEvent` listeners get automatically. The transport is an InProcessTransport. */
+export interface ListenerOptions extends DestinationOptions {
+  /**
+   * The listener classes of all processes. Events are also queued for those that this process does not provide. `provided`
+   * declares that it provides all of them. Default `provided`; required when the dispatcher is disabled.
+   */
+  readonly classes?: readonly Type[] | 'provided';
+}
+
+/** What a feature module adds to an outbox. */
+export interface OutboxFeatureOptions {
+  /** Routes to destinations of `forRoot`. They are merged with all other routes. */
+  readonly routes: readonly RouteOptions[];
+  /** Token of the outbox's DataSource; default the default one. */
+  readonly dataSource?: InjectionToken;
+}
+
 /** How this process moves events to their destinations. Each process has its own. */
 export interface DispatcherOptions {
   /** False in processes that only emit; default true. */
@@ -146,6 +163,11 @@ export interface OutboxModuleOptions {
   readonly destinations: Readonly<Record<string, DestinationOptions>>;
   /** Which events go to which of them. */
   readonly routes: readonly RouteOptions[];
+  /**
+   * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. An entry in
+   * `destinations` with the consumer's name replaces these settings. Default none: listeners are routed manually.
+   */
+  readonly listeners?: ListenerOptions;
   /** Schema of the tables; default `public`. */
   readonly schema?: string;
   /** Names of the tables, where the usual ones are taken; default: the usual ones. */

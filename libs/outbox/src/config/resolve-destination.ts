@@ -8,8 +8,11 @@ const MIB = 1_048_576;
 const MAX_NAME_CHARACTERS = 100;
 
 /** Applies the defaults of one destination and checks its numbers against each other. */
-export function resolveDestination(name: string, options: DestinationOptions): ResolvedDestination {
-  const where = `destinations.${name}`;
+export function resolveDestination(
+  name: string,
+  options: DestinationOptions,
+  where = `destinations.${name}`,
+): ResolvedDestination {
   if (name.trim() === '' || name.length > MAX_NAME_CHARACTERS) {
     throw new ConfigurationError(
       `a destination is named ${JSON.stringify(name)}; a name has 1 to ${MAX_NAME_CHARACTERS} characters.`,

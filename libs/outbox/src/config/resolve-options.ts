@@ -3,9 +3,8 @@ import { ConfigurationError } from '../errors/index.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
 import { resolveDatabaseTimeout } from './resolve-database-timeout.js';
-import { resolveDestination } from './resolve-destination.js';
 import { resolveRetention } from './resolve-retention.js';
-import { resolveRoutes } from './resolve-routes.js';
+import { type DiscoveredRouting, resolveRouting } from './resolve-routing.js';
 import { resolveSchema, resolveTables } from './resolve-tables.js';
 import { checkRelay, resolveWal } from './resolve-wal.js';
 import type { ResolvedDispatcher, ResolvedOptions } from './resolved-options.js';
@@ -22,16 +21,13 @@ const SAFETY_POLL_MS = 5000;
  *
  * @throws ConfigurationError naming the fields that are wrong or contradict.
  */
-export function resolveOptions(options: OutboxModuleOptions): ResolvedOptions {
+export function resolveOptions(options: OutboxModuleOptions, discovered?: DiscoveredRouting): ResolvedOptions {
   if (typeof options !== 'object' || options === null) {
     throw new ConfigurationError('OutboxModule got no options. Give it at least { destinations, routes }.');
   }
-  const destinations = new Map(
-    Object.entries(options.destinations ?? {}).map(([name, given]) => [name, resolveDestination(name, given)]),
-  );
+  const routing = resolveRouting(options, discovered);
   const resolved: ResolvedOptions = {
-    destinations,
-    routes: resolveRoutes(options.routes ?? [], new Set(destinations.keys())),
+    ...routing,
     schema: resolveSchema(options.schema),
     usesDefaultSchema: options.schema === undefined,
     tables: resolveTables(options.tables),
@@ -49,7 +45,7 @@ export function resolveOptions(options: OutboxModuleOptions): ResolvedOptions {
     dispatcher: resolveDispatcher(options.dispatcher ?? {}),
     relay: oneOf('relay', options.relay ?? 'poll', ['poll', 'wal', 'wal-only']),
     wal: resolveWal(options),
-    retention: resolveRetention(options.retention, destinations.values()),
+    retention: resolveRetention(options.retention, routing.destinations.values()),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     currentManager: options.currentManager,
     expectEventsFor: options.expectEventsFor ?? [],

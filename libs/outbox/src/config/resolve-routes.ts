@@ -4,12 +4,16 @@ import type { RouteOptions } from './module-options.js';
 import type { RouteTable } from './resolved-options.js';
 
 /** Joins all routes into one table and refuses destinations and classes that do not exist. */
-export function resolveRoutes(routes: readonly RouteOptions[], destinations: ReadonlySet<string>): RouteTable {
+export function resolveRoutes(
+  routes: readonly RouteOptions[],
+  destinations: ReadonlySet<string>,
+  label = 'routes',
+): RouteTable {
   const destinationsByType = new Map<string, string[]>();
   const definitionsByType = new Map<string, EventDefinition>();
   if (!Array.isArray(routes)) throw new ConfigurationError('"routes" is no list. Give it as [{ events, to }].');
   for (const [index, route] of routes.entries()) {
-    const where = `routes[${index}]`;
+    const where = `${label}[${index}]`;
     requireLists(where, route);
     for (const name of route.to) requireKnown(where, name, destinations);
     for (const event of route.events) {

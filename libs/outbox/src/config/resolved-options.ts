@@ -39,6 +39,10 @@ export interface ResolvedWal {
 export interface ResolvedOptions {
   readonly destinations: ReadonlyMap<string, ResolvedDestination>;
   readonly routes: RouteTable;
+  /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
+  readonly remoteDestinations: ReadonlySet<string>;
+  /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
+  readonly hasUnknownListeners: boolean;
   readonly schema: string;
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema: boolean;

@@ -6,8 +6,12 @@ import type { ResolvedOptions } from '../config/index.js';
  *
  * @throws what a transport throws to stop the start.
  */
-export function attachTransports({ destinations, routes }: ResolvedOptions, modules: ModuleRef): void {
+export function attachTransports(
+  { destinations, routes, remoteDestinations }: ResolvedOptions,
+  modules: ModuleRef,
+): void {
   for (const { name, transport } of destinations.values()) {
+    if (remoteDestinations.has(name)) continue;
     transport.attach?.({
       destination: name,
       types: routes.typesTo(name),

@@ -47,7 +47,8 @@ export class DispatcherEngine {
     const progress = new PostgresDestinationStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
-    this.dispatches = [...options.destinations.values()].map((destination) => {
+    const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
+    this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const breaker = new Breaker(destination, breakers, log, systemRandom);
       const owner = options.dispatcher.instanceName;

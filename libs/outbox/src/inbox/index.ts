@@ -14,6 +14,7 @@ export { HttpProtocol } from './http/http-protocol.js';
 export { WebhookVerifier } from './http/webhook-verifier.js';
 export { InProcessContext, inProcessSource } from './in-process/in-process-context.js';
 export { InProcessHandlers } from './in-process/in-process-handlers.js';
+export { ListenerExplorer } from './in-process/listener-explorer.js';
 export { OnOutboxEvent } from './in-process/on-outbox-event.decorator.js';
 export { InboxBacklogService } from './inbox-backlog.service.js';
 export { type InboxHealth, InboxHealthService } from './inbox-health.service.js';

@@ -10,7 +10,7 @@ const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
  * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers. The
  * event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in Nest.
  *
- * @param consumer Name of the destination.
+ * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
  * @param events Which types the method takes.
  * @throws ConfigurationError while the class is defined, when no event is named.
  */

@@ -8,7 +8,10 @@ export const orphansCheck: Check = {
   async look({ database, outbox }) {
     // A process that only emits need not be allowed to read the queue, and would not serve it.
     if (outbox?.options === undefined || !outbox.options.dispatcher.enabled) return undefined;
-    const { destinations } = outbox.options;
+    const destinations = new Set(outbox.options.destinations.keys());
+    if (outbox.options.hasUnknownListeners) {
+      for (const { destination } of await outbox.destinations.list()) destinations.add(destination);
+    }
     const unknown = (await database.queuedDestinations(outbox.names)).filter((name) => !destinations.has(name));
     if (unknown.length === 0) return ok('everything in the queue is for a destination of this configuration');
     return problem(
