@@ -82,7 +82,7 @@ it('a handler in the process that was called around the inbox does not count as 
     inProcess: [{ handler: { consumer: 'shipping', types: new Set(['order.placed']) }, method }],
     instanceOf: () => ({}),
   };
-  const inProcess = new InProcessHandlers(handlers as never, { call: async () => undefined } as never);
+  const inProcess = new InProcessHandlers(handlers as never, { call: async () => undefined } as never, 1);
   await expect(inProcess.handle('shipping', { type: 'order.placed', payload: {} } as never)).rejects.toThrow(
     /without its guard/,
   );

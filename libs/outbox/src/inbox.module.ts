@@ -45,6 +45,7 @@ import {
 } from './inbox/index.js';
 import { InboxStarter } from './inbox-starter.js';
 import { systemRandom } from './runtime/index.js';
+import { applicationPoolSize } from './store/db/index.js';
 import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
 import { TransactionContext } from './transaction/index.js';
@@ -200,13 +201,22 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: HandlerCaller,
-      useFactory: (creator: ExternalContextCreator, modules: ModulesContainer) => new HandlerCaller(creator, modules),
-      inject: [ExternalContextCreator, ModulesContainer],
+      useFactory: (creator: ExternalContextCreator, modules: ModulesContainer, options: ResolvedInboxOptions) =>
+        new HandlerCaller(creator, modules, options),
+      inject: [ExternalContextCreator, ModulesContainer, OPTIONS],
     },
     {
       provide: EVENT_HANDLERS,
-      useFactory: (handlers: InboxHandlers, caller: HandlerCaller) => new InProcessHandlers(handlers, caller),
-      inject: [InboxHandlers, HandlerCaller],
+      useFactory: (
+        handlers: InboxHandlers,
+        caller: HandlerCaller,
+        source: DataSource,
+        options: ResolvedInboxOptions,
+      ) => {
+        const halfOfPool = Math.max(1, Math.floor(applicationPoolSize(source.options) / 2));
+        return new InProcessHandlers(handlers, caller, options.listenerConcurrency ?? halfOfPool);
+      },
+      inject: [InboxHandlers, HandlerCaller, DATA_SOURCE, OPTIONS],
     },
     {
       provide: outboxToken(ParkedMessageService, dataSource),

@@ -85,8 +85,20 @@ class BatchRun {
 
   private async sendChain(chain: readonly Sendable[]): Promise<void> {
     for (const sendable of chain) {
-      await this.call([sendable]);
+      await this.callInSlot(sendable);
       if (!this.isDelivered(sendable)) return;
+    }
+  }
+
+  /** The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs. */
+  private async callInSlot(sendable: Sendable): Promise<void> {
+    const { transport, name } = this.destination;
+    if (!this.permit.mayStart()) return;
+    const release = transport.acquireSlot && (await transport.acquireSlot(name, this.permit.signal));
+    try {
+      await this.call([sendable]);
+    } finally {
+      release?.();
     }
   }
 

@@ -3,8 +3,20 @@ import type { ReceivedEvent } from './received-event.js';
 /** Under which an application provides its EventHandlers. Shared by all copies of this package. */
 export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');
 
+/** Limits the handlers that run at once. Both methods return a function that frees the slot. */
+export interface HandlerSlots {
+  /** Waits for a free slot; undefined if the signal aborts first. */
+  acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined>;
+
+  /** Takes a slot immediately, even above the limit. */
+  occupy(consumer: string): () => void;
+}
+
 /** What one consumer of this application can do with events. */
 export interface EventHandlers {
+  /** Absent in an older copy of this package. */
+  slots?(): HandlerSlots;
+
   /** Types that the handlers of a consumer take; undefined when it has none. */
   typesOf(consumer: string): ReadonlySet<string> | undefined;
 

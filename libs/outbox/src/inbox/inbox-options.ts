@@ -62,6 +62,13 @@ export interface InboxModuleOptions {
   readonly retention?: InboxRetentionOptions;
   /** Let connections keep the statement that records an event prepared; default true. See the same option of OutboxModule. */
   readonly preparedStatements?: boolean;
+  /**
+   * Whether global guards, interceptors and pipes apply to `@OnOutboxEvent` listeners and redriven parked messages, which have
+   * no HTTP request; default true. Enhancers on the class or method always apply.
+   */
+  readonly globalEnhancers?: boolean;
+  /** Most `@OnOutboxEvent` listeners that run at once, each on one connection; 1 to 10,000, default half of the DataSource's pool. */
+  readonly listenerConcurrency?: number;
   /** Isolation of the transactions that the inbox opens; default the one of the database. */
   readonly isolation?: IsolationLevel;
   /**

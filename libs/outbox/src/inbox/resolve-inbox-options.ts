@@ -24,6 +24,8 @@ export interface ResolvedInboxOptions {
   readonly retention: ResolvedInboxRetention | undefined;
   readonly longestRedeliveryMs: number;
   readonly preparesStatements: boolean;
+  readonly globalEnhancers: boolean;
+  readonly listenerConcurrency: number | undefined;
   readonly isolation: IsolationLevel | undefined;
   readonly databaseTimeoutMs: number | undefined;
   readonly currentManager: CurrentManager | undefined;
@@ -66,9 +68,21 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     ...resolveDedupeWindow(options),
     retention: resolveRetention(options.retention),
     preparesStatements: options.preparedStatements ?? true,
+    ...resolveListeners(options),
     isolation: options.isolation,
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     currentManager: options.currentManager,
+  };
+}
+
+function resolveListeners({
+  globalEnhancers = true,
+  listenerConcurrency: limit,
+}: InboxModuleOptions): Pick<ResolvedInboxOptions, 'globalEnhancers' | 'listenerConcurrency'> {
+  if (typeof globalEnhancers !== 'boolean') throw new ConfigurationError('"globalEnhancers" must be true or false.');
+  return {
+    globalEnhancers,
+    listenerConcurrency: limit === undefined ? undefined : wholeNumber('listenerConcurrency', limit, 1, 1, 10_000),
   };
 }
 

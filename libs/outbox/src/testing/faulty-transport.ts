@@ -103,6 +103,10 @@ export class FaultyTransport<T extends Transport> implements Transport {
     this.inner.attach?.(host);
   }
 
+  async acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
+    return this.inner.acquireSlot?.(destination, signal);
+  }
+
   async connect(): Promise<void> {
     await this.inner.connect?.();
   }

@@ -59,6 +59,11 @@ export interface Transport {
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]>;
   /** Called once when the application has started, before the first publish; may be left out. Throws to stop the start. */
   attach?(host: TransportHost): void;
+  /**
+   * Waits for capacity before each publish of a transport without `batch`, outside `publishTimeoutMs`; optional. Resolves to
+   * a function that frees the slot, or to undefined as soon as `signal` aborts. Must not reject.
+   */
+  acquireSlot?(destination: string, signal: AbortSignal): Promise<(() => void) | undefined>;
   /** Called once before the first publish, and again after a failure of its own; may be left out. */
   connect?(): Promise<void>;
   /** Called once when the dispatcher has stopped; may be left out. */

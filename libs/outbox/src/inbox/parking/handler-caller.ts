@@ -1,7 +1,14 @@
-import type { InjectionToken } from '@nestjs/common';
+import {
+  type CanActivate,
+  type InjectionToken,
+  Logger,
+  type NestInterceptor,
+  type PipeTransform,
+} from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import type { HandlerMethod } from '../discovery/handler-method.js';
+import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 
 /** `RpcParamtype` of `@nestjs/microservices`, which not everybody has installed. */
 const PAYLOAD = 3;
@@ -23,7 +30,11 @@ export class HandlerCaller {
   private readonly creator: ExternalContextCreator;
 
   /** Nest looks for what stands around a handler in the module of its class, but among the providers only. */
-  constructor(creator: ExternalContextCreator, modules: ModulesContainer) {
+  constructor(
+    creator: ExternalContextCreator,
+    modules: ModulesContainer,
+    private readonly options: { readonly globalEnhancers: boolean },
+  ) {
     const moduleOf = (controller: unknown): string => {
       const entries = [...modules.entries()];
       return entries.find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
@@ -35,10 +46,16 @@ export class HandlerCaller {
     });
   }
 
-  async call(instance: object, { name, controller }: HandlerMethod, data: unknown, context: object): Promise<void> {
+  async call(
+    instance: object,
+    { name, controller, where }: HandlerMethod,
+    data: unknown,
+    context: object,
+  ): Promise<void> {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new Error(`${controller.name} has no method ${name} any more.`);
-    const call = this.creator.create(
+    const watch = new GlobalEnhancerWatch(where, context);
+    const call = this.creatorFor(watch).create(
       instance as Parameters<ExternalContextCreator['create']>[0],
       method,
       name,
@@ -49,6 +66,28 @@ export class HandlerCaller {
       { guards: true, interceptors: true, filters: false },
       'rpc',
     );
-    await call(data, context);
+    await call(data, context).catch((error: unknown) => {
+      throw watch.explain(error) ?? error;
+    });
+    // When a pipe fails, a redriven message is parked again and the call resolves.
+    const failure = watch.explain();
+    if (failure !== undefined) new Logger('Inbox').warn(failure.message);
+  }
+
+  /** Nest has no option for global enhancers alone, so this overrides where its context creators read them. */
+  private creatorFor(watch: GlobalEnhancerWatch): ExternalContextCreator {
+    const creator = Object.create(this.creator);
+    const override = <T extends object>(field: string, method: keyof T, wrap: (enhancer: T) => T): void => {
+      const original: { getGlobalMetadata(...args: unknown[]): T[] } = creator[field];
+      creator[field] = Object.create(original);
+      creator[field].getGlobalMetadata = (...args: unknown[]): T[] => {
+        const enhancers = this.options.globalEnhancers ? original.getGlobalMetadata(...args) : [];
+        return enhancers.map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
+      };
+    };
+    override<CanActivate>('guardsContextCreator', 'canActivate', (guard) => watch.guard(guard));
+    override<NestInterceptor>('interceptorsContextCreator', 'intercept', (one) => watch.interceptor(one));
+    override<PipeTransform>('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
+    return creator;
   }
 }

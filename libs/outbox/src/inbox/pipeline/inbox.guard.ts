@@ -19,7 +19,7 @@ export class InboxGuard implements CanActivate, OnModuleInit {
     const modules = [...this.modules.get(ModulesContainer, { strict: false }).values()];
     const guarded = modules.filter(({ injectables }) => injectables.has(InboxGuard)).map(({ name }) => name);
     throw new ConfigurationError(
-      `InboxGuard guards handlers of ${guarded.join(', ')}, but no InboxModule is there, so nothing would keep them from running twice. Import InboxModule.forRoot({ … }) in the root module.`,
+      `InboxGuard guards handlers of ${guarded.join(', ')}, but no InboxModule is there, so nothing would keep them from running twice. Import InboxModule.forRoot({ … }) in the root module. In a unit test, import OutboxTestingModule.`,
     );
   }
 

@@ -31,7 +31,7 @@ export class InboxService {
   private readonly inFlight = new InFlight();
 
   constructor(
-    private readonly context: TransactionContext,
+    private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive'>,
     private readonly store: InboxStore,
     private readonly limits: Limits,
     private readonly telemetry: InboxTelemetry,

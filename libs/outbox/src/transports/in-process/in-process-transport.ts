@@ -26,7 +26,8 @@ export interface InProcessTransportOptions {
 export class InProcessTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: true };
   readonly #source: string;
-  #handlers: EventHandlers | undefined;
+  /** By destination: automatic listeners share one transport. */
+  readonly #handlers = new Map<string, EventHandlers | undefined>();
 
   /** @throws ConfigurationError when `source` is no URI reference. */
   constructor(options: InProcessTransportOptions = {}) {
@@ -49,19 +50,34 @@ export class InProcessTransport implements Transport {
         `destination "${destination}" is delivered in this process, but no handler takes ${missing.map((type) => `"${type}"`).join(', ')}. Put @OnOutboxEvent('${destination}', …) on one, or change the routes.`,
       );
     }
-    this.#handlers = handlers;
+    this.#handlers.set(destination, handlers);
+  }
+
+  /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
+  async acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
+    return this.#handlers.get(destination)?.slots?.().acquire(destination, signal);
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     if (signal.aborted) return Promise.resolve(batch.map(() => held));
-    return Promise.all(batch.map((event) => untilAborted(this.#handle(event), signal, () => unanswered)));
+    return Promise.all(batch.map((event) => this.#handleUntilAborted(event, signal)));
+  }
+
+  #handleUntilAborted(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+    const handled = this.#handle(event);
+    return untilAborted(handled, signal, () => {
+      // The listener continues and keeps its connection, so it still counts after the dispatcher frees its slot.
+      void handled.finally(this.#handlers.get(event.destination)?.slots?.().occupy(event.destination));
+      return unanswered;
+    });
   }
 
   /** Never rejects. */
   async #handle({ destination, envelope }: OutgoingEvent): Promise<PublishOutcome> {
     try {
-      if (this.#handlers === undefined) throw new ConfigurationError('the application has not started yet.');
-      const outcome = await this.#handlers.handle(destination, toReceivedEvent(envelope, this.#source));
+      const handlers = this.#handlers.get(destination);
+      if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
+      const outcome = await handlers.handle(destination, toReceivedEvent(envelope, this.#source));
       return outcome === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
     } catch (error) {
       return failureOf(error);

@@ -1,0 +1,102 @@
+import { type CanActivate, type NestInterceptor, type PipeTransform, ValidationPipe } from '@nestjs/common';
+import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
+import { EntityManager } from 'typeorm';
+import { ConfigurationError, describeError, OutboxError } from '../../errors/index.js';
+import { findEventDefinition } from '../../event/index.js';
+
+/** Wraps the global enhancers of one handler call, and records which of them made it fail. Errors pass unchanged. */
+export class GlobalEnhancerWatch {
+  private culprit: string | undefined;
+
+  constructor(
+    /** `Class.method`, for messages. */
+    private readonly where: string,
+    /** The value of `@Ctx()`. */
+    private readonly context: object,
+  ) {}
+
+  /** An error that names the enhancer; undefined if none failed. */
+  explain(cause?: unknown): ConfigurationError | undefined {
+    if (this.culprit === undefined) return undefined;
+    return new ConfigurationError(
+      `The global ${this.culprit} in a call of ${this.where}, which has no HTTP request. Set "globalEnhancers: false" in InboxModule, or make it skip contexts of type "rpc".`,
+      cause,
+    );
+  }
+
+  guard(guard: CanActivate): CanActivate {
+    return {
+      canActivate: (context) =>
+        this.watching('guard', guard, async () => {
+          const result = guard.canActivate(context);
+          const isAllowed = await (isObservable(result) ? lastValueFrom(result) : result);
+          if (!isAllowed) this.blame('guard', guard, 'denied access');
+          return isAllowed;
+        }),
+    };
+  }
+
+  pipe(pipe: PipeTransform): PipeTransform {
+    return {
+      transform: (value: unknown, metadata) => {
+        if (pipe instanceof ValidationPipe && this.needsNoValidation(value)) return value;
+        return this.watching('pipe', pipe, async () => pipe.transform(value, metadata));
+      },
+    };
+  }
+
+  /** An interceptor that skips the handler or swallows its error must not make the call look successful. */
+  interceptor(interceptor: NestInterceptor): NestInterceptor {
+    return {
+      intercept: (context, next) => {
+        let inner: 'not-called' | 'called' | { readonly error: unknown } = 'not-called';
+        const handle = () =>
+          next.handle().pipe(
+            tap({
+              subscribe: () => {
+                inner = 'called';
+              },
+              error: (error: unknown) => {
+                inner = { error };
+              },
+            }),
+          );
+        const onError = (error: unknown): void => {
+          if (error instanceof OutboxError) return;
+          if (typeof inner === 'string') this.blame('interceptor', interceptor, 'failed');
+          else if (inner.error !== error)
+            this.blame('interceptor', interceptor, `replaced the error (${describeError(inner.error)})`);
+        };
+        const requireSuccess = defer(() => {
+          if (inner === 'called') return EMPTY;
+          throw inner === 'not-called' ? new Error('The interceptor did not call the handler.') : inner.error;
+        });
+        return defer(async () => interceptor.intercept(context, { handle })).pipe(
+          mergeAll(),
+          concatWith(requireSuccess),
+          tap({ error: onError }),
+        );
+      },
+    };
+  }
+
+  /** The inbox has validated the event, and `whitelist` would silently remove its fields that have no rule. */
+  private needsNoValidation(value: unknown): boolean {
+    if (value === this.context || value instanceof EntityManager) return true;
+    return typeof value?.constructor === 'function' && findEventDefinition(value.constructor) !== undefined;
+  }
+
+  private async watching<T>(kind: string, enhancer: object, work: () => Promise<T>): Promise<T> {
+    try {
+      return await work();
+    } catch (error) {
+      // The library's errors select an outcome, such as a dead letter, and keep their class.
+      if (!(error instanceof OutboxError)) this.blame(kind, enhancer, 'failed');
+      throw error;
+    }
+  }
+
+  private blame(kind: string, enhancer: object, action: string): void {
+    this.culprit ??= `${kind} ${enhancer.constructor.name} ${action}`;
+  }
+}
