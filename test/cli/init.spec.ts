@@ -13,7 +13,6 @@ import { AppController } from './app.controller.js';
 import { AppService } from './app.service.js';
 import { InboxModule, OutboxModule, inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
-import { GreetingSent } from './outbox-example/greeting-sent.event.js';
 import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
 
 @Module({
@@ -26,10 +25,11 @@ import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
       migrations: [...inboxMigrations(), ...outboxMigrations()],
       migrationsRun: true,
     }),
-    InboxModule.forRoot({}),
+    InboxModule.forRoot({ globalEnhancers: false }),
     OutboxModule.forRoot({
-      destinations: { local: { transport: new InProcessTransport() } },
-      routes: [{ events: [GreetingSent], to: ['local'] }],
+      destinations: {},
+      routes: [],
+      listeners: { transport: new InProcessTransport() },
     }),
     OutboxExampleModule,
   ],
@@ -101,7 +101,7 @@ describe('outbox init', () => {
     const dry = await init(layout, '--dry-run', '--example');
     expect(dry).toMatchObject({ code: 0, err: '' });
     expect(dry.out).toContain("src/app.module.ts\n  import { AppController } from './app.controller.js';");
-    expect(dry.out).toContain('\n+     InboxModule.forRoot({}),\n');
+    expect(dry.out).toContain('\n+     InboxModule.forRoot({ globalEnhancers: false }),\n');
     expect(dry.out).toContain('src/outbox-example/greeting-sent.event.ts (new)\n+ import');
 
     expect((await init(layout)).code).toBe(2);
@@ -139,12 +139,12 @@ describe('outbox init', () => {
     [
       'a comment behind the last entry',
       `imports: [\n    ${POSTGRES}, // the database\n  ],`,
-      /\), \/\/ the database\n {4}InboxModule\.forRoot\(\{\}\),\n/,
+      /\), \/\/ the database\n {4}InboxModule\.forRoot\(\{ globalEnhancers: false \}\),\n/,
     ],
     [
       'a last entry without a comma',
       `imports: [\n    ${POSTGRES},\n    OrdersModule // ours\n  ],`,
-      /OrdersModule, \/\/ ours\n {4}InboxModule\.forRoot\(\{\}\),\n {4}OutboxModule[\s\S]*\}\)\n {2}\],/,
+      /OrdersModule, \/\/ ours\n {4}InboxModule\.forRoot\(\{ globalEnhancers: false \}\),\n {4}OutboxModule[\s\S]*\}\)\n {2}\],/,
     ],
     [
       'no imports at all',
@@ -198,6 +198,26 @@ describe('outbox init', () => {
     const layout = layoutOf(name, files);
     expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
     expect(layout.read(path)).toMatch(expected);
+  });
+
+  it.each([
+    "TypeOrmModule.forRoot({ type: process.env.DB_TYPE as 'postgres' })",
+    'new DataSource({ type: process.env.DB_TYPE, url } as DataSourceOptions)',
+    "TypeOrmModule.forRootAsync({ useFactory: (config) => ({ type: config.get('db.type'), host }) })",
+    'class { createTypeOrmOptions(): TypeOrmModuleOptions { return { type, url }; } }',
+    "{ 'type': env.DB_TYPE ?? 'postgres', entities: [] }",
+    '{ type: env.DB_TYPE, url } satisfies DataSourceOptions',
+  ])('recognizes a DataSource whose type is computed: %s', async (options) => {
+    const settings =
+      "registerAs('db', () => ({ type: process.env.DB_TYPE, host, synchronize: false })); // DataSource\n";
+    const layout = layoutOf(options, {
+      ...moduleOf('imports: [DatabaseModule],'),
+      'src/database.ts': `export const database = ${options};\n`,
+      'src/settings.ts': settings,
+    });
+    expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
+    expect(layout.read('src/database.ts')).toContain('...outboxMigrations()');
+    expect(layout.read('src/settings.ts')).toBe(settings);
   });
 
   it('says who makes the tables: the start, or the command that the application migrates with', async () => {

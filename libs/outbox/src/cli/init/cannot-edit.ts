@@ -13,10 +13,11 @@ const BY_HAND = `  // in the root module
 
   imports: [
     // …
-    InboxModule.forRoot({}),
+    InboxModule.forRoot({ globalEnhancers: false }),
     OutboxModule.forRoot({
-      destinations: { local: { transport: new InProcessTransport() } },
+      destinations: {},
       routes: [],
+      listeners: { transport: new InProcessTransport() },
     }),
   ],
 

@@ -20,7 +20,9 @@ export interface DataSourceLiteral {
  * @throws CannotEdit when none is found, or it is not clear which one is meant.
  */
 export function findDataSourceOptions(sources: readonly SourceText[]): readonly DataSourceLiteral[] {
-  const literals = sources.flatMap(literalsIn);
+  const certain = sources.flatMap((source) => literalsIn(source, isOfPostgres));
+  // A computed type may be that of a second, different database, so it counts only if no other options are found.
+  const literals = certain.length > 0 ? certain : sources.flatMap((source) => literalsIn(source, hasComputedType));
   const [first] = literals;
   if (first === undefined) {
     throw new CannotEdit("no options of a DataSource with type: 'postgres' stand beside or below the root module.");
@@ -36,11 +38,11 @@ export function findDataSourceOptions(sources: readonly SourceText[]): readonly 
   throw new CannotEdit(`several DataSources (${places}), and none of them has "migrations" yet.`);
 }
 
-function literalsIn(source: SourceText): DataSourceLiteral[] {
+function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourceLiteral[] {
   const { compiler, tree } = source;
   return descendants(tree)
     .filter(compiler.isObjectLiteralExpression)
-    .filter((options) => isOfPostgres(source, options))
+    .filter((options) => matches(source, options))
     .map((options) => ({
       source,
       options,
@@ -57,6 +59,31 @@ function isOfPostgres({ compiler }: SourceText, options: ts.ObjectLiteralExpress
   return compiler.isStringLiteralLike(value) && value.text === 'postgres';
 }
 
+const TYPEORM_KEYS = ['entities', 'autoLoadEntities', 'migrations', 'migrationsRun'];
+const TYPEORM_CALL = /^(TypeOrmModule\.forRoot(Async)?|DataSource)$/;
+const TYPEORM_TYPE = /(DataSource|TypeOrmModule|PostgresConnection)Options\b/;
+
+/** Options whose `type` is known only at run time are recognized by their other keys, or by where they are used. */
+function hasComputedType(source: SourceText, options: ts.ObjectLiteralExpression): boolean {
+  const { compiler } = source;
+  const type = property(options, 'type');
+  if (type === undefined) return false;
+  if (compiler.isPropertyAssignment(type)) {
+    const value = compiler.isAsExpression(type.initializer) ? type.initializer.expression : type.initializer;
+    if (compiler.isStringLiteralLike(value)) return false;
+  }
+  if (TYPEORM_KEYS.some((key) => property(options, key) !== undefined)) return true;
+  // Nested options, such as `cache`, have a type too.
+  if (compiler.isPropertyAssignment(options.parent)) return false;
+  return compiler.findAncestor(options, (node) => takesDataSourceOptions(source, node)) !== undefined;
+}
+
+function takesDataSourceOptions({ compiler }: SourceText, node: ts.Node): boolean {
+  if (compiler.isCallOrNewExpression(node)) return TYPEORM_CALL.test(node.expression.getText());
+  if (compiler.isMethodDeclaration(node) && node.name.getText() === 'createTypeOrmOptions') return true;
+  return node.getChildren().some((child) => compiler.isTypeNode(child) && TYPEORM_TYPE.test(child.getText()));
+}
+
 function migrationsOf(
   { compiler, path }: SourceText,
   options: ts.ObjectLiteralExpression,
@@ -70,5 +97,5 @@ function migrationsOf(
 }
 
 function property(options: ts.ObjectLiteralExpression, name: string): ts.ObjectLiteralElementLike | undefined {
-  return options.properties.find((each) => each.name?.getText() === name);
+  return options.properties.find((each) => each.name?.getText().replaceAll(/['"]/g, '') === name);
 }

@@ -21,7 +21,7 @@ const EVENT = `import { AggregateId, OutboxEvent } from 'nestjs-transactional-ou
 @OutboxEvent('greeting.sent', { aggregate: 'person' })
 export class GreetingSent {
   @AggregateId()
-  name: string;
+  name!: string;
 }
 `;
 
@@ -48,8 +48,8 @@ import { GreetingSent } from './greeting-sent.event.EXTENSION';
 export class GreetingListener {
   private readonly logger = new Logger(GreetingListener.name);
 
-  /** 'local' is the destination in OutboxModule. Called after the commit, once for each event. */
-  @OnOutboxEvent('local', GreetingSent)
+  /** Runs after the commit. 'greeting-log' names this listener's queue; give each listener a stable name. */
+  @OnOutboxEvent('greeting-log', GreetingSent)
   async onGreetingSent(@InboxEvent(GreetingSent) { name }: GreetingSent): Promise<void> {
     this.logger.log(\`heard of a greeting for \${name}\`);
   }

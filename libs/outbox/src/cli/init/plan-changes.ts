@@ -63,8 +63,8 @@ export function planChanges(project: Project, { modulePath, example }: Wishes): 
 
 function importModules(source: SourceText, there: AlreadyThere, example: Project | undefined): void {
   const items: string[] = [];
-  if (!there.inboxModule) items.push('InboxModule.forRoot({})');
-  if (!there.outboxModule) items.push(outboxModule(example === undefined ? '[]' : EXAMPLE_ROUTE));
+  if (!there.inboxModule) items.push('InboxModule.forRoot({ globalEnhancers: false })');
+  if (!there.outboxModule) items.push(OUTBOX_MODULE);
   if (items.length === 0) return;
   const { options, imports } = findRootModule(source);
   const names = [...(there.inboxModule ? [] : ['InboxModule']), ...(there.outboxModule ? [] : ['OutboxModule'])];
@@ -72,7 +72,6 @@ function importModules(source: SourceText, there: AlreadyThere, example: Project
   if (!there.outboxModule) source.need(['InProcessTransport'], `${LIBRARY}/in-process`);
   if (example !== undefined) {
     const extension = example.isEsm ? '.js' : '';
-    source.need(['GreetingSent'], `./${EXAMPLE_FOLDER}/greeting-sent.event${extension}`);
     source.need(['OutboxExampleModule'], `./${EXAMPLE_FOLDER}/outbox-example.module${extension}`);
     items.push('OutboxExampleModule');
   }
@@ -80,15 +79,11 @@ function importModules(source: SourceText, there: AlreadyThere, example: Project
   else addToList(source, options, [`imports: [\n${items.map((item) => `${indent(item)},\n`).join('')}]`]);
 }
 
-const EXAMPLE_ROUTE = "[{ events: [GreetingSent], to: ['local'] }]";
-
-/** The destination that needs no other service: the application itself. */
-function outboxModule(routes: string): string {
-  return `OutboxModule.forRoot({
-  destinations: { local: { transport: new InProcessTransport() } },
-  routes: ${routes},
+const OUTBOX_MODULE = `OutboxModule.forRoot({
+  destinations: {},
+  routes: [],
+  listeners: { transport: new InProcessTransport() },
 })`;
-}
 
 function indent(text: string): string {
   return text.replaceAll(/^/gm, '  ');

@@ -6,7 +6,8 @@ import { SourceText } from './source-text.js';
 
 const LEFT_OUT = /(^|\/)(node_modules|dist)\/|\.(spec|test|e2e-spec|d)\.ts$/;
 /** Only these are read as TypeScript. */
-const OF_INTEREST = /\bOutboxModule\b|\bInboxModule\b|\boutboxMigrations\b|\binboxMigrations\b|['"`]postgres['"`]/;
+const OF_INTEREST =
+  /\bOutboxModule\b|\bInboxModule\b|\boutboxMigrations\b|\binboxMigrations\b|DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/;
 
 export interface Sources {
   readonly rootModule: SourceText;
