@@ -102,17 +102,32 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
 
 /** Property injection works for every scope, for inherited methods, and leaves the constructor alone. */
 function injectOutbox(target: object, token: ReturnType<typeof outboxToken>): symbol {
-  const property = Symbol.for(`nestjs-transactional-outbox:${typeof token === 'function' ? 'default' : String(token)}`);
+  const property = propertyFor(token);
   const isInjected = specsOf(target).some((spec) => outboxToken(OutboxService, spec.options.dataSource) === token);
   if (!isInjected) Inject(token)(target, property);
   return property;
+}
+
+/** Nest prints this key when it cannot resolve the property, so the key names the missing import. */
+function propertyFor(token: ReturnType<typeof outboxToken>): symbol {
+  const outbox = typeof token === 'function' ? 'OutboxService' : String(token);
+  return Symbol.for(
+    `${outbox} for @EmitsEvent: import OutboxModule.forRoot(), or in a unit test OutboxTestingModule from nestjs-transactional-outbox/testing`,
+  );
+}
+
+/** Sets the properties that Nest would inject, on an instance that it did not create. */
+export function attachOutbox(instance: object, outbox: OutboxService): void {
+  for (const { options } of specsOf(instance)) {
+    Object.assign(instance, { [propertyFor(outboxToken(OutboxService, options.dataSource))]: outbox });
+  }
 }
 
 function requireOutbox(injected: unknown, specs: readonly EmitsEventSpec[]): OutboxService {
   if (injected instanceof OutboxService) return injected;
   const [spec] = specs;
   throw new ConfigurationError(
-    `${spec?.className}.${spec?.method}() carries @EmitsEvent, but its instance was not created by Nest, or it was called without one. List the class in the providers of a module that sees OutboxModule.`,
+    `${spec?.className}.${spec?.method}() carries @EmitsEvent, but its instance was not created by Nest, or it was called without one. List the class in the providers of a module that sees OutboxModule. In a unit test, import OutboxTestingModule or call new RecordingOutbox().attach(instance); both are in nestjs-transactional-outbox/testing.`,
   );
 }
 

@@ -22,7 +22,7 @@ export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
 
   constructor(
-    private readonly context: TransactionContext,
+    private readonly context: Pick<TransactionContext, 'run' | 'ticket' | 'enlist' | 'joinable' | 'isActive'>,
     private readonly store: EventStore,
     private readonly options: ResolvedOptions,
     /** Told the name of each destination that has new events, after their COMMIT. */
@@ -164,7 +164,7 @@ function readCall(args: readonly unknown[]): EmitCall {
   );
 }
 
-function isEvents(value: unknown): value is object | readonly object[] {
+export function isEvents(value: unknown): value is object | readonly object[] {
   if (Array.isArray(value)) return value.every(isEvent);
   return isEvent(value);
 }

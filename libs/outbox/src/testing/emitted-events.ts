@@ -3,6 +3,7 @@ import { type OutboxTableOptions, resolveSchema, resolveTables } from '../config
 import { type EventClass, requireEventDefinition } from '../event/index.js';
 import { outboxNames } from '../store/db/index.js';
 import { type EmittedEvent, PostgresTestStore } from '../store/testing/index.js';
+import { RecordingOutbox } from './unit/recording-outbox.js';
 
 /** Where the log is: the options of the same names that OutboxModule has. */
 export interface LogPlace {
@@ -22,11 +23,13 @@ export type LogReader = Pick<EntityManager, 'query'>;
  * @throws ConfigurationError when the class is no `@OutboxEvent`.
  */
 export async function emittedEvents(
-  reader: LogReader,
+  reader: LogReader | RecordingOutbox,
   eventClass?: EventClass,
   place: LogPlace = {},
 ): Promise<readonly EmittedEvent[]> {
   const type = eventClass === undefined ? undefined : requireEventDefinition(eventClass).type;
+  if (reader instanceof RecordingOutbox)
+    return reader.events.filter((event) => type === undefined || event.type === type);
   const client = {
     query: async (text: string, values: readonly unknown[]) => ({ rows: await reader.query(text, [...values]) }),
   };

@@ -3,6 +3,7 @@ import { type EventClass, requireEventDefinition } from '../event/index.js';
 import type { EmittedEvent } from '../store/testing/index.js';
 import { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
 import { matchesPayload, type PayloadMatch } from './payload-match.js';
+import type { RecordingOutbox } from './unit/recording-outbox.js';
 
 /** Longest text of a payload in a message, in characters. */
 const SHOWN_CHARACTERS = 300;
@@ -22,7 +23,7 @@ export interface ExpectEmittedOptions extends LogPlace {
  * @throws AssertionError of `node:assert`, which lists what was emitted instead; ConfigurationError when the class is no `@OutboxEvent`.
  */
 export async function expectEmitted<T extends object>(
-  reader: LogReader,
+  reader: LogReader | RecordingOutbox,
   eventClass: EventClass<T>,
   payload: PayloadMatch<T> = {},
   options: ExpectEmittedOptions = {},
@@ -48,7 +49,7 @@ export async function expectEmitted<T extends object>(
  * @throws AssertionError of `node:assert`, which lists what was emitted; ConfigurationError when the class is no `@OutboxEvent`.
  */
 export async function expectNothingEmitted(
-  reader: LogReader,
+  reader: LogReader | RecordingOutbox,
   eventClass?: EventClass,
   place: LogPlace = {},
 ): Promise<void> {

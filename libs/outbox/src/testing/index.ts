@@ -8,3 +8,6 @@ export { makeRetriesDue } from './make-retries-due.js';
 export type { PayloadMatch } from './payload-match.js';
 export { rollBackAfter } from './roll-back-after.js';
 export type { OutboxChoice } from './test-outbox.js';
+export { OutboxTestingModule, type OutboxTestingOptions } from './unit/outbox-testing.module.js';
+export { RecordingOutbox, type RecordingOutboxOptions } from './unit/recording-outbox.js';
+export { TestListeners } from './unit/test-listeners.js';

@@ -1,5 +1,42 @@
+import { APP_GUARD } from '@nestjs/core';
+import { Test } from '@nestjs/testing';
+import {
+  expectEmitted,
+  OutboxTestingModule,
+  RecordingOutbox,
+  TestListeners,
+} from 'nestjs-transactional-outbox/testing';
+import { GreetingController } from './outbox-example/greeting.controller';
 import { GreetingSent } from './outbox-example/greeting-sent.event';
+import { OutboxExampleModule } from './outbox-example/outbox-example.module';
 
-it('a unit test can import a file that uses the library', () => {
-  expect(new GreetingSent()).toBeDefined();
+it('OutboxTestingModule records valid events', async () => {
+  const module = await Test.createTestingModule({ imports: [OutboxTestingModule, OutboxExampleModule] }).compile();
+  await module.get(GreetingController).send('ada');
+  await expect(module.get(GreetingController).send('')).rejects.toThrow('empty');
+  expect(module.get(RecordingOutbox).events).toMatchObject([{ payload: { name: 'ada' } }]);
+});
+
+it('the error names the missing import', async () => {
+  await expect(Test.createTestingModule({ imports: [OutboxExampleModule] }).compile()).rejects.toThrow(
+    'OutboxTestingModule',
+  );
+});
+
+it('RecordingOutbox attaches to an instance created with new', async () => {
+  const outbox = new RecordingOutbox();
+  await outbox.attach(new GreetingController()).send('ada');
+  await expectEmitted(outbox, GreetingSent, { name: 'ada' });
+});
+
+it('a global guard applies to a listener unless the application opts out', async () => {
+  const deliver = async (inbox: { globalEnhancers?: boolean }) => {
+    const module = await Test.createTestingModule({
+      imports: [OutboxTestingModule.forRoot({ inbox }), OutboxExampleModule],
+      providers: [{ provide: APP_GUARD, useValue: { canActivate: () => false } }],
+    }).compile();
+    return module.get(TestListeners).deliver(Object.assign(new GreetingSent(), { name: 'ada' }));
+  };
+  await expect(deliver({})).rejects.toThrow('global guard');
+  expect(await deliver({ globalEnhancers: false })).toEqual({ 'greeting-log': 'processed' });
 });

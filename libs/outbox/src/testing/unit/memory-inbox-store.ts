@@ -1,0 +1,40 @@
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
+import type { MemoryTransactions } from './memory-transactions.js';
+
+/** The processed events of a unit test. */
+export class MemoryInboxStore implements InboxStore {
+  private readonly records = new Map<string, ProcessedEvent>();
+
+  constructor(private readonly transactions: MemoryTransactions) {}
+
+  async record(
+    _manager: unknown,
+    { consumer, eventId, contentDigest }: ProcessedEntry,
+  ): ReturnType<InboxStore['record']> {
+    const key = keyOf(consumer, eventId);
+    const earlier = this.records.get(key);
+    if (earlier !== undefined) return { isRecorded: false, earlier };
+    this.transactions.onCommit(() => this.records.set(key, { contentDigest, result: undefined }));
+    return { isRecorded: true };
+  }
+
+  async find(_manager: unknown, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
+    return this.records.get(keyOf(consumer, eventId));
+  }
+
+  async keepResult(_manager: unknown, consumer: string, eventId: string, resultJson: string): Promise<void> {
+    const key = keyOf(consumer, eventId);
+    this.transactions.onCommit(() => {
+      const record = this.records.get(key);
+      if (record !== undefined) this.records.set(key, { ...record, result: JSON.parse(resultJson) });
+    });
+  }
+
+  isTransient(): boolean {
+    return false;
+  }
+}
+
+function keyOf(consumer: string, eventId: string): string {
+  return JSON.stringify([consumer, eventId]);
+}

@@ -1,0 +1,59 @@
+import type { EntityManager } from 'typeorm';
+import { resolveOptions } from '../../config/index.js';
+import { attachOutbox, type EmitOptions, isEvents, OutboxService } from '../../emit/index.js';
+import { Signal } from '../../runtime/index.js';
+import type { EmittedEvent } from '../../store/testing/index.js';
+import { OutboxTelemetry } from '../../telemetry/index.js';
+import { MemoryEventStore } from './memory-event-store.js';
+import { MemoryTransactions } from './memory-transactions.js';
+
+/** Settings of an outbox without a database. */
+export interface RecordingOutboxOptions {
+  /** Mock of the EntityManager that `transaction()` and `@InboxTransaction()` supply. By default its methods throw. */
+  readonly manager?: object;
+  /** Largest payload, as in OutboxModule; default 1 MiB. */
+  readonly maxPayloadBytes?: number;
+}
+
+/**
+ * An OutboxService for unit tests, which keeps events in memory. It validates them as in production and drops those of a
+ * call that throws. It needs no routes, and records an event that is emitted outside a transaction immediately.
+ */
+export class RecordingOutbox extends OutboxService {
+  /** @internal */
+  readonly transactions: MemoryTransactions;
+  private readonly log: MemoryEventStore;
+
+  constructor({ manager, maxPayloadBytes }: RecordingOutboxOptions = {}) {
+    const transactions = new MemoryTransactions(manager);
+    const log = new MemoryEventStore(transactions);
+    const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes });
+    const routes = { ...options.routes, destinationsOf: () => [] };
+    super(transactions, log, { ...options, routes }, new Signal(() => undefined), undefined, new OutboxTelemetry());
+    this.transactions = transactions;
+    this.log = log;
+  }
+
+  /** The events of the calls that succeeded, oldest first. */
+  get events(): readonly EmittedEvent[] {
+    return [...this.log.events];
+  }
+
+  /** Removes the recorded events. */
+  clear(): void {
+    this.log.events.length = 0;
+  }
+
+  /** Makes the `@EmitsEvent` methods of an instance created with `new` record here, and returns the instance. */
+  attach<T extends object>(instance: T): T {
+    attachOutbox(instance, this);
+    return instance;
+  }
+
+  /** Validates and records events. The manager may be any mock. */
+  override emit(events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
+  override emit(manager: EntityManager, events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
+  override emit(first: object, second?: object, third?: EmitOptions): Promise<string[]> {
+    return !isEvents(first) && isEvents(second) ? super.emit(second, third) : super.emit(first, second);
+  }
+}
