@@ -14,13 +14,15 @@ const PAGE = 'docs/guides/getting-started.md';
 const FOLDER = join(LAYOUTS, 'getting-started');
 const SECRET = `whsec_${Buffer.alloc(32, 7).toString('base64')}`;
 
-/** The code of the page, by the file that it says it is. */
+/** The code of the page, by file, with the `.js` suffixes that the page requires in ES modules. */
 function filesOf(application: string): Files {
   const blocks = codeBlocks('ts').filter(({ place }) => place.startsWith(PAGE));
   return Object.fromEntries(
     blocks.flatMap(({ note, text }) => {
       const [, name, path] = /^tutorial=(\w+)\/(\S+)$/.exec(note) ?? [];
-      return name === application && path !== undefined ? [[path, text] as const] : [];
+      return name === application && path !== undefined
+        ? [[path, text.replace(/(from '\.[^']+)'/g, "$1.js'")] as const]
+        : [];
     }),
   );
 }
