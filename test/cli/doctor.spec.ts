@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import { type OutboxModuleOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -210,6 +211,14 @@ describe('the doctor', () => {
     } finally {
       await bouncer.close();
     }
+  });
+
+  it('does not report an automatic listener as an orphan when only the configuration is loaded', async () => {
+    const given = { outbox: { listeners: { transport: new InProcessTransport() } } };
+    await queued(0, 'stock');
+    expect(await ask('orphans', given)).toMatchObject({ status: 'problem' });
+    await database.query(`insert into outbox_destination (destination) values ('stock')`);
+    expect(await ask('orphans', given)).toMatchObject({ status: 'ok' });
   });
 
   it('is a command that exits with 1 for a problem, and asks missing tables nothing more', async () => {
