@@ -136,6 +136,7 @@ describe('outbox init', () => {
       `imports: [${POSTGRES}, /* ours */ OrdersModule],`,
       /\n {4}\/\* ours \*\/ OrdersModule,\n {4}InboxModule/,
     ],
+    ['options on the same line as the list', `imports: [${POSTGRES}],`, /\n {6}migrationsRun: true,\n {4}\}\),/],
     [
       'a comment behind the last entry',
       `imports: [\n    ${POSTGRES}, // the database\n  ],`,

@@ -31,7 +31,9 @@ export function addToList(
  * what is inside of an element may be edited, too.
  */
 function spread(source: SourceText, list: ts.Node, elements: ts.NodeArray<ts.Node>, items: readonly string[]): void {
-  const outer = source.indentAt(list.getStart());
+  const enclosing = [...source.spreadLists].filter(({ pos, end }) => pos < list.pos && list.end < end);
+  const outer = source.indentAt(list.getStart()) + source.style.indent.repeat(enclosing.length);
+  if (!list.getText().includes('\n')) source.spreadLists.add(list);
   const inner = outer + source.style.indent;
   const last = elements.at(-1);
   for (const element of elements) {

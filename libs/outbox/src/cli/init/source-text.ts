@@ -9,6 +9,8 @@ import { type Style, styleOf } from './style.js';
 export class SourceText implements ParsedFile {
   readonly tree: ts.SourceFile;
   readonly style: Style;
+  /** Single-line lists that get one line per element, which indents the lists inside them. */
+  readonly spreadLists = new Set<ts.Node>();
   private readonly edits: Edit[] = [];
   private readonly imports = new Map<string, readonly string[]>();
 
