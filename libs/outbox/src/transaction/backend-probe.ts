@@ -1,3 +1,4 @@
+import { DEFAULT_TYPES } from './default-types.js';
 import type { PgClient, PgPool, PgResult } from './pg-client.js';
 
 /**
@@ -34,7 +35,7 @@ export class BackendProbe {
     // pg-pool makes password and ssl non-enumerable.
     const { password, ssl } = pool.options;
     const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-    this.client = new Client({ ...pool.options, password, ssl, ...timeouts });
+    this.client = new Client({ ...pool.options, password, ssl, ...timeouts, types: DEFAULT_TYPES });
     this.client.on('error', () => undefined); // the pending call fails too
   }
 

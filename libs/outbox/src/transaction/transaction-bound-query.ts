@@ -2,6 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { NoActiveTransactionError, TransactionEndedError, TransactionNotCommittedError } from '../errors/index.js';
 import { withWatchdog } from './connection-watchdog.js';
+import { DEFAULT_TYPES } from './default-types.js';
 import { JoinedTransaction } from './joined-transaction.js';
 import {
   clientOf,
@@ -86,7 +87,7 @@ function ticketBySubmit(runner: QueryRunner, client: PgClient): TransactionTicke
   return {
     query: (build) =>
       new Promise((resolve, reject) => {
-        const statement = build(null);
+        const statement = { ...build(null), types: DEFAULT_TYPES };
         client.query(
           new BoundQuery(statement, undefined, (error, result) => {
             if (error) return reject(error);
@@ -118,7 +119,11 @@ function ticketByTransactionId(client: PgClient): TransactionTicket {
 }
 
 async function sendTo(client: PgClient, statement: PgQueryConfig): Promise<PgResult> {
-  return (await client.query(statement.text, [...statement.values])) as PgResult;
+  return (await client.query({
+    text: statement.text,
+    values: [...statement.values],
+    types: DEFAULT_TYPES,
+  })) as PgResult;
 }
 
 function epochOf(client: PgClient, connection: EventEmitter): Epoch {

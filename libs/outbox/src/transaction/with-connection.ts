@@ -2,6 +2,7 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { ambientRunner, outsideTransaction } from './ambient-frame.js';
 import { checkOut } from './check-out.js';
 import { withWatchdog } from './connection-watchdog.js';
+import { withDefaultTypes } from './default-types.js';
 import { inExclusiveTurn } from './exclusive-turn.js';
 import { plainManager } from './plain-transaction.js';
 
@@ -11,7 +12,7 @@ export function withConnection<T>(dataSource: DataSource, work: (runner: QueryRu
     outsideTransaction(async () => {
       const runner = await checkOut(dataSource);
       try {
-        return await withWatchdog(runner, () => work(runner));
+        return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)));
       } finally {
         await runner.release();
       }

@@ -14,6 +14,6 @@ export interface PostgresConnection {
  * as well. False also where nobody can tell: a client without a process number, as that of pg-native.
  */
 export async function detectPooler(connection: PostgresConnection): Promise<boolean> {
-  const { rows } = await connection.query('select pg_backend_pid() as pid');
+  const { rows } = await connection.query('select pg_backend_pid()::text as pid');
   return typeof connection.processID === 'number' && connection.processID !== Number(rows[0]?.pid);
 }

@@ -1,5 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
+import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client.js';
@@ -15,7 +16,7 @@ interface PooledClient extends PostgresConnection, StepClient {
 interface PgPool {
   readonly options: PgPoolOptions;
   connect(): Promise<PooledClient>;
-  query(text: string, values: unknown[]): Promise<{ rows: SqlRow[] }>;
+  query(config: { text: string; values: unknown[]; types: object }): Promise<{ rows: SqlRow[] }>;
   on(event: 'error', listener: (error: Error) => void): unknown;
   end(): Promise<void>;
 }
@@ -108,7 +109,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
   }
 
   query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    return this.pool.query(text, [...values]);
+    return this.pool.query({ text, values: [...values], types: DEFAULT_TYPES });
   }
 
   async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {

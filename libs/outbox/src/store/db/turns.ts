@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { outsideTransaction, runOwnTransaction } from '../../transaction/index.js';
+import { outsideTransaction, runOwnTransaction, withDefaultTypes } from '../../transaction/index.js';
 import { rowsOf } from './data-source-client.js';
 import type { SqlClient } from './sql-client.js';
 import { TAKE_TURN_SQL } from './take-turn.sql.js';
@@ -24,7 +24,9 @@ export class Turns {
       // Each statement is to see what was committed before it, whatever the database's default is.
       runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager): Promise<Turn<T>> => {
         const client: SqlClient = {
-          query: async (text, values) => ({ rows: rowsOf(await manager.query(text, [...values])) }),
+          query: async (text, values) => ({
+            rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))),
+          }),
         };
         const { rows } = await client.query(TAKE_TURN_SQL, [this.what, `${lockTimeoutMs}ms`]);
         if (rows[0]?.is_mine !== true) return { isOurs: false };

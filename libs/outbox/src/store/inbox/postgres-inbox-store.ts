@@ -45,7 +45,8 @@ export class PostgresInboxStore implements InboxStore {
   }
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
-    const [row] = await manager.query<ProcessedRow[]>(this.findSql, [consumer, eventId]);
+    const { rows } = await ticketOf(manager).query(() => ({ text: this.findSql, values: [consumer, eventId] }));
+    const row = rows[0] as ProcessedRow | undefined; // the columns of the statement
     return row && toProcessedEvent(row);
   }
 

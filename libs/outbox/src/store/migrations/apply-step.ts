@@ -31,8 +31,9 @@ export async function versionIn(queryable: Queryable, component: SchemaComponent
   const { dialect, key, versionTable } = component;
   const present = (await queryable.query(dialect.versionTablePresence(component))) as unknown[];
   if (present.length === 0) return NO_TABLES;
+  // As text, because the application may have replaced the parser for integers.
   const [row] = (await queryable.query(
-    `select version, compatible_from as "compatibleFrom" from ${versionTable} where component = ${literal(key)}`,
-  )) as SchemaVersion[];
-  return row ?? NO_TABLES;
+    `select cast(version as text) as version, cast(compatible_from as text) as "compatibleFrom" from ${versionTable} where component = ${literal(key)}`,
+  )) as Record<keyof SchemaVersion, string>[];
+  return row === undefined ? NO_TABLES : { version: Number(row.version), compatibleFrom: Number(row.compatibleFrom) };
 }

@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError, describeError } from '../../errors/index.js';
 import { waitFor } from '../../runtime/index.js';
+import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';
 
@@ -88,6 +89,10 @@ export class WalStream {
       stream.received += 1;
       stream.silentMs = 0;
       const message = parse(buffer);
+      // The plugin keeps this description for later rows, and has filled it with the application's global parsers.
+      if (message.tag === 'relation') {
+        for (const column of message.columns) column.parser = DEFAULT_TYPES.getTypeParser(column.typeOid);
+      }
       return message.tag === 'message' ? { ...message, content: Uint8Array.from(message.content) } : message;
     };
     const start = plugin.start.bind(plugin);
