@@ -1,10 +1,11 @@
-import type { FactoryProvider, ValueProvider } from '@nestjs/common';
+import type { FactoryProvider } from '@nestjs/common';
 import { ConfigurationError } from '../errors/index.js';
+import { reportDuplicatePeers } from './duplicate-peers.js';
 
 const OPTIONS_ARE_GIVEN = Symbol('nestjs-transactional-outbox:options-are-given');
 
-/** What `forRoot` and `forRootAsync` put in the place of the refusal. */
-export const withOptions: ValueProvider = { provide: OPTIONS_ARE_GIVEN, useValue: true };
+/** What `forRoot` and `forRootAsync` put in the place of the refusal. It also runs before any injection can fail. */
+export const withOptions: FactoryProvider = { provide: OPTIONS_ARE_GIVEN, useFactory: reportDuplicatePeers };
 
 /**
  * A provider of the module class itself, which is all that its users get who import the class without options. It depends

@@ -1,0 +1,32 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { Logger } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { InboxModule, OutboxModule } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished, vi } from 'vitest';
+
+const MODULES = {
+  inbox: () => InboxModule.forRoot({}),
+  outbox: () => OutboxModule.forRoot({ destinations: {}, routes: [] }),
+};
+
+it.each([
+  ['typeorm', 'outbox'],
+  ['class-transformer', 'inbox'],
+  ['@nestjs/core', 'inbox'],
+] as const)('a second copy of %s is named before injection fails in the %s', async (peer, module) => {
+  const directory = mkdtempSync(join(tmpdir(), 'outbox-peers-'));
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    rmSync(directory, { recursive: true });
+  });
+  mkdirSync(join(directory, 'node_modules', peer), { recursive: true });
+  writeFileSync(join(directory, 'node_modules', peer, 'package.json'), '{}');
+  mkdirSync(join(directory, 'node_modules/@nestjs'), { recursive: true });
+  symlinkSync(resolve('node_modules/@nestjs/common'), join(directory, 'node_modules/@nestjs/common'));
+  vi.spyOn(process, 'cwd').mockReturnValue(directory);
+  const logged = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
+  await expect(Test.createTestingModule({ imports: [MODULES[module]()] }).compile()).rejects.toThrow();
+  expect(logged.mock.calls).toEqual([[expect.stringContaining(`Two copies of ${peer}`)]]);
+});
