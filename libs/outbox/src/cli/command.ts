@@ -54,7 +54,11 @@ export function addCommand<Options>(
       }
     },
   )
-    .option('--config <file>', 'configuration (default: outbox.config.js, .mjs or .cjs in this directory)')
+    .option(
+      '--config <file>',
+      'configuration or TypeORM data source (default: outbox.config.js, .mjs or .cjs in this directory)',
+    )
+    .option('--dotenv <file>', 'environment variables (default: .env, if nothing else selects a database)')
     .option('--url <url>', 'database, instead of that of the configuration (default: DATABASE_URL)')
     .option('--schema <name>', 'schema of the tables, instead of that of the configuration');
 }

@@ -8,7 +8,8 @@ import { DatabaseInspection } from '../store/inspection/index.js';
 import { outboxComponent, readVersion, type SchemaComponent } from '../store/migrations/index.js';
 import { Failure, UsageError } from './cli-error.js';
 import { connect } from './configuration/connect.js';
-import { loadConfig } from './configuration/load-config.js';
+import { databaseIn, readEnvFile } from './configuration/env-file.js';
+import { connectionOptionsOf, loadConfig } from './configuration/load-config.js';
 import type { OutboxConfig } from './configuration/outbox-config.js';
 import { withUrl } from './configuration/with-url.js';
 import { type OutboxServices, outboxServices } from './services.js';
@@ -16,6 +17,7 @@ import type { Terminal } from './terminal.js';
 
 export interface ConnectionOptions {
   readonly config?: string;
+  readonly dotenv?: string;
   readonly url?: string;
   readonly schema?: string;
 }
@@ -33,7 +35,7 @@ export class Session {
 
   /** @throws UsageError for a configuration file that is not there or wrong. */
   static async begin(given: ConnectionOptions, terminal: Terminal): Promise<Session> {
-    return new Session(await loadConfig(given.config, terminal.workingDirectory), given, terminal);
+    return new Session(await loadConfig(given, terminal.workingDirectory), given, terminal);
   }
 
   /** @throws UsageError when nobody says where the database is. */
@@ -41,10 +43,14 @@ export class Session {
     const { configured } = this;
     if (this.given.url !== undefined) return withUrl(configured, this.given.url);
     if (configured !== undefined) return configured;
-    const url = this.terminal.env.DATABASE_URL;
-    if (url) return { type: 'postgres', url };
+    const { env, workingDirectory } = this.terminal;
+    const { dotenv } = this.given;
+    if (dotenv === undefined && env.DATABASE_URL) return { type: 'postgres', url: env.DATABASE_URL };
+    const file = readEnvFile(dotenv, workingDirectory);
+    const found = databaseIn(dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file });
+    if (found !== undefined) return found;
     throw new UsageError(
-      'no database. Name a configuration file with --config, or the database with --url or DATABASE_URL.',
+      'no database. Name a configuration file with --config, or the database with --url or DATABASE_URL (in the environment or in .env).',
     );
   }
 
@@ -141,9 +147,7 @@ export class Session {
   }
 
   private get configured(): DataSourceOptions | undefined {
-    const { dataSource } = this.config ?? {};
-    // SQL Server's options have a member named `options` too, so the check does not narrow the type.
-    return (dataSource && 'options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions | undefined;
+    return this.config && connectionOptionsOf(this.config);
   }
 
   private get chosenSchema(): { readonly schema?: string } {

@@ -81,7 +81,10 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
     debezium,
   );
   // Of the application, not of this command.
-  const checked = await diagnose({ ...examined, applicationPoolSize: applicationPoolSize(session.connectionOptions) });
+  const checked = await diagnose({
+    ...examined,
+    applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
+  });
   return [...wrong, ...checked];
 }
 

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import type { DataSourceOptions } from 'typeorm';
 import { describeError } from '../../errors/index.js';
 import { UsageError } from '../cli-error.js';
+import { readEnvFile } from './env-file.js';
+import { importFile, importFileAgain } from './import-file.js';
 import type { OutboxConfig } from './outbox-config.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
@@ -14,25 +16,67 @@ const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
  * @throws UsageError for a file that is not there, does not load, or says something else.
  */
 export async function loadConfig(
-  file: string | undefined,
+  { config: file, dotenv }: { readonly config?: string; readonly dotenv?: string },
   workingDirectory: string,
 ): Promise<OutboxConfig | undefined> {
   const found = file ?? FILE_NAMES.find((name) => existsSync(resolve(workingDirectory, name)));
   if (found === undefined) return undefined;
   const path = resolve(workingDirectory, found);
   if (!existsSync(path)) throw new UsageError(`the configuration file ${path} does not exist. Check --config.`);
-  return checked(await load(path), path);
+  if (dotenv === undefined) return loadWithFallback(path, workingDirectory);
+  Object.assign(process.env, readEnvFile(dotenv, workingDirectory));
+  return load(path, importFile);
 }
 
-async function load(path: string): Promise<unknown> {
-  try {
-    const module = (await import(pathToFileURL(path).href)) as { readonly default?: unknown };
-    const given = defaultOf(module);
-    return await (typeof given === 'function' ? given() : given);
-  } catch (error) {
-    const hint = path.endsWith('.ts') ? ' It is TypeScript: compile it, and name the JavaScript file.' : '';
-    throw new UsageError(`the configuration file ${path} does not load: ${describeError(error)}.${hint}`, error);
-  }
+export function connectionOptionsOf({ dataSource }: OutboxConfig): DataSourceOptions {
+  // SQL Server's options have a member named `options` too, so the check does not narrow the type.
+  return ('options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions;
+}
+
+/** A file may load other variables itself. Reading `.env` first would then redirect the command to another database. */
+async function loadWithFallback(path: string, workingDirectory: string): Promise<OutboxConfig> {
+  const first = load(path, importFile);
+  if (await first.then(selectsDatabase, () => false)) return first;
+  const missing = Object.entries(readEnvFile(undefined, workingDirectory)).filter(([name]) => !(name in process.env));
+  if (missing.length === 0) return first;
+  Object.assign(process.env, Object.fromEntries(missing));
+  return load(path, importFileAgain);
+}
+
+function selectsDatabase(config: OutboxConfig): boolean {
+  const options = connectionOptionsOf(config);
+  if (options.type !== 'postgres') return options.type !== undefined;
+  const { url, database } = options.replication?.master ?? options;
+  return Boolean(url || database || options.extra?.connectionString || process.env.PGDATABASE || process.env.PGHOST);
+}
+
+async function load(path: string, importer: typeof importFile): Promise<OutboxConfig> {
+  const given = await importer(path)
+    .then(exportedConfig)
+    .catch((error: unknown) => {
+      throw new UsageError(`the configuration file ${path} does not load: ${describeError(error)}.`, error);
+    });
+  return checked(given, path);
+}
+
+/** Like TypeORM's CLI, accepts a DataSource or a promise of one under any export name. */
+async function exportedConfig(module: Readonly<Record<string, unknown>>): Promise<unknown> {
+  const main = defaultOf(module);
+  const given: unknown = await (typeof main === 'function' ? main() : main);
+  if (isDataSource(given)) return { dataSource: given };
+  const members: object = Object(given);
+  if ('dataSource' in members && ('outbox' in members || 'inbox' in members || 'app' in members)) return given;
+  if ('dataSource' in members && !isDataSource(module.dataSource)) return given;
+  const exported = await Promise.all([module, ...Object.values(module), ...Object.values(members)]);
+  const [dataSource, another] = new Set(exported.filter(isDataSource));
+  if (another !== undefined) throw new Error('it exports several DataSources; make one the default export');
+  if (dataSource !== undefined) return { dataSource };
+  return 'type' in members ? { dataSource: given } : given;
+}
+
+/** The file may use another copy of TypeORM, which rules out `instanceof`. */
+function isDataSource(value: unknown): boolean {
+  return Object(value)['@instanceof'] === Symbol.for('DataSource');
 }
 
 /** A CommonJS file that was compiled from an ES module has its default export one level deeper. */

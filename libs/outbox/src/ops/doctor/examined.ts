@@ -14,7 +14,7 @@ export interface Examined {
   /** Whether Debezium can read the event log is asked only where this is given. */
   readonly debezium?: ExaminedDebezium;
   /** Most connections of the application's own pool. */
-  readonly applicationPoolSize: number;
+  readonly applicationPoolSize: number | undefined;
   versionOf(component: SchemaComponent): Promise<SchemaVersion>;
 }
 

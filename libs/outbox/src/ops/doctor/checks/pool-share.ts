@@ -9,12 +9,17 @@ export const poolShareCheck: Check = {
   isAtStart: true,
   async look({ database, outbox, applicationPoolSize }) {
     const { allowed, used, listening } = await database.connections();
+    const advice = 'Lower the pool size or "dispatcher.poolSize", raise "max_connections", or put a pooler in between.';
+    if (applicationPoolSize === undefined) {
+      const found = `${used} of ${allowed} connections are in use; pool sizes are unknown without --config`;
+      return used > MUCH * allowed ? warning(found, advice) : ok(found);
+    }
+    const isPartial = outbox !== undefined && outbox.options === undefined;
     const dispatching = outbox?.options === undefined ? 0 : connectionsOf(outbox.options.dispatcher);
     const processes = Math.max(1, listening);
     const each = applicationPoolSize + dispatching;
     const mine = processes * each;
-    const sum = `${processes} ${processes === 1 ? 'process' : 'processes'} × (${applicationPoolSize} of the application + ${dispatching} of the dispatcher) = ${mine} of ${allowed} connections; ${used} are used now`;
-    const advice = 'Lower the pool size or "dispatcher.poolSize", raise "max_connections", or put a pooler in between.';
+    const sum = `${processes} ${processes === 1 ? 'process' : 'processes'} × (${applicationPoolSize} of the application + ${isPartial ? 'an unknown number' : dispatching} of the dispatcher) ${isPartial ? '≥' : '='} ${mine} of ${allowed} connections; ${used} are used now`;
     if (mine > allowed) return problem(`more than there are: ${sum}`, advice);
     if (Math.max(mine, used) > MUCH * allowed) return warning(`most of what there is: ${sum}`, advice);
     return ok(sum);
