@@ -1,5 +1,5 @@
 import { NestFactory } from '@nestjs/core';
-import type { NestExpressApplication } from '@nestjs/platform-express';
+import { enableInboxRoutes } from 'nestjs-transactional-outbox';
 import {
   metricsModule,
   quietUntilStarted,
@@ -15,12 +15,8 @@ import { loadServers } from './servers/load-servers.js';
 await startOrExplain('shipping', () => start(readEnvironment(Environment, process.env)));
 
 async function start(environment: Environment): Promise<void> {
-  const app = await NestFactory.create<NestExpressApplication>(appModule(environment, metricsModule(startMetrics())), {
-    ...quietUntilStarted,
-    // The signature of an event covers the very bytes of its body.
-    rawBody: true,
-  });
-  app.useBodyParser('json', { type: ['application/json', 'application/*+json'] });
+  const app = await NestFactory.create(appModule(environment, metricsModule(startMetrics())), quietUntilStarted);
+  enableInboxRoutes(app);
   for (const server of await loadServers(environment)) app.connectMicroservice(server);
   await app.startAllMicroservices();
   await startListening(app, 'shipping', environment.PORT);

@@ -1,5 +1,6 @@
 import { ConfigurableModuleBuilder, Inject, type InjectionToken, Module, type Provider } from '@nestjs/common';
 import {
+  ApplicationConfig,
   DiscoveryModule,
   DiscoveryService,
   ExternalContextCreator,
@@ -13,6 +14,7 @@ import { EVENT_HANDLERS } from './event/index.js';
 import {
   BrokerProtocol,
   ConsumerHealth,
+  EnhancerWatch,
   FailedMessages,
   GolevelupProtocol,
   HandlerCaller,
@@ -30,6 +32,7 @@ import {
   InProcessHandlers,
   inProcessSource,
   kafkaSource,
+  MAX_BODY_BYTES,
   MessageHold,
   natsSource,
   ParkedMessageService,
@@ -167,6 +170,13 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         telemetry: InboxTelemetry,
       ) => new InboxStarter(handlers, source, database, options, host, modules, telemetry),
       inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, InboxTelemetry],
+    },
+    { provide: MAX_BODY_BYTES, useFactory: (options: ResolvedInboxOptions) => options.maxBodyBytes, inject: [OPTIONS] },
+    {
+      provide: EnhancerWatch,
+      useFactory: (entrance: InboxEntrance, config: ApplicationConfig, handlers: InboxHandlers) =>
+        new EnhancerWatch(entrance).install(config, handlers),
+      inject: [InboxEntrance, ApplicationConfig, InboxHandlers],
     },
     ...brokerProviders(dataSource),
     {

@@ -58,6 +58,7 @@ export {
 } from './event/index.js';
 export {
   CloudEventDeserializer,
+  enableInboxRoutes,
   Inbox,
   InboxBacklogService,
   InboxConsumer,

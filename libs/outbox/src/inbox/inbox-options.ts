@@ -31,7 +31,7 @@ export interface InboxModuleOptions {
   readonly allowUnsigned?: boolean;
   /** How far the sender's clock may be off, both ways, and how long a captured message can be replayed; default 300. */
   readonly signatureToleranceSeconds?: number;
-  /** Largest body; default 1 MiB. The limit of the platform's body parser comes first. */
+  /** Largest HTTP body, including the envelope; default 2 MiB. `enableInboxRoutes` gives the parser the same limit. */
   readonly maxBodyBytes?: number;
   /** How long a delivery waits for another one of the same event that is being processed; default 5,000 ms. */
   readonly waitMs?: number;

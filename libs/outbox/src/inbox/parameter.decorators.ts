@@ -63,7 +63,14 @@ function parameter(name: string, decorate: ParameterDecorator, classes: EventCla
     const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
     Reflect.defineMetadata(PARAMETERS, [...(earlier ?? []), ...classes], prototype, member);
     decorate(prototype, member, index);
+    hideTypeFromPipes(prototype, member, index);
   };
+}
+
+/** With `validateCustomDecorators`, a ValidationPipe would clone the EntityManager and transform the event a second time. */
+function hideTypeFromPipes(prototype: object, member: string | symbol, index: number): void {
+  const types: unknown[] | undefined = Reflect.getOwnMetadata('design:paramtypes', prototype, member);
+  if (types !== undefined) types[index] = Object;
 }
 
 function requireDelivery(context: ExecutionContext): Delivery {

@@ -58,7 +58,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     migrate,
     ...resolveSignature(options),
     signatureToleranceSeconds: number(options, 'signatureToleranceSeconds', 300, 1, 24 * HOUR_SECONDS),
-    maxBodyBytes: number(options, 'maxBodyBytes', MIB, 1, 256 * MIB),
+    maxBodyBytes: number(options, 'maxBodyBytes', 2 * MIB, 1, 256 * MIB),
     waitMs: number(options, 'waitMs', 5000, 1, HOUR_SECONDS * 1000),
     parkAfter: number(options, 'parkAfter', 10, 1, 1000),
     redeliveryBaseMs: number(options, 'redeliveryBaseMs', 1000, 1, HOUR_SECONDS * 1000),

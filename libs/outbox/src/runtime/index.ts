@@ -4,6 +4,7 @@ export { fullJitterMs } from './full-jitter.js';
 export { logLine } from './log-line.js';
 export { type Random, systemRandom } from './random.js';
 export { Recurrence } from './recurrence.js';
+export { type PlatformResponse, rewriteStatus } from './rewrite-status.js';
 export { Signal } from './signal.js';
 export { pause, waitFor } from './wait.js';
 export { within } from './within.js';

@@ -11,6 +11,7 @@ import type { ConsumerHealth } from './consumer-health.js';
 import { type MessageHold, TRY_AGAIN } from './message-hold.js';
 import type { MessageSource } from './message-source.js';
 import { readMessage } from './read-message.js';
+import { closeRequest } from './request-replies.js';
 
 /** A message that several handlers take is settled when the last of them has decided. */
 interface Settling {
@@ -51,6 +52,7 @@ export class BrokerProtocol implements InboundProtocol {
   async ignore(context: ExecutionContext, handler: GuardedHandler): Promise<void> {
     const message = context.switchToRpc().getContext<object>();
     const settling = this.settlingOf(message, handler);
+    closeRequest(message);
     settling.ignoredBy += 1;
     if (settling.ignoredBy === handler.takersOfItsPattern) this.health.countIgnored();
     await this.decide(context, handler, undefined);
@@ -58,6 +60,7 @@ export class BrokerProtocol implements InboundProtocol {
 
   async settle(context: ExecutionContext, handler: GuardedHandler, result: InboxResult<unknown>): Promise<unknown> {
     const message = context.switchToRpc().getContext<object>();
+    closeRequest(message);
     this.health.databaseResponded(handler.consumer);
     this.sourceOf(message).settled?.(message, result.outcome);
     await this.decide(context, handler, undefined);

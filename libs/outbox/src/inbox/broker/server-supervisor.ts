@@ -9,8 +9,9 @@ import type { MessageHold } from './message-hold.js';
 import { microserviceServers } from './microservice-servers.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
 import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
+import { type ReplyingServer, superviseReplies } from './request-replies.js';
 
-interface MicroserviceServer {
+interface MicroserviceServer extends ReplyingServer {
   readonly transportId?: unknown;
   health?(): ServerState;
 }
@@ -34,6 +35,7 @@ export class ServerSupervisor {
         .map((handler) => consumerOf(handler)?.consumer)
         .find((name) => name !== undefined);
       if (consumer === undefined) return;
+      superviseReplies(server);
       if (isKafkaServer(server)) superviseKafka(server, handlers.candidates, this.health);
       else this.supervise(server, consumer);
     });

@@ -5,6 +5,7 @@ import { nameOfToken } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { isRealType } from '../broker/read-message.js';
 import { putInboxInterceptor } from '../pipeline/inbox.interceptor.js';
+import { putStoppedMessageFilter } from '../pipeline/stopped-messages.js';
 import { refuseHalfSharedPatterns } from '../startup/refuse-half-shared-patterns.js';
 import { refuseSharedEvents } from '../startup/refuse-shared-events.js';
 import { refuseUnsafeMethods } from '../startup/refuse-unsafe-methods.js';
@@ -37,7 +38,21 @@ export class InboxHandlers implements GuardedHandlers {
 
   /** Must be called while the module is constructed: routes are registered before any lifecycle hook. */
   putInterceptors(): void {
-    for (const method of this.methods) if (method.isGuarded) putInboxInterceptor(method.method);
+    for (const { method, where, isGuarded, isRoute, subscription } of this.methods) {
+      if (!isGuarded) continue;
+      putInboxInterceptor(method);
+      if (!isRoute && subscription?.answersRequests === false) putStoppedMessageFilter(method, where);
+    }
+  }
+
+  /** Whether any inbox of the application has an HTTP route. Known before `takeHandlers()`. */
+  get hasRoutes(): boolean {
+    return this.methods.some(({ isGuarded, isRoute }) => isGuarded && isRoute);
+  }
+
+  /** The same for broker handlers. */
+  get hasSubscriptions(): boolean {
+    return this.methods.some(({ isGuarded, subscription }) => isGuarded && subscription !== undefined);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import type { ExecutionContext } from '@nestjs/common';
+import { type ExecutionContext, HttpException } from '@nestjs/common';
 import type { HttpAdapterHost } from '@nestjs/core';
 import { InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
@@ -9,6 +9,7 @@ import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
+import { allowAcknowledgement, noteFailureStatus } from './acknowledgement.js';
 import {
   headerOf,
   type InboundRequest,
@@ -47,6 +48,7 @@ export class HttpProtocol implements InboundProtocol {
 
   /** 200 for a duplicate, whatever status the handler's method has: for the sender, done is done. */
   settle(context: ExecutionContext, _: GuardedHandler, result: InboxResult<unknown>): unknown {
+    allowAcknowledgement(context.switchToHttp().getResponse());
     if (result.outcome === 'duplicate') {
       const response: unknown = context.switchToHttp().getResponse();
       this.host.httpAdapter.status(response, 200);
@@ -60,7 +62,10 @@ export class HttpProtocol implements InboundProtocol {
       const response: unknown = context.switchToHttp().getResponse();
       this.host.httpAdapter.setHeader(response, 'retry-after', String(error.retryAfterSeconds));
     }
-    throw toHttpException(error);
+    const exception = toHttpException(error);
+    if (exception instanceof HttpException)
+      noteFailureStatus(context.switchToHttp().getResponse(), exception.getStatus());
+    throw exception;
   }
 }
 

@@ -49,7 +49,7 @@ export function requireRawBody(request: InboundRequest, platform: string, limits
 }
 
 function howToKeepRawBody(platform: string, mediaType: string): string {
-  return `this application does not keep the raw body of ${mediaType} requests, without which no message can be trusted. Create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
+  return `this application does not keep the raw body of ${mediaType} requests, without which no message can be trusted. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
 }
 
 function parserFor(platform: string, mediaType: string): string {

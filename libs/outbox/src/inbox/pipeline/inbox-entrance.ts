@@ -1,10 +1,10 @@
 import type { ExecutionContext } from '@nestjs/common';
-import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
+import { ConfigurationError, describeError, InboxRefusedError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { isRealType } from '../broker/read-message.js';
 import type { GuardedHandler, GuardedHandlers } from '../discovery/guarded-handler.js';
-import { Delivery, letIn, PassingDelivery, RefusedDelivery } from './delivery.js';
+import { Delivery, findDelivery, letIn, PassingDelivery, RefusedDelivery } from './delivery.js';
 import type { InboundProtocol } from './inbound-protocol.js';
 import type { InboxService } from './inbox.service.js';
 import type { Refusal } from './refusal.js';
@@ -23,6 +23,17 @@ export class InboxEntrance {
   /** The handler that Nest is about to call; undefined when it belongs to another inbox, or to none. */
   handlerOf(context: ExecutionContext): GuardedHandler | undefined {
     return this.handlers.find(context.getClass(), context.getHandler());
+  }
+
+  /** Retries or parks a broker message that a guard or interceptor of the application stopped. */
+  async fail(context: ExecutionContext, handler: GuardedHandler, cause: unknown): Promise<unknown> {
+    if (findDelivery(context) === undefined) this.admit(context, handler);
+    const error = new Error(
+      `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
+      { cause },
+    );
+    // This is the path of a failed handler, so duplicates and events of other types are still acknowledged.
+    return findDelivery(context)?.apply(context, () => Promise.reject(error));
   }
 
   /** Reads the message and leaves it for the interceptor. @throws what the protocol makes of a refusal. */

@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { HttpAdapterHost } from '@nestjs/core';
+import { hasInboxParser } from '../http/enable-inbox-routes.js';
 
 const STRUCTURED = 'application/cloudevents+json';
 
@@ -14,9 +15,9 @@ interface ParserRegistry {
  */
 export function warnAboutBodyParser({ httpAdapter }: HttpAdapterHost): void {
   const instance: unknown = httpAdapter?.getInstance();
-  if (!isParserRegistry(instance) || instance.hasContentTypeParser(STRUCTURED)) return;
+  if (!isParserRegistry(instance) || hasInboxParser(httpAdapter) || instance.hasContentTypeParser(STRUCTURED)) return;
   new Logger('Inbox').warn(
-    `Fastify has no parser for ${STRUCTURED} and will answer such events with 415. Call app.useBodyParser('${STRUCTURED}') before the application listens.`,
+    `Fastify has no parser for ${STRUCTURED} and will answer such events with 415. Call enableInboxRoutes(app) or app.useBodyParser('${STRUCTURED}') before the application listens.`,
   );
 }
 

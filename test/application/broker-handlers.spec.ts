@@ -1,0 +1,85 @@
+import { type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
+import { Transport } from '@nestjs/microservices';
+import { Test } from '@nestjs/testing';
+import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
+import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Faults, InventoryHandlers, ShippingHandlers } from '../brokers/inbox-service.js';
+import { inboxImports, orderPlaced, structured } from '../integration/inbox-app.js';
+import { rabbitmq } from '../support/brokers.js';
+import { createMigratedDatabase } from '../support/database.js';
+import { openRabbitmqQueue } from '../support/rabbitmq-queue.js';
+import { AlwaysOkFilter, GLOBAL_JWT, STRICT_VALIDATION, skipHandlers, wrapResponses } from './enhancers.js';
+
+const PATIENCE = { timeout: 10_000 };
+
+/** Sends two events to two consumers. With a prefetch of 1, the second arrives only after the first is settled. */
+async function consume(providers: Provider[], prepare?: (service: INestMicroservice) => void) {
+  const [database, queue] = await Promise.all([createMigratedDatabase(), openRabbitmqQueue()]);
+  const module = await Test.createTestingModule({
+    imports: inboxImports(database, {
+      inbox: { parkAfter: 2, redeliveryBaseMs: 20, redeliveryCapMs: 50 },
+      imports: [ThrottlerModule.forRoot([{ ttl: 60_000, limit: 1 }])],
+    }),
+    controllers: [ShippingHandlers, InventoryHandlers],
+    providers: [Faults, ...providers],
+  }).compile();
+  const service = module.createNestMicroservice({
+    logger: false,
+    transport: Transport.RMQ,
+    options: {
+      urls: [rabbitmq.url],
+      queue: queue.name,
+      queueOptions: { durable: false },
+      noAck: false,
+      prefetchCount: 1,
+      deserializer: new CloudEventDeserializer(),
+    },
+  });
+  onTestFinished(async () => {
+    await service.close();
+    await queue.close();
+    await database.drop();
+  });
+  service.useGlobalFilters(new AlwaysOkFilter());
+  prepare?.(service);
+  await service.listen();
+  for (const message of [orderPlaced(), orderPlaced()]) {
+    queue.channel.sendToQueue(queue.name, Buffer.from(structured(message)), {
+      contentType: 'application/cloudevents+json',
+    });
+  }
+  return {
+    parked: () => service.get(ParkedMessageService).list(),
+    effects: () => database.query('select 1 from shipments'),
+  };
+}
+
+describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discards errors', () => {
+  it.each([
+    ['a JWT guard', GLOBAL_JWT, 4],
+    ['the throttler', [{ provide: APP_GUARD, useClass: ThrottlerGuard }], 2],
+  ])('messages that %s rejects are parked with the cause', async (_, providers, count) => {
+    const { parked } = await consume(providers);
+    await expect.poll(parked, PATIENCE).toHaveLength(count);
+    expect(JSON.stringify(await parked())).toContain('guard or interceptor');
+  });
+
+  it('messages whose handler an interceptor skips are parked', async () => {
+    const { parked } = await consume([], (service) => service.useGlobalInterceptors(skipHandlers));
+    await expect.poll(parked, PATIENCE).toHaveLength(4);
+  });
+
+  it('a message that a guard rejects once is processed later, through strict pipes and interceptors', async () => {
+    let calls = 0;
+    const { effects, parked } = await consume([], (service) =>
+      service
+        .useGlobalGuards({ canActivate: () => ++calls > 1 })
+        .useGlobalPipes(new ValidationPipe(STRICT_VALIDATION))
+        .useGlobalInterceptors(wrapResponses),
+    );
+    await expect.poll(effects, PATIENCE).toHaveLength(4);
+    expect(await parked()).toEqual([]);
+  });
+});
