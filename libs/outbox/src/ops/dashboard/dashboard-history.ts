@@ -1,8 +1,10 @@
-import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Logger, type OnApplicationShutdown } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
 import { logLine, rememberContext, waitFor, wallClockMs } from '../../runtime/index.js';
 import type { DashboardFigures, DestinationFigures } from './dashboard-figures.js';
 
+/** A visible page requests samples every five seconds. */
+const IDLE_AFTER_MS = 12_000;
 const KEPT_MS = 3_600_000;
 /** The curves may show what an open page has counted a moment before. */
 const AS_GOOD_AS_NEW_MS = 1000;
@@ -15,15 +17,15 @@ export interface Sample {
 }
 
 /**
- * Looks at the figures as long as the application runs, and remembers the last hour, in memory: for the curves only, so a
- * restart begins anew. A look that fails leaves a gap.
+ * Samples the figures for the charts while a page is open, and keeps the last hour in memory. A failed sample leaves a gap.
  */
-export class DashboardHistory implements OnApplicationBootstrap, OnApplicationShutdown {
+export class DashboardHistory implements OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDashboard');
   private readonly stopping = new AbortController();
   private readonly outsideRequests = rememberContext();
   private readonly samples: Sample[] = [];
   private counted = new Map<string, { readonly delivered: number; readonly atMs: number }>();
+  private requestedAtMs = 0;
   private isFailing = false;
   private running: Promise<void> | undefined;
 
@@ -32,25 +34,25 @@ export class DashboardHistory implements OnApplicationBootstrap, OnApplicationSh
     readonly sampleEveryMs: number,
   ) {}
 
-  onApplicationBootstrap(): void {
-    this.running = this.outsideRequests(() => this.run(this.stopping.signal));
-  }
-
   async onApplicationShutdown(): Promise<void> {
     this.stopping.abort();
     await this.running;
   }
 
-  /** Oldest first, those after a time. */
+  /** Oldest first, those after a time. Starts or prolongs sampling. */
   since(atMs: number): readonly Sample[] {
+    this.requestedAtMs = wallClockMs();
+    this.running ??= this.outsideRequests(() => this.run(this.stopping.signal));
     return this.samples.filter((sample) => sample.atMs > atMs);
   }
 
   private async run(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
+    while (!signal.aborted && wallClockMs() - this.requestedAtMs < IDLE_AFTER_MS) {
       await this.look();
       await waitFor(this.sampleEveryMs, signal);
     }
+    this.counted.clear();
+    this.running = undefined;
   }
 
   private async look(): Promise<void> {

@@ -9,6 +9,10 @@ export interface OutboxDashboardOptions {
    * unless NODE_ENV is `development` or `test`: whoever passes can read payloads, send events again and drop them.
    */
   readonly guards?: readonly (Type<CanActivate> | CanActivate)[];
+  /** Applied to every controller of the dashboard, for example `[Public(), SkipThrottle()]`. They do not replace `guards`. */
+  readonly decorators?: readonly ClassDecorator[];
+  /** With `bearer`, the browser prompts for a password, and guards receive it as `Authorization: Bearer <password>`. */
+  readonly login?: 'bearer';
   /**
    * The name that is written down with every change, from the request that the guards let through. Without it the page asks,
    * and the record shows what the person says.
@@ -25,7 +29,7 @@ export interface OutboxDashboardOptions {
    * replaces Host and a browser that does not send Sec-Fetch-Site (one on plain http).
    */
   readonly allowedOrigins?: readonly string[];
-  /** Pause between two samples of flow and age, in ms; 100 to 60,000, default 5,000. The last hour is kept in memory. */
+  /** Pause between two samples of flow and age, in ms; 100 to 60,000, default 5,000. Samples are taken while a page is open. */
   readonly sampleEveryMs?: number;
   /** A destination lags when its oldest undelivered event is older, in ms; 1,000 to a day, default 60,000. */
   readonly laggingAfterMs?: number;

@@ -1,4 +1,5 @@
 import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
+import { ApplicationConfig } from '@nestjs/core';
 import { outboxToken } from '../../config/index.js';
 import { InboxBacklogService, ParkedMessageService } from '../../inbox/index.js';
 import { OPERATOR_SERVICES } from '../index.js';
@@ -7,6 +8,7 @@ import { DashboardHistory } from './dashboard-history.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
 import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.js';
 import { controllersAt } from './http/controllers.js';
+import { DashboardEntrance } from './http/dashboard-entrance.js';
 import { Operator } from './http/operator.js';
 import { Replies } from './http/replies.js';
 import { SameOriginGuard } from './http/same-origin.guard.js';
@@ -24,10 +26,11 @@ export class OutboxDashboardModule {
   /** @throws ConfigurationError without a guard outside of development, and for options that make no sense. */
   static forRoot(options: OutboxDashboardOptions): DynamicModule {
     const resolved = resolveDashboardOptions(options);
+    const controllers = controllersAt(resolved.path, options.guards ?? [], options.decorators ?? []);
     return {
       module: OutboxDashboardModule,
       imports: [...(options.imports ?? [])],
-      controllers: controllersAt(resolved.path, options.guards ?? []),
+      controllers,
       providers: [
         { provide: OPTIONS, useValue: resolved },
         servicesOf(options),
@@ -46,6 +49,15 @@ export class OutboxDashboardModule {
           provide: ReplayRun,
           useFactory: ({ replays }: DashboardServices) => new ReplayRun(replays),
           inject: [SERVICES],
+        },
+        {
+          provide: DashboardEntrance,
+          useFactory: (config: ApplicationConfig, replies: Replies) => {
+            const entrance = new DashboardEntrance(controllers, replies, options.login);
+            config.getGlobalGuards().unshift(entrance);
+            return entrance;
+          },
+          inject: [ApplicationConfig, Replies],
         },
         PageFiles,
         Operator,

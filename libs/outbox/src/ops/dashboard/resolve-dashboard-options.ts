@@ -9,6 +9,17 @@ const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', '
 /** @throws ConfigurationError when the page would be open to everybody, or an option makes no sense. */
 export function resolveDashboardOptions(options: OutboxDashboardOptions): ResolvedDashboardOptions {
   refuseWithoutGuard(options);
+  if (options.login !== undefined && options.login !== 'bearer') {
+    throw new ConfigurationError(
+      `the dashboard's "login" is ${JSON.stringify(options.login)}. Use "bearer" or omit it.`,
+    );
+  }
+  const { decorators = [] } = options;
+  if (!Array.isArray(decorators) || decorators.some((decorator) => typeof decorator !== 'function')) {
+    throw new ConfigurationError(
+      'the dashboard option "decorators" must be an array of decorators, such as [Public()].',
+    );
+  }
   const path = options.path?.replace(/^\/|\/$/g, '');
   if (typeof path !== 'string' || !PATH.test(path)) {
     throw new ConfigurationError(

@@ -27,6 +27,8 @@ const HEADERS = {
  */
 @Injectable()
 export class Replies {
+  private readonly sent = new WeakSet<object>();
+
   constructor(@Inject(HttpAdapterHost) private readonly host: HttpAdapterHost) {}
 
   json(response: unknown, data: unknown): void {
@@ -37,7 +39,22 @@ export class Replies {
     this.send(response, contentType, text, 'private, no-cache');
   }
 
+  /** False when the response comes from an exception filter or interceptor. */
+  hasSent(response: object): boolean {
+    return this.sent.has(response);
+  }
+
+  /** Browsers act on this header only when the status is 401. */
+  offerLogin(response: unknown): void {
+    this.host.httpAdapter.setHeader(
+      response,
+      'www-authenticate',
+      'Basic realm="Outbox: enter your token as the password"',
+    );
+  }
+
   private send(response: unknown, contentType: string, body: string, cacheControl: string): void {
+    this.sent.add(Object(response));
     const { httpAdapter } = this.host;
     for (const [name, value] of Object.entries(HEADERS)) httpAdapter.setHeader(response, name, value);
     httpAdapter.setHeader(response, 'cache-control', cacheControl);
