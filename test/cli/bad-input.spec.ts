@@ -77,7 +77,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     const { code, err } = await outbox(args, { cwd: directory });
     expect(code).toBe(2);
     expect(err).toBe(
-      'outbox: no database. Name a configuration file with --config, or the database with --url or DATABASE_URL.\n',
+      'outbox: no database. Name a configuration file with --config, or the database with --url or DATABASE_URL (in the environment or in .env).\n',
     );
   });
 
