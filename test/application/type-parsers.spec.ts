@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Test } from '@nestjs/testing';
 import { DeadLetterService, InboxModule, InboxService, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { emittedEvents } from 'nestjs-transactional-outbox/testing';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
@@ -62,6 +63,9 @@ it.each([
   await expect
     .poll(() => transport.accepted, PATIENCE)
     .toMatchObject([{ envelope: { id, sequence: 1n, payload: { ...emitted } } }]);
+  expect(await emittedEvents(source)).toMatchObject([
+    { version: 1, destinations: ['shipping'], createdAt: transport.accepted[0]?.envelope.createdAt },
+  ]);
   expect(await app.get(DeadLetterService).count({})).toBe(0);
 
   const message = { consumer: 'shipping', event: { id, type: 'order.step', payload: {} }, keepResult: true };

@@ -38,10 +38,10 @@ interface EventRow {
   readonly aggregateid: string;
   readonly payload: string | null;
   readonly headers: string;
-  readonly version: number;
+  readonly version: string;
   readonly sequence: string | null;
-  readonly destinations: readonly string[];
-  readonly created_at: Date;
+  readonly destinations: string;
+  readonly created_at: string;
 }
 
 interface UnfinishedRow {
@@ -71,10 +71,10 @@ export class PostgresTestStore {
       aggregateId: row.aggregateid,
       payload: row.payload === null ? null : JSON.parse(row.payload),
       headers: JSON.parse(row.headers) as EventHeaders,
-      version: row.version,
+      version: Number(row.version),
       sequence: row.sequence === null ? undefined : BigInt(row.sequence),
-      createdAt: row.created_at,
-      destinations: row.destinations,
+      createdAt: new Date(row.created_at),
+      destinations: JSON.parse(row.destinations),
     }));
   }
 
