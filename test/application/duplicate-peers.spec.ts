@@ -25,7 +25,12 @@ it.each([
   writeFileSync(join(directory, 'node_modules', peer, 'package.json'), '{}');
   mkdirSync(join(directory, 'node_modules/@nestjs'), { recursive: true });
   symlinkSync(resolve('node_modules/@nestjs/common'), join(directory, 'node_modules/@nestjs/common'));
-  vi.spyOn(process, 'cwd').mockReturnValue(directory);
+  const { argv } = process;
+  onTestFinished(() => {
+    process.argv = argv;
+  });
+  if (module === 'outbox') process.argv = ['node', join(directory, 'dist/main.js')];
+  else vi.spyOn(process, 'cwd').mockReturnValue(directory);
   const logged = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
   await expect(Test.createTestingModule({ imports: [MODULES[module]()] }).compile()).rejects.toThrow();
   expect(logged.mock.calls).toEqual([[expect.stringContaining(`Two copies of ${peer}`)]]);

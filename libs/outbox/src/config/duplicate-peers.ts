@@ -27,10 +27,18 @@ export function reportDuplicatePeers(): void {
 
 function copiesOf(name: string): readonly (string | undefined)[] {
   try {
-    return [process.cwd(), dirname(fileURLToPath(import.meta.url))].map((directory) => findPackage(name, directory));
+    return [applicationDirectory(), dirname(fileURLToPath(import.meta.url))].map((directory) =>
+      findPackage(name, directory),
+    );
   } catch {
     return []; // A bundle may have no file URL, and a sandbox may deny access.
   }
+}
+
+/** The directory of the main script, unless that belongs to a test runner or a process manager. */
+function applicationDirectory(): string {
+  const script = process.argv[1];
+  return script === undefined || script.includes('node_modules') ? process.cwd() : dirname(script);
 }
 
 function findPackage(name: string, directory: string): string | undefined {
