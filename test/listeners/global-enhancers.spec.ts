@@ -9,6 +9,8 @@ import {
 } from '@nestjs/common';
 import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, APP_PIPE } from '@nestjs/core';
 import { EventPattern } from '@nestjs/microservices';
+import { AuthGuard } from '@nestjs/passport';
+import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { Inbox, InboxEvent, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { catchError, type Observable, of, tap } from 'rxjs';
@@ -21,6 +23,7 @@ const tokenOf = (context: ExecutionContext): string => context.switchToHttp().ge
 class BearerGuard {
   canActivate = (context: ExecutionContext): boolean => tokenOf(context) === 'secret';
 }
+class PassportGuard extends AuthGuard('jwt') {}
 class ClosedGuard {
   canActivate = (): Observable<boolean> => of(false);
 }
@@ -85,6 +88,25 @@ describe('global enhancers on a listener', () => {
       errors: [expect.stringMatching(`${name}.*Stock.onSold.*globalEnhancers: false`)],
       seen: [],
     });
+  });
+
+  it.each([
+    ['ThrottlerGuard', ThrottlerGuard],
+    ['PassportGuard', PassportGuard],
+  ])('%s is named by the failure and skipped after the opt-out', async (name, useClass) => {
+    const leftWith = async (inbox: Setup['inbox']) => {
+      const imports = [ThrottlerModule.forRoot([{ ttl: 60_000, limit: 1 }])];
+      const app = await start({
+        inbox,
+        imports,
+        outbox: routedTo(['stock']),
+        providers: [Stock, { provide: APP_GUARD, useClass }],
+      });
+      await sell(app, 3);
+      return (await drain(app)).left;
+    };
+    expect(await leftWith(OPT_OUT)).toEqual([]);
+    expect((await leftWith({}))[0]?.error).toContain(name);
   });
 
   it('are skipped after the opt-out', async () => {

@@ -4,6 +4,7 @@ import { Min } from 'class-validator';
 import {
   AggregateId,
   EmitsEvent,
+  enableInboxRoutes,
   Inbox,
   InboxEvent,
   InvalidEventError,
@@ -105,7 +106,8 @@ describe('OutboxTestingModule', () => {
 
   it('serves a guarded route, with validation and deduplication', async () => {
     const { module, outbox } = await compile();
-    const app = module.createNestApplication({ rawBody: true });
+    const app = module.createNestApplication();
+    enableInboxRoutes(app);
     onTestFinished(() => app.close());
     await app.listen(0, '127.0.0.1');
     const post = async (id: string, seats: number): Promise<number> => {

@@ -1,8 +1,6 @@
 import { type CanActivate, type NestInterceptor, type PipeTransform, ValidationPipe } from '@nestjs/common';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
-import { EntityManager } from 'typeorm';
 import { ConfigurationError, describeError, OutboxError } from '../../errors/index.js';
-import { findEventDefinition } from '../../event/index.js';
 
 /** Wraps the global enhancers of one handler call, and records which of them made it fail. Errors pass unchanged. */
 export class GlobalEnhancerWatch {
@@ -39,7 +37,8 @@ export class GlobalEnhancerWatch {
   pipe(pipe: PipeTransform): PipeTransform {
     return {
       transform: (value: unknown, metadata) => {
-        if (pipe instanceof ValidationPipe && this.needsNoValidation(value)) return value;
+        // With `validateCustomDecorators` and `whitelist`, it would strip the context's fields.
+        if (pipe instanceof ValidationPipe && value === this.context) return value;
         return this.watching('pipe', pipe, async () => pipe.transform(value, metadata));
       },
     };
@@ -78,12 +77,6 @@ export class GlobalEnhancerWatch {
         );
       },
     };
-  }
-
-  /** The inbox has validated the event, and `whitelist` would silently remove its fields that have no rule. */
-  private needsNoValidation(value: unknown): boolean {
-    if (value === this.context || value instanceof EntityManager) return true;
-    return typeof value?.constructor === 'function' && findEventDefinition(value.constructor) !== undefined;
   }
 
   private async watching<T>(kind: string, enhancer: object, work: () => Promise<T>): Promise<T> {

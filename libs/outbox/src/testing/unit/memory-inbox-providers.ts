@@ -17,6 +17,7 @@ import {
   InboxService,
   InProcessContext,
   InProcessHandlers,
+  MAX_BODY_BYTES,
   type ResolvedInboxOptions,
   WebhookVerifier,
 } from '../../inbox/index.js';
@@ -33,6 +34,7 @@ export function memoryInboxProviders(
 ): Provider[] {
   const handlerTokens = dataSources.map((dataSource) => outboxToken(InboxHandlers, dataSource));
   return [
+    { provide: MAX_BODY_BYTES, useValue: options.maxBodyBytes },
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
       provide: InboxService,
