@@ -12,9 +12,6 @@ import { mayLackKafka } from '../support/kafka-cluster.js';
 
 const demo = new URL('../../apps/demo/dist/main.js', import.meta.url);
 
-/** `OUTBOX_TEST_DEMO=all npm test`: over each transport, which takes minutes. */
-const IS_TOLD_OVER_ALL = process.env.OUTBOX_TEST_DEMO === 'all';
-
 /** Second copies are dropped by these two; the others bring them, and the inbox drops them. */
 const OVER: readonly { transport: string; received: number; isSkipped: boolean }[] = [
   { transport: 'redis', received: 8, isSkipped: redis.mayLack },
@@ -78,7 +75,7 @@ describe('the demo', () => {
     expect(await leftBehind()).toEqual([]);
   }, 150_000);
 
-  for (const { transport, received, isSkipped } of IS_TOLD_OVER_ALL ? OVER : []) {
+  for (const { transport, received, isSkipped } of OVER) {
     it.skipIf(isSkipped)(
       `tells the story of the delivery over ${transport}: ${received} received, 5 distinct and 5 shipped`,
       async () => {
