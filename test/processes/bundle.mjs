@@ -17,5 +17,6 @@ await build({
   // The one that TypeORM takes is the one that a program changes which is to die.
   external: ['pg'],
   logLevel: 'silent', // of the packages that Nest does without
-  output: { dir },
+  // Otherwise a shared chunk can run before reflect-metadata.
+  output: { dir, strictExecutionOrder: true },
 });

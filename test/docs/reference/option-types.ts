@@ -1,6 +1,7 @@
 import { resolveOptions } from '../../../libs/outbox/src/config/index.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/index.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/ops/dashboard/resolve-dashboard-options.js';
+import { databaseTimeoutMs } from '../../../libs/outbox/src/transaction/database-timeout.js';
 import { ClientProxyTransport } from '../../../libs/outbox/src/transports/client-proxy/index.js';
 import { resolveHttpOptions } from '../../../libs/outbox/src/transports/http/http-transport-options.js';
 import { resolveKafkaOptions } from '../../../libs/outbox/src/transports/kafka/kafka-transport-options.js';
@@ -28,8 +29,13 @@ export interface OptionType {
 // The casts below take away types on purpose: the resolvers are asked with numbers that are wrong.
 const destination = { transport: new MemoryTransport() };
 const outbox = (written: Written) =>
-  resolveOptions({ destinations: { a: destination }, routes: [], ...written } as never);
-const inbox = (written: Written) => resolveInboxOptions({ allowUnsigned: true, ...written } as never);
+  withTimeout(resolveOptions({ destinations: { a: destination }, routes: [], ...written } as never));
+const inbox = (written: Written) => withTimeout(resolveInboxOptions({ allowUnsigned: true, ...written } as never));
+/** This default is applied per DataSource, after the options are resolved. */
+const withTimeout = <T extends { databaseTimeoutMs?: number }>(resolved: T): T => ({
+  ...resolved,
+  databaseTimeoutMs: resolved.databaseTimeoutMs ?? databaseTimeoutMs({ driver: {} } as never),
+});
 const client = { connect: async () => undefined, emit: () => undefined, send: () => undefined };
 const QUEUE_URL = 'https://sqs.eu-central-1.amazonaws.com/123456789012/orders';
 
