@@ -1,10 +1,12 @@
+import { setTimeout } from 'node:timers/promises';
 import { type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { rabbitmqSource } from '../../libs/outbox/src/inbox/broker/rabbitmq-source.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../brokers/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../integration/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
@@ -69,6 +71,30 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
   it('messages whose handler an interceptor skips are parked', async () => {
     const { parked } = await consume([], (service) => service.useGlobalInterceptors(skipHandlers));
     await expect.poll(parked, PATIENCE).toHaveLength(4);
+  });
+
+  it('a message that a guard has settled itself is not settled again, which would close the channel', async () => {
+    const requeue = vi.spyOn(rabbitmqSource, 'deliverAgain');
+    onTestFinished(() => requeue.mockRestore());
+    const channels = new Set();
+    let first: object | undefined;
+    const { effects } = await consume([], (service) =>
+      service.useGlobalGuards({
+        async canActivate(context) {
+          const rmq = context.switchToRpc().getContext();
+          channels.add(rmq.getChannelRef());
+          if (first === undefined) rmq.getChannelRef().nack(rmq.getMessage(), false, false);
+          first ??= rmq;
+          if (rmq === first) return false;
+          await vi.waitUntil(() => requeue.mock.calls.length > 0, PATIENCE);
+          await setTimeout(requeue.mock.calls[0]?.[1]); // fires after the inbox's timer of the same length
+          await rmq.getChannelRef().checkExchange('amq.topic');
+          return true;
+        },
+      }),
+    );
+    await expect.poll(effects, PATIENCE).toHaveLength(2);
+    expect(channels.size).toBe(1);
   });
 
   it('a message that a guard rejects once is processed later, through strict pipes and interceptors', async () => {

@@ -109,7 +109,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect([await effects(event), callsFor(event)]).toEqual([1, 4]);
   });
 
-  it('an event that is being processed elsewhere is held, and applied when it comes again', async () => {
+  it('an event that is being processed elsewhere is held, and applied without a redelivery', async () => {
     const event = order();
     const giveUp = await inSession(
       "insert into processed_events (consumer_name, event_id, event_type, content_digest) values ('shipping', $1, 'order.placed', '')",
@@ -118,7 +118,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     await publish(event);
     await consumer.waitForLine(new RegExp(`put off.*${event.envelope.id}`));
     await giveUp();
-    await consumer.waitForLine(new RegExp(`^called ${orderIdOf(event)} again`));
+    expect(await consumer.waitForLine(new RegExp(`^called ${orderIdOf(event)}`))).not.toContain('again');
     await expect.poll(() => effects(event), PATIENT).toBe(1);
     expect(await failureOf(event)).toBeUndefined();
   });

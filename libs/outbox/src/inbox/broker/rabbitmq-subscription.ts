@@ -3,11 +3,12 @@ import { describeError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import type { MessageHold } from './message-hold.js';
+import { type SettlingChannel, settleOnce } from './settle-once.js';
 
 const OUTAGE_POLL_MS = 250;
 
 /** The members of an amqplib channel that are used here. */
-interface Channel {
+interface Channel extends SettlingChannel {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
 }
@@ -32,6 +33,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
   health.watch(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
 
   server.setupChannel = async (channel, onReady) => {
+    settleOnce(channel);
     const connection = server.server?.connection;
     let isOpen = true;
     const reconnect = (reason: string): void => {
