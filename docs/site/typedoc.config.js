@@ -40,5 +40,5 @@ export default {
   customCss: './site.css',
   groupOrder: [...FOLDERS.map(titleOf), 'Project', 'Modules', '*'],
   navigation: { includeGroups: true, includeCategories: false, includeFolders: false, excludeReferences: true },
-  highlightLanguages: ['ts', 'js', 'sh', 'sql', 'json', 'yaml', 'http', 'text', 'ini'],
+  highlightLanguages: ['ts', 'js', 'sh', 'sql', 'json', 'yaml', 'http', 'text', 'ini', 'diff'],
 };
