@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { rabbitmq } from '../support/brokers.js';
 import { type ChildProgram, startChild } from '../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { installNest11, NEST_11 } from '../support/nest-11.js';
 import { openRabbitmqQueue, type RabbitmqQueue } from '../support/rabbitmq-queue.js';
+import { outgoingEvent, publishOne } from '../transports/transport-events.js';
 
 const CONSUMER = `${NEST_11}/dist/main.js`;
 const UNSAFE_SETTINGS = `${NEST_11}/dist/unsafe-settings.js`;

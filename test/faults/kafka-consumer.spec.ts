@@ -7,10 +7,10 @@ import { Inbox } from 'nestjs-transactional-outbox';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { concatMap } from 'rxjs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type InboxMicroservice, startInboxMicroservice } from '../brokers/inbox-service.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
+import { type InboxMicroservice, startInboxMicroservice } from '../inbox/brokers/inbox-service.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
 import { KafkaWire } from '../support/kafka-wire.js';
+import { outgoingEvent, publishOne } from '../transports/transport-events.js';
 
 const PATIENT = { timeout: 60_000 };
 const SESSION_TIMEOUT_MS = 4000;

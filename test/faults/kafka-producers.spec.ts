@@ -6,11 +6,11 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { KafkaTransport, type KafkaTransportOptions } from 'nestjs-transactional-outbox/kafka';
 import { platformaticProducer } from 'nestjs-transactional-outbox/kafka/platformatic';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { eventually } from '../support/eventually.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
 import { readTopic } from '../support/kafka-reader.js';
 import { KafkaWire } from '../support/kafka-wire.js';
+import { outgoingEvent, publishOne } from '../transports/transport-events.js';
 
 type Config = KafkaConfig & { brokers: string[] };
 type Open = (config: Config, topic: string) => Transport;

@@ -12,8 +12,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Faults, ShippingHandlers } from '../brokers/inbox-service.js';
-import { Shipment } from '../integration/inbox-app.js';
+import { Faults, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
+import { Shipment } from '../inbox/inbox-app.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { step } from '../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';

@@ -1,10 +1,10 @@
 import { trace } from '@opentelemetry/api';
 import { InboxService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { orderPlaced } from '../integration/inbox-app.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
+import { orderPlaced } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
 import { Telemetry } from '../support/telemetry.js';
+import { outgoingEvent, publishOne } from '../transports/transport-events.js';
 import { type HttpReceiver, openHttpReceiver, openRabbitmqReceiver, REFUSED_CENTS } from './scene.js';
 
 const shipping = { 'messaging.consumer.group.name': 'shipping' };

@@ -12,8 +12,8 @@ import {
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import type { EntityManager } from 'typeorm';
-import { startInboxMicroservice } from '../brokers/inbox-service.js';
-import { type InboxApp, OrderPlaced, SECRET, Shipment, startInboxApp } from '../integration/inbox-app.js';
+import { startInboxMicroservice } from '../inbox/brokers/inbox-service.js';
+import { type InboxApp, OrderPlaced, SECRET, Shipment, startInboxApp } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
 import { OrderNoted } from '../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';

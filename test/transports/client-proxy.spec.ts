@@ -15,10 +15,10 @@ import { findFreePort } from 'embedded-postgres-server';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { itKeepsTheContract } from './contract.js';
 import { Arrivals, structuredEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const arrivals = new Arrivals<HeldEvent>();
 

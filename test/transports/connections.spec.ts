@@ -6,12 +6,12 @@ import { connect as connectAmqp } from 'amqplib';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Transport } from '../../libs/outbox/src/transports/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { ACCOUNT, type BrokerChoice, transportOf } from '../processes/broker-choice.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
 import { startLocalFauxqs } from '../support/sqs-emulators.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 /** All connections, whatever they began with. */
 const ANY = /^/;

@@ -5,8 +5,8 @@ import {
   transportContract,
 } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import type { Transport } from '../../libs/outbox/src/transports/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 /** The parts of a TransportUnderTest that exist before the destination does. */
 export type DeclaredTransport = Omit<TransportUnderTest, 'take'>;

@@ -6,7 +6,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { describe, expect, it } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 /** A transport of an application whose inbox answers so, and how often it was asked. */
 function answeredWith(answer: () => Promise<'processed' | 'duplicate'>): {

@@ -23,7 +23,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OrderPaid, OrderPlaced, Shipment } from '../integration/inbox-app.js';
+import { OrderPaid, OrderPlaced, Shipment } from '../inbox/inbox-app.js';
 import { byHand } from '../support/by-hand.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 

@@ -4,7 +4,7 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { type KafkaProducer, KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { platformaticProducer } from 'nestjs-transactional-outbox/kafka/platformatic';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const idle: KafkaProducer = {
   connect: async () => undefined,

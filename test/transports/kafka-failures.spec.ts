@@ -8,8 +8,8 @@ import {
 } from 'kafkajs';
 import { type KafkaProducer, KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { describe, expect, it } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { createErrorFromCode, createRetry, errorCodes } from '../support/kafkajs-internals.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 type Batch = Parameters<KafkaProducer['sendBatch']>[0];
 

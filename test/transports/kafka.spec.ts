@@ -5,13 +5,13 @@ import { type KafkaMessage, logLevel } from 'kafkajs';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { installedServer } from '../support/installed-server.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
 import { followTopic } from '../support/kafka-reader.js';
 import { KafkaWire } from '../support/kafka-wire.js';
 import { itKeepsTheContract } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const TOPIC = 'outbox.event.order';
 const node22 = installedServer('node-22');

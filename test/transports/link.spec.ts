@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Link } from '../../libs/outbox/src/transports/link.js';
-import { outgoingEvent } from '../integration/transport-events.js';
+import { outgoingEvent } from './transport-events.js';
 
 const batch = [outgoingEvent(), outgoingEvent()];
 const never = (): Promise<never> => new Promise(() => undefined);

@@ -1,8 +1,8 @@
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { expect, it, onTestFinished } from 'vitest';
-import { closedAfterTest } from '../brokers/server-harness.js';
-import { outgoingEvent } from '../integration/transport-events.js';
+import { closedAfterTest } from '../inbox/brokers/server-harness.js';
 import { mayLackNatsServer, startNatsServer } from '../support/nats-server.js';
+import { outgoingEvent } from './transport-events.js';
 
 it.skipIf(mayLackNatsServer).each(['publish', 'subscribe'])(
   'NatsTransport spends no attempt while its user has no permission to %s',

@@ -5,11 +5,11 @@ import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeHeaderValue } from '../../libs/outbox/src/inbox/cloud-event/prefixed-attributes.js';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { nats } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const NOWHERE = 'nats://127.0.0.1:1';
 const MAX_MESSAGE_BYTES = 100_000;

@@ -1,9 +1,9 @@
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { outgoingEvent } from '../integration/transport-events.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { startOutboxQueue } from '../support/outbox-queue.js';
 import { mayLackRabbitmqServer, type RabbitmqServer, startRabbitmqServer } from '../support/rabbitmq-server.js';
+import { outgoingEvent } from './transport-events.js';
 
 const PATIENT = { timeout: 20_000 };
 

@@ -3,11 +3,11 @@ import { type Channel, type ChannelModel, type ConsumeMessage, connect } from 'a
 import { RabbitmqTransport, type RabbitmqTransportOptions } from 'nestjs-transactional-outbox/rabbitmq';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { rabbitmq } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { Arrivals, binaryEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
 

@@ -2,8 +2,7 @@ import { Cluster, Redis } from 'ioredis';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../brokers/server-harness.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
+import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../inbox/brokers/server-harness.js';
 import type { BrokerServer } from '../support/broker-server.js';
 import { startRedisCluster } from '../support/redis-cluster.js';
 import {
@@ -14,6 +13,7 @@ import {
   startRedisServer,
 } from '../support/redis-server.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const STREAM = 'outbox.event.order';
 const GROUP = { streams: [STREAM], group: 'shipping', takeOverAfterMs: 1000 };

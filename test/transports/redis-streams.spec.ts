@@ -3,11 +3,11 @@ import { Redis } from 'ioredis';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import type { BrokerServer } from '../support/broker-server.js';
 import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } from '../support/redis-server.js';
 import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { binaryEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const NOWHERE = 'redis://127.0.0.1:1';
 const open = new AbortController().signal;

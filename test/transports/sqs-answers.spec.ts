@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { SQSClient } from '@aws-sdk/client-sqs';
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { ACCOUNT } from '../processes/broker-choice.js';
 import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 interface Entry {
   readonly Id: string;

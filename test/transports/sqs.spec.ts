@@ -2,10 +2,10 @@ import { CreateQueueCommand, DeleteMessageBatchCommand, ReceiveMessageCommand, S
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import { outgoingEvent, publishOne } from '../integration/transport-events.js';
 import { SQS_EMULATORS, type SqsEmulator } from '../support/sqs-emulators.js';
 import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
 import { structuredEvent } from './held-events.js';
+import { outgoingEvent, publishOne } from './transport-events.js';
 
 const ACCOUNT = { region: 'eu-central-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
 

@@ -1,0 +1,103 @@
+import { Injectable, type ModuleMetadata } from '@nestjs/common';
+import { Test, type TestingModule } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import {
+  AggregateId,
+  InboxEvent,
+  InboxModule,
+  type InboxModuleOptions,
+  InboxTransaction,
+  OnOutboxEvent,
+  OutboxEvent,
+  OutboxModule,
+  type OutboxModuleOptions,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { EntityManager } from 'typeorm';
+import { afterEach, beforeEach } from 'vitest';
+import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+
+@OutboxEvent('item.sold', { aggregate: 'item' })
+export class ItemSold {
+  @AggregateId()
+  sku!: string;
+}
+
+@Injectable()
+export class Stock {
+  readonly seen: string[] = [];
+  work = async (): Promise<void> => undefined;
+
+  @OnOutboxEvent('stock', ItemSold)
+  async onSold(@InboxEvent(ItemSold) { sku }: ItemSold, @InboxTransaction() manager: EntityManager): Promise<void> {
+    await manager.query('select 1');
+    await this.work();
+    this.seen.push(sku);
+  }
+}
+
+@Injectable()
+export class Mail {
+  readonly seen: string[] = [];
+
+  @OnOutboxEvent('mail', ItemSold)
+  async onSold(@InboxEvent(ItemSold) { sku }: ItemSold): Promise<void> {
+    this.seen.push(sku);
+  }
+}
+
+export interface Setup extends ModuleMetadata {
+  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly inbox?: InboxModuleOptions;
+}
+
+/** Explicit in-process destinations for ItemSold. */
+export function routedTo(to: string[], settings: object = {}): OutboxModuleOptions {
+  return {
+    destinations: Object.fromEntries(
+      to.map((name) => [name, { transport: new InProcessTransport(), maxAttempts: 1, ...settings }]),
+    ),
+    routes: [{ events: [ItemSold], to }],
+  };
+}
+
+export async function sell(app: TestingModule, count = 1): Promise<void> {
+  const outbox = app.get(OutboxService);
+  await outbox.transaction(() =>
+    outbox.emit(Array.from({ length: count }, () => Object.assign(new ItemSold(), { sku: 'lamp' }))),
+  );
+}
+
+/** Gives each test a database, and closes the applications that it starts. */
+export function useApplications(): { start(setup: Setup): Promise<TestingModule>; readonly logs: string[] } {
+  let database: TestDatabase;
+  const apps: TestingModule[] = [];
+  const logs: string[] = [];
+  const log = (...parts: unknown[]): void => void logs.push(parts.join('\n'));
+  beforeEach(async () => {
+    logs.length = 0;
+    database = await createMigratedDatabase();
+  });
+  afterEach(async () => {
+    // close() repeats the error of a failed startup.
+    await Promise.allSettled(apps.splice(0).map((app) => app.close()));
+    await database.drop();
+  });
+  const start = async ({ outbox, inbox = {}, imports = [], ...metadata }: Setup): Promise<TestingModule> => {
+    const app = await Test.createTestingModule({
+      ...metadata,
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+        InboxModule.forRoot({ migrate: 'auto', ...inbox }),
+        OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...outbox }),
+        ...imports,
+      ],
+    })
+      .setLogger({ log, warn: log, error: log })
+      .compile();
+    apps.push(app);
+    return app.init();
+  };
+  return { start, logs };
+}
