@@ -5,6 +5,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * left to do; vitest's own memory of the last run does not survive an installation.
  */
 const LONGEST = [
+  'test/compat/',
+  'test/faults/kafka-under-load.spec.ts',
   'test/faults/kafka-under-load.spec.ts',
   'test/compat/',
   'test/e2e/bench.spec.ts',
@@ -16,6 +18,7 @@ const LONGEST = [
   'test/chaos/outage-server.spec.ts',
   'test/dashboard/dashboard-browser.spec.ts',
   'test/e2e/over-brokers/',
+  'test/faults/',
   'test/chaos/',
   'test/dispatch/dispatch-shutdown.spec.ts',
   'test/replay/operations-replay.spec.ts',
