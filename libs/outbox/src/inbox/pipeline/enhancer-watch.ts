@@ -39,6 +39,8 @@ export class EnhancerWatch implements CanActivate, NestInterceptor {
   private watchRequest(context: ExecutionContext): void {
     const method = context.getHandler();
     const response = context.switchToHttp().getResponse();
+    // Nest also reports "http" when another library calls a method without naming a context type.
+    if (typeof response !== 'object' || response === null) return;
     // A filter on the method itself was written for these events and may acknowledge them deliberately.
     if (!hasInboxInterceptor(method) || Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, method))
       allowAcknowledgement(response);
