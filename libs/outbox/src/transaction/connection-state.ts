@@ -4,6 +4,8 @@ import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-
 const READ_ONLY_TRANSACTION = '25006';
 /** Raised by the WAL functions on a standby. */
 const NOT_IN_PREREQUISITE_STATE = '55000';
+/** `idle_in_transaction_session_timeout` and `transaction_timeout`. */
+const TRANSACTION_TOO_LONG = /^25P0[34]$/;
 
 const states = new WeakMap<PgClient, ConnectionState>();
 const guarded = new WeakSet<QueryRunner>();
@@ -12,6 +14,7 @@ const guarded = new WeakSet<QueryRunner>();
 export class ConnectionState {
   isLost = false;
   isReadOnly = false;
+  hasTimedOut = false;
   /** Transaction status, for versions of node-postgres that do not expose it. */
   private status: string | undefined;
 
@@ -29,6 +32,7 @@ export class ConnectionState {
     });
     client.connection?.prependListener('errorMessage', ({ code }: { code?: string }) => {
       if (code === READ_ONLY_TRANSACTION || code === NOT_IN_PREREQUISITE_STATE) this.isReadOnly = true;
+      if (TRANSACTION_TOO_LONG.test(code ?? '')) this.hasTimedOut = true;
     });
   }
 
@@ -55,4 +59,10 @@ export function discardIfReadOnly(runner: QueryRunner, client: PgClient): void {
 export function hasLostConnection(runner: QueryRunner | undefined): boolean {
   const client = runner && clientOf(runner);
   return client !== undefined && states.get(client)?.isLost === true;
+}
+
+/** Like hasLostConnection, but false if the server ended a transaction for taking too long, which a retry may do again. */
+export function isLostToOutage(runner: QueryRunner | undefined): boolean {
+  const client = runner && clientOf(runner);
+  return client !== undefined && hasLostConnection(runner) && !ConnectionState.of(client).hasTimedOut;
 }

@@ -1,6 +1,6 @@
 export { outsideTransaction } from './ambient-frame.js';
 export { dataSourceOf } from './ambient-hooks.js';
-export { hasLostConnection } from './connection-state.js';
+export { isLostToOutage } from './connection-state.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 export type { PgResult } from './pg-client.js';

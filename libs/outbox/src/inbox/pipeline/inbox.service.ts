@@ -10,7 +10,7 @@ import { monotonicMs } from '../../runtime/index.js';
 import { isCanceled } from '../../store/db/index.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
-import { hasLostConnection, type TransactionContext } from '../../transaction/index.js';
+import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
 import type { ResolvedInboxOptions } from '../resolve-inbox-options.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
@@ -86,7 +86,7 @@ export class InboxService {
     } catch (error) {
       // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
       if (opened === undefined && !(error instanceof OutboxError)) throw this.unavailable(message, error);
-      throw hasLostConnection(opened?.queryRunner) ? this.unavailable(message, error) : error;
+      throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
     } finally {
       leave();
     }
@@ -101,7 +101,7 @@ export class InboxService {
     try {
       return await this.context.run((manager) => apply(manager, this.limits.waitMs), { joinable: outer });
     } catch (error) {
-      throw hasLostConnection(runner) ? this.unavailable(message, error) : error;
+      throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
     }
   }
 

@@ -11,8 +11,9 @@ import { recordProcessedEventSql } from './record-processed-event.sql.js';
 /**
  * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
  * system error. 08P01 is excluded: a statement with the wrong number of parameters raises it every time.
+ * So is 53400, for a statement that exceeds `temp_file_limit`.
  */
-const TRANSIENT = /^(40001|40P01|55P03|25006|080..|53...|57P0.|58...)$/;
+const TRANSIENT = /^(40001|40P01|55P03|25006|080..|53[0-3]..|57P0.|58...)$/;
 
 interface ProcessedRow {
   readonly content_digest: Buffer;
