@@ -10,6 +10,7 @@ import type { InboxService } from './inbox.service.js';
 import type { InboxResult } from './inbox-message.js';
 import type { Refusal } from './refusal.js';
 import { reportRefusal } from './report-refusal.js';
+import { saveInput } from './save-input.js';
 
 /** What the handler of a delivery can ask for; there only while it runs. */
 interface RunningHandler {
@@ -59,6 +60,7 @@ export class PassingDelivery implements Admitted {
 export class Delivery implements Admitted {
   private running: RunningHandler | undefined;
   private handlerError: unknown;
+  private restoreInput: (() => void) | undefined;
 
   constructor(
     readonly event: ReceivedEvent,
@@ -77,9 +79,11 @@ export class Delivery implements Admitted {
     const { consumer, keepResult } = this.handler;
     let result: InboxResult<unknown>;
     try {
-      result = await this.service.process({ consumer, event: this.event, keepResult }, (manager) =>
-        this.run(manager, callHandler),
-      );
+      this.restoreInput?.();
+      result = await this.service.process({ consumer, event: this.event, keepResult }, (manager) => {
+        if (this.protocol.repeat !== undefined) this.restoreInput = saveInput(context, this.event);
+        return this.run(manager, callHandler);
+      });
     } catch (error) {
       reportRefusal(error, this.handler, this.event);
       const isFromHandler = error === this.handlerError;
