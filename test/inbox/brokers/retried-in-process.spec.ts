@@ -75,6 +75,12 @@ describe.skipIf(redis.mayLack)('a database error in a broker handler', () => {
     await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);
   });
 
+  it('parks a message whose error only looks like an SQLSTATE', async () => {
+    handle = () => Promise.reject(new Error('payment failed', { cause: { code: '58001' } }));
+    await publish();
+    await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);
+  });
+
   it('parks a message whose handler exceeds temp_file_limit', async () => {
     handle = (manager) => manager.query('do $$ begin raise configuration_limit_exceeded; end $$');
     await publish();
