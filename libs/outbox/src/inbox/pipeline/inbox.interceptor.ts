@@ -4,7 +4,7 @@ import { INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
 import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
 import { rememberMethod } from '../discovery/handler-identity.js';
 import { findDelivery } from './delivery.js';
-import { takeFallback } from './stopped-messages.js';
+import { noteArrival } from './stopped-messages.js';
 
 /**
  * Runs the handler of a message that the guard let in inside the transaction that records it; the answer leaves after
@@ -26,8 +26,9 @@ export class InboxInterceptor implements NestInterceptor {
     };
     // A request over a broker is answered with every value; the last of them is the one that is kept.
     return defer(() => {
-      takeFallback(context, context.getHandler());
-      return delivery.apply(context, callHandler);
+      const decision = delivery.apply(context, callHandler);
+      noteArrival(context, decision);
+      return decision;
     }).pipe(mergeMap((answer) => (context.getType() === 'rpc' && values.length > 1 ? from(values) : of(answer))));
   }
 }

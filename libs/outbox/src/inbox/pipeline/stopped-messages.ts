@@ -17,6 +17,23 @@ export function expectArrival(context: ExecutionContext, fallback: Fallback): vo
   FALLBACKS.set(message, known.set(methodOf(context.getHandler()), fallback));
 }
 
+/**
+ * The inbox settles the message from here on. If an outer interceptor ends the call early, as a timeout does, the server
+ * must wait for that decision instead of acknowledging or redelivering the message itself.
+ */
+export function noteArrival(context: ExecutionContext, decision: Promise<unknown>): void {
+  if (takeFallback(context, context.getHandler()) === undefined) return;
+  expectArrival(context, async (cause) => {
+    const answer = await decision;
+    if (typeof cause !== 'string') logOuterError(context.getHandler().name, cause);
+    return answer;
+  });
+}
+
+function logOuterError(handler: string, error: unknown): void {
+  new Logger('Inbox').error(logLine('error outside the handler', { handler, error: describeError(error) }));
+}
+
 /** Only the first caller receives the fallback, and becomes responsible for settling the message. */
 export function takeFallback(host: ArgumentsHost, handler: object): Fallback | undefined {
   const known = FALLBACKS.get(host.getArgByIndex<object>(1));
@@ -43,9 +60,7 @@ class StoppedMessageFilter implements ExceptionFilter {
     // golevelup expects a promise, and requeues the message when it rejects.
     if (host.getType() !== 'rpc') return settled ?? Promise.reject(error);
     if (settled !== undefined) return from(settled);
-    new Logger('Inbox').error(
-      logLine('error outside the handler', { handler: this.where, error: describeError(error) }),
-    );
+    logOuterError(this.where, error);
     return throwError(() => error);
   }
 }
