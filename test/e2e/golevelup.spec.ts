@@ -29,7 +29,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     queue = await openRabbitmqQueue({ deadLetterExchange: deadLetters.name });
     transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name });
     consumer = await consume();
-  }, 180_000);
+  }, 900_000);
 
   afterAll(async () => {
     await transport.close();

@@ -145,7 +145,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
   });
 
   describe('on Nest 11 as CommonJS', () => {
-    beforeAll(() => installNest11(), 180_000);
+    beforeAll(() => installNest11(), 900_000);
 
     it('is installed as it is packed', () => {
       const installed = join(NEST_11, 'node_modules', library.name);

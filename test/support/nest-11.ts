@@ -19,7 +19,7 @@ export async function installNest11(): Promise<void> {
     await turn.query(`select pg_advisory_lock(hashtext('test/nest-11'))`);
     const wanted = await fingerprint();
     if (readFound() === wanted) return;
-    await npm('--prefix', NEST_11, 'ci', '--no-audit', '--no-fund', '--loglevel=error');
+    await npm('--prefix', NEST_11, 'ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error');
     await npm('--prefix', NEST_11, 'run', '--silent', 'build');
     writeFileSync(MADE_OF, wanted);
   } finally {
