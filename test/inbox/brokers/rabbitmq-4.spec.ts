@@ -120,6 +120,8 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
       [{ pattern: null, data: 1 }],
       [{ pattern: 'striped', size: 'XL' }],
       [null],
+      [{ paid: true }, { 'x-customer': 'A' }],
+      [{ paid: true }, { 'x-customer': 'B' }],
       [{ specversion: '1.0', id: 'e6', source: '/s', type: ' ' }],
       [PAYLOAD, { id: 'e7' }],
       [PAYLOAD, { id: 'e8', eventType: '' }],

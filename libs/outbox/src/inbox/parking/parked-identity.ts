@@ -5,19 +5,19 @@ import type { RawMessage } from '../../store/inbox/index.js';
 /** The length of the `message_id` and `event_type` columns. */
 const MAX_CHARACTERS = 255;
 
-/** Headers that identify an event. Brokers add others, such as a delivery count, between redeliveries. */
-const IDENTIFYING_HEADER = /^(ce[-_]|cloudEvents[_:]|(id|type|eventType)$)/;
+/** Headers that RabbitMQ changes between deliveries of one message. */
+const DELIVERY_HEADER = /^x-(delivery-count|acquired-count|death|(first|last)-death-.*)$/;
 
 /** The text, if the columns for an id and a type can hold it unchanged. */
 export function storableName(text: string | undefined): string | undefined {
   return text && text.length <= MAX_CHARACTERS && storableText(text) === text ? text : undefined;
 }
 
-/** An id derived from the content, so that a redelivery is parked once and different messages stay apart. */
-export function contentId({ body, headers }: RawMessage): string {
-  const hash = createHash('sha256').update(body);
+/** An id derived from the content and its source, so that a redelivery is parked once and different messages stay apart. */
+export function contentId({ body, headers, source }: RawMessage): string {
+  const hash = createHash('sha256').update(body).update(source);
   for (const name of Object.keys(headers).sort()) {
-    if (IDENTIFYING_HEADER.test(name)) hash.update(JSON.stringify([name, headers[name]]));
+    if (!DELIVERY_HEADER.test(name)) hash.update(JSON.stringify([name, headers[name]]));
   }
   return `sha256:${hash.digest('hex')}`;
 }

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
+import { describeError, InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
@@ -13,6 +13,7 @@ export function reportRefusal(error: unknown, handler: GuardedHandler, event?: R
   } else if (error instanceof InboxRefusedError) {
     logger.warn(logLine('message refused', { ...fields, status: error.status, reason: error.message }));
   } else if (error instanceof InboxUnavailableError) {
-    logger.warn(logLine('message put off', { ...fields, reason: error.message }));
+    const reason = error.cause === undefined ? error.message : describeError(error.cause);
+    logger.warn(logLine('message put off', { ...fields, reason }));
   }
 }
