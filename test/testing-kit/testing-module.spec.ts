@@ -104,6 +104,14 @@ describe('OutboxTestingModule', () => {
     expect(outbox.events).toMatchObject([{ payload: { seats: 1 } }, { payload: { seats: 2 } }]);
   });
 
+  it('delivers a recorded event under its own id', async () => {
+    const { module, outbox } = await compile();
+    await outbox.emit(booked(2));
+    const [recorded = {}] = outbox.events;
+    expect(await module.get(TestListeners).deliver(recorded)).toEqual({ upgrades: 'processed' });
+    expect(await module.get(TestListeners).deliver(recorded)).toEqual({ upgrades: 'duplicate' });
+  });
+
   it('serves a guarded route, with validation and deduplication', async () => {
     const { module, outbox } = await compile();
     const app = module.createNestApplication();

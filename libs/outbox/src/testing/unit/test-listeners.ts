@@ -1,6 +1,7 @@
 import type { EmitOptions } from '../../emit/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import type { InProcessHandlers } from '../../inbox/index.js';
+import type { EmittedEvent } from '../../store/testing/index.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 
 /** Delivers events to the `@OnOutboxEvent` methods of a module that imports OutboxTestingModule. */
@@ -14,7 +15,8 @@ export class TestListeners {
   /**
    * Serializes an event and calls each of its listeners in turn, with guards, interceptors, pipes and deduplication.
    *
-   * @param options `id` is the event id, by default a new one.
+   * @param event an instance of an event class, or an entry of `RecordingOutbox.events`.
+   * @param options `id` is the event id, by default the recorded or a new one.
    * @returns the outcome for each consumer.
    * @throws the first error of a listener; ConfigurationError if the event has no listener.
    */
@@ -23,9 +25,9 @@ export class TestListeners {
     options: EmitOptions & { readonly id?: string } = {},
   ): Promise<Record<string, 'processed' | 'duplicate'>> {
     const sender = new RecordingOutbox(this.options);
-    await sender.emit([event], options);
+    const recorded = isRecorded(event) ? [event] : await sender.emit([event], options).then(() => sender.events);
     const outcomes: Record<string, 'processed' | 'duplicate'> = {};
-    for (const { destinations: _destinations, ...envelope } of sender.events) {
+    for (const { destinations: _destinations, ...envelope } of recorded) {
       const received = { ...envelope, id: options.id ?? envelope.id, source: '/nestjs-transactional-outbox' };
       for (const { inbox, consumer } of this.listenersOf(envelope.type))
         outcomes[consumer] = await inbox.handle(consumer, received);
@@ -42,4 +44,8 @@ export class TestListeners {
       `No @OnOutboxEvent method takes "${type}". Add the listener to the providers of the testing module.`,
     );
   }
+}
+
+function isRecorded(event: object): event is EmittedEvent {
+  return event.constructor === Object && 'payload' in event && 'destinations' in event;
 }
