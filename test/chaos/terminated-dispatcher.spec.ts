@@ -83,7 +83,7 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
     answer(OK);
     await queue.expireLeases();
     await queue.makeDue();
-    const successor = await startDispatcherProcess(queue.database, receiver, { CONCURRENCY: 4 });
+    const successor = await startDispatcherProcess(queue.database, receiver, { CONCURRENCY: 4, LEASE_MS: 60_000 });
     await eventually(async () => expect(await queue.deliveries()).toEqual([]));
     expect(receivedIds(receiver).slice(2).toSorted()).toEqual(emitted.toSorted());
     await successor.kill('SIGTERM');
