@@ -66,7 +66,13 @@ it('an application whose instances are all proxies emits in its transactions, an
   const port = await findFreePort();
   @Module({
     imports: [
-      TypeOrmModule.forRoot({ type: 'postgres', url: database.url, entities: [Order], synchronize: true }),
+      TypeOrmModule.forRoot({
+        type: 'postgres',
+        url: database.url,
+        retryAttempts: 0,
+        entities: [Order],
+        synchronize: true,
+      }),
       TypeOrmModule.forFeature([Order]),
       OutboxModule.forRoot({
         destinations: {

@@ -100,7 +100,13 @@ describe('InProcessTransport', () => {
   const start = async (options: Partial<OutboxModuleOptions> = {}, withInbox = true): Promise<void> => {
     module = await Test.createTestingModule({
       imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, entities: [Shipment], synchronize: true }),
+        TypeOrmModule.forRoot({
+          type: 'postgres',
+          url: database.url,
+          retryAttempts: 0,
+          entities: [Shipment],
+          synchronize: true,
+        }),
         ...(withInbox ? [InboxModule.forRoot({ migrate: 'auto' })] : []),
         OutboxModule.forRoot({
           destinations: {

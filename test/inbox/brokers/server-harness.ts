@@ -48,5 +48,7 @@ export function captureLog(): () => string {
   onTestFinished(() => {
     for (const spy of spies) spy.mockRestore();
   });
-  return () => spies.flatMap((spy) => spy.mock.calls).join('\n');
+  // Files share a process, and TypeORM can still be connecting for an application whose startup failed in an earlier one.
+  const isOurs = ([line]: unknown[]) => !String(line).startsWith('Unable to connect to the database');
+  return () => spies.flatMap((spy) => spy.mock.calls.filter(isOurs)).join('\n');
 }

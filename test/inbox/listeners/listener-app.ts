@@ -88,7 +88,7 @@ export function useApplications(): { start(setup: Setup): Promise<TestingModule>
     const app = await Test.createTestingModule({
       ...metadata,
       imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }),
         InboxModule.forRoot({ migrate: 'auto', ...inbox }),
         OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...outbox }),
         ...imports,
