@@ -1,3 +1,4 @@
+import { outboxMigrations } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { type CliResult, INBOX_CONFIG, ORDERS_CONFIG, outbox, outboxHere } from './outbox-cli.js';
@@ -24,7 +25,10 @@ describe('the program outbox', { timeout: 120_000 }, () => {
     expect((await run(ORDERS_CONFIG, ['migrate'])).code).toBe(2);
     expect(await tables()).toBe(0);
     const done = await run(ORDERS_CONFIG, ['migrate', '--yes']);
-    expect(done).toMatchObject({ code: 0, out: 'The outbox tables went from version 0 to 3.\n' });
+    expect(done).toMatchObject({
+      code: 0,
+      out: `The outbox tables went from version 0 to ${outboxMigrations().length}.\n`,
+    });
     expect((await run(ORDERS_CONFIG, ['migrate', '--yes'])).out).toBe('The tables are up to date.\n');
     expect((await run(ORDERS_CONFIG, ['status'])).code).toBe(0);
   });

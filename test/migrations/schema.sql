@@ -115,6 +115,36 @@ create table outbox_event (
 CREATE INDEX outbox_event_created_at ON outbox_event USING brin (created_at);
 CREATE INDEX outbox_event_wal_xid ON outbox_event USING brin ((wal_xid::text::bigint)) WITH (autosummarize='on');
 
+create table outbox_event_dedupe (
+  digest bytea not null,
+  event_ids uuid[] not null,
+  expires_at timestamp with time zone not null,
+  PRIMARY KEY (digest)
+) with (autovacuum_vacuum_scale_factor=0.02);
+CREATE INDEX outbox_event_dedupe_expiry ON outbox_event_dedupe USING btree (expires_at);
+
+create table outbox_event_scheduled (
+  id uuid not null,
+  due_at timestamp with time zone not null,
+  place bigint not null generated always as identity,
+  cancel_key character varying(255),
+  dedupe_digest bytea,
+  aggregatetype character varying(255) not null,
+  aggregateid character varying(255) not null,
+  type character varying(255) not null,
+  payload jsonb not null,
+  payload_bytes integer not null,
+  headers jsonb not null,
+  version integer not null,
+  ordering_key bigint,
+  destinations text[] not null,
+  created_at timestamp with time zone not null default clock_timestamp(),
+  PRIMARY KEY (id)
+) with (autovacuum_vacuum_scale_factor=0.02);
+CREATE INDEX outbox_event_scheduled_due ON outbox_event_scheduled USING btree (due_at, place);
+CREATE INDEX outbox_event_scheduled_key ON outbox_event_scheduled USING btree (cancel_key) WHERE cancel_key IS NOT NULL;
+CREATE INDEX outbox_event_scheduled_ord ON outbox_event_scheduled USING btree (ordering_key, due_at, place) WHERE ordering_key IS NOT NULL;
+
 create view outbox_event_status as
  SELECT e.id AS event_id,
     e.type,

@@ -16,6 +16,10 @@ export interface OutboxNames {
   readonly relay: string;
   /** Sequence whose value says how events get into the queue: 1 `poll`, 2 `wal`, 3 `wal-only`. */
   readonly relayMode: string;
+  /** Events that enter the log when they are due. */
+  readonly scheduled: string;
+  /** Dedupe keys of recent emits. */
+  readonly dedupe: string;
   /** Sequence of the fencing tokens. */
   readonly token: string;
   /** View for people: a line for each event and destination. */
@@ -54,6 +58,8 @@ export function outboxNames(schema: string, tables: Required<OutboxTableOptions>
     operation: qualified(`${tables.delivery}_operation`),
     relay: qualified(`${tables.delivery}_relay`),
     relayMode: qualified(`${tables.delivery}_relay_mode`),
+    scheduled: qualified(`${tables.event}_scheduled`),
+    dedupe: qualified(`${tables.event}_dedupe`),
     token: qualified(`${tables.delivery}_token`),
     status: qualified(`${tables.event}_status`),
     version: qualified(VERSION_TABLE),

@@ -4,6 +4,7 @@ import { componentKey } from './component-key.js';
 import { eventLogAndDeliveryQueue } from './outbox-0001-event-log-and-delivery-queue.js';
 import { operations } from './outbox-0002-operations.js';
 import { relay } from './outbox-0003-relay.js';
+import { scheduledEventsAndDedupeKeys } from './outbox-0004-scheduled-events-and-dedupe-keys.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
@@ -21,6 +22,6 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [eventLogAndDeliveryQueue(names), operations(names), relay(names)],
+    steps: [eventLogAndDeliveryQueue(names), operations(names), relay(names), scheduledEventsAndDedupeKeys(names)],
   };
 }
