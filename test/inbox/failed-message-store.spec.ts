@@ -54,6 +54,14 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.list({}, 10)).toEqual([]);
   });
 
+  it('age from their first deferral, which is not counted', async () => {
+    expect(await store.defer(FAILURE)).toBeLessThan(60_000);
+    await expect.poll(() => store.defer(FAILURE)).toBeGreaterThan(100);
+    expect(await store.countOf(dataSource.manager, FAILURE)).toBe(0);
+    await store.count(FAILURE);
+    expect(await store.countOf(dataSource.manager, FAILURE)).toBe(1);
+  });
+
   it('are kept as they came when they are parked, with the count of their failures', async () => {
     await store.count(FAILURE);
     await store.count(FAILURE);

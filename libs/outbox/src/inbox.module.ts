@@ -9,13 +9,12 @@ import {
   ModulesContainer,
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
+import { brokerProviders } from './broker-providers.js';
 import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
 import { EVENT_HANDLERS } from './event/index.js';
 import {
   BrokerProtocol,
-  ConsumerHealth,
   EnhancerWatch,
-  FailedMessages,
   GolevelupProtocol,
   HandlerCaller,
   HttpProtocol,
@@ -30,44 +29,18 @@ import {
   InboxRetentionService,
   InboxService,
   InProcessHandlers,
-  inProcessSource,
-  kafkaSource,
   MAX_BODY_BYTES,
-  MessageHold,
-  natsSource,
   ParkedMessageService,
-  parkedSource,
   type ResolvedInboxOptions,
-  rabbitmqSource,
-  redisSource,
   resolveInboxOptions,
-  ServerSupervisor,
-  settlingSource,
-  tcpSource,
   WebhookVerifier,
 } from './inbox/index.js';
 import { InboxStarter } from './inbox-starter.js';
-import { systemRandom } from './runtime/index.js';
+import { DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
 import { applicationPoolSize } from './store/db/index.js';
 import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
 import { TransactionContext } from './transaction/index.js';
-
-/** Providers that stay inside the module; each dynamic module has its own. */
-const OPTIONS = Symbol('InboxModule:options');
-const DATA_SOURCE = Symbol('InboxModule:data-source');
-const DATABASE = Symbol('InboxModule:database');
-
-const SOURCES = [
-  inProcessSource,
-  settlingSource,
-  rabbitmqSource,
-  kafkaSource,
-  natsSource,
-  redisSource,
-  tcpSource,
-  parkedSource,
-];
 
 /** What a class given as `useClass` or `useExisting` has to implement. */
 export interface InboxOptionsFactory {
@@ -186,28 +159,18 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         inbox: InboxService,
         host: HttpAdapterHost,
         options: ResolvedInboxOptions,
-        failures: FailedMessages,
-        health: ConsumerHealth,
-        hold: MessageHold,
+        broker: BrokerProtocol,
+        golevelup: GolevelupProtocol,
         telemetry: InboxTelemetry,
       ) => {
         const protocols = new Map<string, InboundProtocol>([
           ['http', new HttpProtocol(host, new WebhookVerifier(options), options)],
-          ['rpc', new BrokerProtocol(SOURCES, failures, health, hold)],
-          ['rmq', new GolevelupProtocol(failures, health, hold)],
+          ['rpc', broker],
+          ['rmq', golevelup],
         ]);
         return new InboxEntrance(handlers, inbox, protocols, telemetry);
       },
-      inject: [
-        InboxHandlers,
-        service,
-        HttpAdapterHost,
-        OPTIONS,
-        FailedMessages,
-        ConsumerHealth,
-        MessageHold,
-        InboxTelemetry,
-      ],
+      inject: [InboxHandlers, service, HttpAdapterHost, OPTIONS, BrokerProtocol, GolevelupProtocol, InboxTelemetry],
     },
     {
       provide: HandlerCaller,
@@ -233,51 +196,6 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       useFactory: ({ failed }: InboxDatabase, handlers: InboxHandlers, caller: HandlerCaller) =>
         new ParkedMessageService(failed, handlers, caller),
       inject: [DATABASE, InboxHandlers, HandlerCaller],
-    },
-  ];
-}
-
-function brokerProviders(dataSource: InjectionToken): Provider[] {
-  return [
-    {
-      provide: ConsumerHealth,
-      useFactory: ({ stalledAfterMs }: ResolvedInboxOptions, telemetry: InboxTelemetry) => {
-        const health = new ConsumerHealth(stalledAfterMs);
-        telemetry.observeIgnored(() => health.ignored);
-        return health;
-      },
-      inject: [OPTIONS, InboxTelemetry],
-    },
-    {
-      provide: outboxToken(InboxHealthService, dataSource),
-      useFactory: (health: ConsumerHealth) => new InboxHealthService(health),
-      inject: [ConsumerHealth],
-    },
-    { provide: MessageHold, useFactory: (health: ConsumerHealth) => new MessageHold(health), inject: [ConsumerHealth] },
-    {
-      provide: FailedMessages,
-      useFactory: (
-        { failed }: InboxDatabase,
-        options: ResolvedInboxOptions,
-        telemetry: InboxTelemetry,
-        health: ConsumerHealth,
-      ) => new FailedMessages(failed, options, systemRandom, telemetry, health),
-      inject: [DATABASE, OPTIONS, InboxTelemetry, ConsumerHealth],
-    },
-    {
-      provide: ServerSupervisor,
-      useFactory: async (
-        failures: FailedMessages,
-        health: ConsumerHealth,
-        hold: MessageHold,
-        modules: ModulesContainer,
-        handlers: InboxHandlers,
-      ) => {
-        const supervisor = new ServerSupervisor(failures, health, hold);
-        await supervisor.attach(modules, handlers);
-        return supervisor;
-      },
-      inject: [FailedMessages, ConsumerHealth, MessageHold, ModulesContainer, InboxHandlers],
     },
   ];
 }

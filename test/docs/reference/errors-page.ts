@@ -57,9 +57,9 @@ function readError(api: PublicApi, declaration: ts.ClassDeclaration): Documented
 /** What the class hands to `super()`: a code always, and `retryable` as `true`, or as its constructor is told. */
 function readDetails(declaration: ts.ClassDeclaration): Pick<DocumentedError, 'code' | 'retryable'> {
   const text = declaration.getText();
-  const code = /\bcode: '([A-Z_]+)'/.exec(text)?.[1];
+  const code = /\bcode(?::| =) '([A-Z_]+)'/.exec(text)?.[1];
   if (code === undefined) throw new Error(`${declaration.name?.text} has no code of its own`);
-  if (/\bretryable: true\b/.test(text)) return { code, retryable: 'yes' };
+  if (/\bretryable(?::| =) true\b/.test(text)) return { code, retryable: 'yes' };
   return { code, retryable: /\bretryable: boolean\b/.test(text) ? 'sometimes' : 'no' };
 }
 

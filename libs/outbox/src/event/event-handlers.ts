@@ -3,6 +3,14 @@ import type { ReceivedEvent } from './received-event.js';
 /** Under which an application provides its EventHandlers. Shared by all copies of this package. */
 export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');
 
+/** One call of a handler, as `@InboxAttempt()` provides it. */
+export interface HandlerAttempt {
+  /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */
+  readonly number: number | undefined;
+  /** Aborts when the sender stops waiting or the consumer closes. */
+  readonly signal: AbortSignal;
+}
+
 /** Limits the handlers that run at once. Both methods return a function that frees the slot. */
 export interface HandlerSlots {
   /** Waits for a free slot; undefined if the signal aborts first. */
@@ -21,5 +29,5 @@ export interface EventHandlers {
   typesOf(consumer: string): ReadonlySet<string> | undefined;
 
   /** Processes an event once. Rejects with what kept it from being processed; nothing is recorded then. */
-  handle(consumer: string, event: ReceivedEvent): Promise<'processed' | 'duplicate'>;
+  handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'>;
 }

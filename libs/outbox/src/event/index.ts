@@ -9,7 +9,7 @@ export {
   type OnDead,
   requireEventDefinition,
 } from './event-definition.js';
-export { EVENT_HANDLERS, type EventHandlers, type HandlerSlots } from './event-handlers.js';
+export { EVENT_HANDLERS, type EventHandlers, type HandlerAttempt, type HandlerSlots } from './event-handlers.js';
 export { newEventId } from './event-id.js';
 export { orderingKey } from './ordering-key.js';
 export { AggregateId, OutboxEvent, type OutboxEventOptions } from './outbox-event.decorator.js';

@@ -44,6 +44,8 @@ export interface InboxModuleOptions {
   readonly redeliveryBaseMs?: number;
   /** Longest such wait in ms; default 60,000. The real wait is a random part of it. */
   readonly redeliveryCapMs?: number;
+  /** How long RetryLaterError can defer a broker message until it is parked. Keep it below the broker's retention; default 86,400,000 ms. */
+  readonly maxDeferAgeMs?: number;
   /** Milliseconds after which a running broker handler is logged and reported to health checks; default 300,000. */
   readonly stalledAfterMs?: number;
   /** What a sender is told to wait when an event cannot be processed now (`Retry-After`); default 5. */

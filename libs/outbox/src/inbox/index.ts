@@ -20,7 +20,7 @@ export { OnOutboxEvent } from './in-process/on-outbox-event.decorator.js';
 export { InboxBacklogService } from './inbox-backlog.service.js';
 export { type InboxHealth, InboxHealthService } from './inbox-health.service.js';
 export type { InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
-export { InboxEnvelope, InboxEvent, InboxTransaction } from './parameter.decorators.js';
+export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './parameter.decorators.js';
 export { FailedMessages } from './parking/failed-messages.js';
 export { HandlerCaller } from './parking/handler-caller.js';
 export { ParkedMessageService, type RedriveResult } from './parking/parked-message.service.js';

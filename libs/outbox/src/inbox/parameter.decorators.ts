@@ -15,6 +15,10 @@ const EnvelopeParameter = createParamDecorator(
   (_: unknown, context: ExecutionContext) => requireDelivery(context).event,
 );
 
+const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
+  requireDelivery(context).requireAttempt(context),
+);
+
 const TransactionParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
   requireDelivery(context).requireManager(),
 );
@@ -40,6 +44,11 @@ export function InboxEvent(first: EventClass, ...others: EventClass[]): Paramete
 /** The whole message as a ReceivedEvent: id, type, source, payload, headers, aggregate. */
 export function InboxEnvelope(): ParameterDecorator {
   return parameter('@InboxEnvelope', EnvelopeParameter());
+}
+
+/** The attempt number and an abort signal, as a HandlerAttempt. */
+export function InboxAttempt(): ParameterDecorator {
+  return parameter('@InboxAttempt', AttemptParameter());
 }
 
 /** The EntityManager of the transaction in which the event is recorded and the handler runs. */

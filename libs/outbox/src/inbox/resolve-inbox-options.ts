@@ -18,6 +18,7 @@ export interface ResolvedInboxOptions {
   readonly parkAfter: number;
   readonly redeliveryBaseMs: number;
   readonly redeliveryCapMs: number;
+  readonly maxDeferAgeMs: number;
   readonly stalledAfterMs: number;
   readonly retryAfterSeconds: number;
   readonly dedupeWindowMs: number;
@@ -63,6 +64,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     parkAfter: number(options, 'parkAfter', 10, 1, 1000),
     redeliveryBaseMs: number(options, 'redeliveryBaseMs', 1000, 1, HOUR_SECONDS * 1000),
     redeliveryCapMs: number(options, 'redeliveryCapMs', 60_000, 1, 24 * HOUR_SECONDS * 1000),
+    maxDeferAgeMs: number(options, 'maxDeferAgeMs', 24 * HOUR_SECONDS * 1000, 1, 365 * 24 * HOUR_SECONDS * 1000),
     stalledAfterMs: number(options, 'stalledAfterMs', 300_000, 1, 24 * HOUR_SECONDS * 1000),
     retryAfterSeconds: number(options, 'retryAfterSeconds', 5, 1, 24 * HOUR_SECONDS),
     ...resolveDedupeWindow(options),
@@ -140,6 +142,7 @@ type NumberKey =
   | 'parkAfter'
   | 'redeliveryBaseMs'
   | 'redeliveryCapMs'
+  | 'maxDeferAgeMs'
   | 'stalledAfterMs'
   | 'retryAfterSeconds'
   | 'dedupeWindowMs'

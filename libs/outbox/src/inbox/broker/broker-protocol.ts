@@ -1,17 +1,20 @@
 import { type ExecutionContext, Logger } from '@nestjs/common';
 import { ConfigurationError, describeError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
-import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
 import type { ConsumerHealth } from './consumer-health.js';
-import { type MessageHold, TRY_AGAIN } from './message-hold.js';
+import { type MessageHold, TryAgain } from './message-hold.js';
 import type { MessageSource } from './message-source.js';
 import { readMessage } from './read-message.js';
-import { closeRequest } from './request-replies.js';
+import { closeRequest, noteRequestError } from './request-replies.js';
+
+/** The longest redelivery delay of a message that a closing process leaves to another one. */
+const HANDOVER_MS = 5000;
 
 /** A message that several handlers take is settled when the last of them has decided. */
 interface Settling {
@@ -45,6 +48,14 @@ export class BrokerProtocol implements InboundProtocol {
     return source.event?.(message) ?? readMessage(source.raw(message, rpc.getData()));
   }
 
+  async attempt(context: ExecutionContext, call: HandlerCall): Promise<HandlerAttempt> {
+    const message = context.switchToRpc().getContext<object>();
+    const source = this.sourceOf(message);
+    if (source.attempt !== undefined) return source.attempt(message);
+    const number = call.handler.answersRequests ? undefined : await this.failures.attemptNumber(call);
+    return { number, signal: this.held.signalOf(source, message) };
+  }
+
   repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
     return this.held.repeat(handler, attempt);
   }
@@ -71,6 +82,7 @@ export class BrokerProtocol implements InboundProtocol {
   async refuse(context: ExecutionContext, refusal: Refusal): Promise<unknown> {
     const { error, handler } = refusal;
     if (handler.answersRequests) {
+      noteRequestError(context.switchToRpc().getContext(), error);
       await this.decide(context, handler, undefined);
       throw error;
     }
@@ -78,10 +90,15 @@ export class BrokerProtocol implements InboundProtocol {
     const message = rpc.getContext<object>();
     const source = this.sourceOf(message);
     const verdict = await this.failures.decide(refusal, source.raw(message, rpc.getData()), source.redelivers);
-    const isHeld = verdict.kind === 'again' && source.holds?.(message, verdict.isOutage);
-    if (isHeld && (await this.held.wait(verdict.delayMs, source.closing?.(message)))) return TRY_AGAIN;
-    await this.decide(context, handler, verdict.kind === 'again' ? verdict.delayMs : undefined);
-    return undefined;
+    if (verdict.kind === 'parked') return this.decide(context, handler, undefined);
+    const { reason, delayMs } = verdict;
+    const release = (): Promise<void> => this.decide(context, handler, delayMs);
+    if (!source.holds?.(message, reason)) return release();
+    // During an outage the slot stays taken, because other messages would fail too.
+    if (reason === 'outage') return new TryAgain(this.held.wait(delayMs, source.closing?.(message)), release);
+    return new TryAgain(this.held.idle(delayMs, source, message), () =>
+      this.decide(context, handler, Math.min(delayMs, HANDOVER_MS)),
+    );
   }
 
   /** @param againMs undefined when the handler is through with the message. */

@@ -1,14 +1,14 @@
 import { type ExecutionContext, Logger } from '@nestjs/common';
-import type { ReceivedEvent } from '../../event/index.js';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine, pause } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
-import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
 import type { ConsumerHealth } from './consumer-health.js';
-import { type MessageHold, TRY_AGAIN } from './message-hold.js';
+import { type MessageHold, TryAgain } from './message-hold.js';
 import { readMessage } from './read-message.js';
 
 /** How long a message that has to come again is held at most while the application stops: its end waits for it. */
@@ -46,6 +46,10 @@ export class GolevelupProtocol implements InboundProtocol {
     return readMessage(toRawMessage(messageOf(context)));
   }
 
+  async attempt(_: ExecutionContext, call: HandlerCall): Promise<HandlerAttempt> {
+    return { number: await this.failures.attemptNumber(call), signal: this.held.signal() };
+  }
+
   requireDone(answer: unknown): void {
     if (isNack(answer)) throw new HandedBack(answer);
   }
@@ -72,11 +76,15 @@ export class GolevelupProtocol implements InboundProtocol {
     }
     const verdict = await this.failures.decide(refusal, toRawMessage(messageOf(context)), true);
     if (verdict.kind === 'parked') return undefined;
-    if (!(await this.held.wait(verdict.delayMs))) {
+    const release = async (): Promise<never> => {
       // What is given back while the application stops may be delivered to it once more, and must not spin then.
       await pause(Math.min(verdict.delayMs, HOLD_WHILE_STOPPING_MS));
-    } else if (verdict.isOutage || isNearDeliveryLimit(messageOf(context))) return TRY_AGAIN;
-    throw error;
+      throw error;
+    };
+    const due = this.held.wait(verdict.delayMs);
+    if (verdict.reason !== 'failure' || isNearDeliveryLimit(messageOf(context))) return new TryAgain(due, release);
+    if (await due) throw error;
+    return release();
   }
 }
 

@@ -3,9 +3,17 @@ import type { OnModuleDestroy } from '@nestjs/common';
 import { waitFor } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { ConsumerHealth } from './consumer-health.js';
+import type { MessageSource } from './message-source.js';
 
 /** Returned by an attempt that left its message unsettled in order to be repeated. */
-export const TRY_AGAIN = Symbol('try again');
+export class TryAgain {
+  constructor(
+    /** Resolves with true when the next attempt is due, or with false if there will be none. */
+    readonly due: Promise<boolean>,
+    /** Returns the message to its broker. */
+    readonly release: () => Promise<unknown>,
+  ) {}
+}
 
 /**
  * Retries a message inside this process. Brokers count every redelivery and drop or dead-letter a message at a limit,
@@ -13,6 +21,7 @@ export const TRY_AGAIN = Symbol('try again');
  */
 export class MessageHold implements OnModuleDestroy {
   private readonly stopping = new AbortController();
+  private readonly combined = new WeakMap<AbortSignal, AbortSignal>();
 
   constructor(private readonly health: ConsumerHealth) {
     setMaxListeners(0, this.stopping.signal);
@@ -22,18 +31,41 @@ export class MessageHold implements OnModuleDestroy {
     this.stopping.abort();
   }
 
-  /** Repeats the attempt until it returns something other than TRY_AGAIN. */
+  /** Repeats the attempt until it returns something other than TryAgain. The time between attempts is not a stall. */
   async repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
     for (;;) {
       const answer = await this.health.timed(handler.where, attempt);
-      if (answer !== TRY_AGAIN) return answer;
+      if (!(answer instanceof TryAgain)) return answer;
+      if (!(await answer.due)) return answer.release();
     }
   }
 
   /** Resolves with true after the delay, or with false as soon as the application or the server closes. */
   async wait(delayMs: number, closing?: AbortSignal): Promise<boolean> {
-    const signal = closing === undefined ? this.stopping.signal : AbortSignal.any([this.stopping.signal, closing]);
+    const signal = this.signal(closing);
     await waitFor(delayMs, signal);
     return !signal.aborted;
+  }
+
+  /** Like `wait`, but other messages can use the message's concurrency slot meanwhile. */
+  async idle(delayMs: number, source: MessageSource, message: object): Promise<boolean> {
+    const signal = this.signalOf(source, message);
+    const wait = waitFor(delayMs, signal);
+    await (source.idle?.(message, wait) ?? wait);
+    return !signal.aborted;
+  }
+
+  /** Aborts when this process should stop working on the message. */
+  signalOf(source: MessageSource, message: object): AbortSignal {
+    return this.signal(source.revoked?.(message) ?? source.closing?.(message));
+  }
+
+  /** Aborts with `closing`, or when the application closes. */
+  signal(closing?: AbortSignal): AbortSignal {
+    if (closing === undefined) return this.stopping.signal;
+    const signal = this.combined.get(closing) ?? AbortSignal.any([this.stopping.signal, closing]);
+    setMaxListeners(0, signal);
+    this.combined.set(closing, signal);
+    return signal;
   }
 }

@@ -1,5 +1,6 @@
-import type { ReceivedEvent } from '../../event/index.js';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
+import type { Again } from '../parking/failed-messages.js';
 
 /**
  * One kind of broker, as the contexts of Nest's servers show its messages. Contract: `accept` is called once for a
@@ -20,9 +21,15 @@ export interface MessageSource {
   /** The message as it came. @param data what a handler would get by `@Payload()`. */
   raw(context: object, data: unknown): RawMessage;
   /** Whether to retry inside this process, because a redelivery would count toward a limit of the broker. */
-  holds?(context: object, isOutage: boolean): boolean;
+  holds?(context: object, reason: Again['reason']): boolean;
   /** Aborted when the message's server starts closing. */
   closing?(context: object): AbortSignal | undefined;
+  /** Aborted when this process can no longer settle the message. Default: `closing`. */
+  revoked?(context: object): AbortSignal | undefined;
+  /** Lets other messages run during `wait`, if the server limits how many run at once. */
+  idle?(context: object, wait: Promise<unknown>): Promise<void> | undefined;
+  /** The attempt, where the sender counts it. */
+  attempt?(context: object): HandlerAttempt;
   accept?(context: object): void | Promise<void>;
   deliverAgain?(context: object, delayMs: number): void | Promise<void>;
 }

@@ -1,5 +1,6 @@
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
 import type { MessageSource } from './message-source.js';
+import { closingOf } from './rabbitmq-subscription.js';
 
 /** What is used of `RmqContext`. */
 interface RabbitmqContext {
@@ -18,7 +19,8 @@ export const rabbitmqSource: MessageSource = {
   redelivers: true,
   isSourceOf: (context) => 'getChannelRef' in context && 'getMessage' in context,
   raw: (context) => toRawMessage((context as RabbitmqContext).getMessage()),
-  holds: (context, isOutage) => isOutage || isNearDeliveryLimit((context as RabbitmqContext).getMessage()),
+  holds: (context, reason) => reason !== 'failure' || isNearDeliveryLimit((context as RabbitmqContext).getMessage()),
+  revoked: (context) => closingOf((context as RabbitmqContext).getChannelRef()),
   accept(context) {
     const rabbitmq = context as RabbitmqContext;
     rabbitmq.getChannelRef().ack(rabbitmq.getMessage());

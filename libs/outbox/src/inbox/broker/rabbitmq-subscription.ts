@@ -21,6 +21,13 @@ export interface SubscribingServer {
   setupChannel(channel: Channel, onReady: () => void): Promise<void>;
 }
 
+const CLOSING = new WeakMap<object, AbortSignal>();
+
+/** Aborts when the channel closes, which returns its messages to the queue. */
+export function closingOf(channel: object): AbortSignal | undefined {
+  return CLOSING.get(channel);
+}
+
 /**
  * Keeps Nest's RabbitMQ server subscribed. Nest subscribes once per connection and does not notice when RabbitMQ cancels
  * the consumer or closes only the channel, as it does for a deleted queue or after `consumer_timeout`.
@@ -35,7 +42,8 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
   server.setupChannel = async (channel, onReady) => {
     settleOnce(channel);
     const connection = server.server?.connection;
-    let isOpen = true;
+    const closed = new AbortController();
+    CLOSING.set(channel, closed.signal);
     const reconnect = (reason: string): void => {
       problem = reason;
       logger.error(logLine('RabbitMQ subscription lost, reconnecting', { queue: server.queue, reason }));
@@ -43,7 +51,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
     };
     channel.on('cancel', () => reconnect('the broker cancelled the consumer'));
     channel.on('close', () => {
-      isOpen = false;
+      closed.abort();
       problem ??= 'the channel was closed';
     });
     const onError = (error: unknown): void => reconnect(describeError(error));
@@ -56,7 +64,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
     }
     channel.on('error', onError);
     // Each lost channel counts as a delivery, so a long outage would reach the limit by `consumer_timeout` alone.
-    while (isOpen && health.isWaitingForDatabase) if (!(await hold.wait(OUTAGE_POLL_MS))) return;
+    while (!closed.signal.aborted && health.isWaitingForDatabase) if (!(await hold.wait(OUTAGE_POLL_MS))) return;
     try {
       // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
       const { noAssert = server.options.queueOptions?.noAssert } = server.options;
@@ -64,7 +72,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
       await setUp(channel, onReady);
       problem = undefined;
     } catch (error) {
-      if (isOpen) onError(error);
+      if (!closed.signal.aborted) onError(error);
     }
   };
 }

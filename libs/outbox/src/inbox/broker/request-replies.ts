@@ -1,4 +1,5 @@
-import { defaultIfEmpty, finalize, isObservable, map, of } from 'rxjs';
+import { catchError, defaultIfEmpty, finalize, isObservable, map, of, throwError } from 'rxjs';
+import { NonRetryableError, RetryLaterError } from '../../errors/index.js';
 
 type Handler = (...args: unknown[]) => Promise<unknown>;
 
@@ -20,6 +21,15 @@ const NOT_PROCESSED = {
   status: 'error',
   message: 'The event was not processed, and a filter or interceptor discarded the cause.',
 };
+
+const ERROR_REPLIES = new WeakMap<object, object>();
+
+/** Lets the sender see a handler's retry control, which Nest would report as "Internal server error". */
+export function noteRequestError(request: object, error: unknown): void {
+  if (!(error instanceof NonRetryableError || error instanceof RetryLaterError)) return;
+  const delay = error instanceof RetryLaterError ? { delayMs: error.delayMs } : {};
+  ERROR_REPLIES.set(request, { status: 'error', code: error.code, message: error.message, ...delay });
+}
 
 export function openRequest(message: object, request: OpenRequest): void {
   OPEN.set(message, request);
@@ -44,13 +54,15 @@ function withCheckedReply(handler: Handler): Handler {
       release();
       throw error;
     });
-    if (!OPEN.has(message)) return reply;
+    const withRetryControl = catchError((error: unknown) => throwError(() => ERROR_REPLIES.get(message) ?? error));
+    if (!OPEN.has(message)) return isObservable(reply) ? reply.pipe(withRetryControl) : reply;
     return (isObservable(reply) ? reply : of(reply)).pipe(
       defaultIfEmpty(undefined),
       map((value) => {
         if (OPEN.get(message)?.trustsFilter === false) throw value || NOT_PROCESSED;
         return value;
       }),
+      withRetryControl,
       finalize(release),
     );
   };

@@ -5,6 +5,8 @@ import type { MessageSource } from './message-source.js';
 export interface SettlingContext {
   /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
   readonly signal?: AbortSignal;
+  /** Lets another message use this one's concurrency slot until `wait` resolves. */
+  idle?(wait: Promise<unknown>): Promise<void>;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
@@ -16,8 +18,9 @@ export const settlingSource: MessageSource = {
   redelivers: true,
   isSourceOf: (context) => 'accept' in context && 'deliverAgain' in context && 'getMessage' in context,
   raw: (context) => (context as SettlingContext).getMessage(),
-  holds: (context, isOutage) => isOutage && (context as SettlingContext).signal !== undefined,
+  holds: (context, reason) => reason !== 'failure' && (context as SettlingContext).signal !== undefined,
   closing: (context) => (context as SettlingContext).signal,
+  idle: (context, wait) => (context as SettlingContext).idle?.(wait),
   accept: (context) => (context as SettlingContext).accept(),
   deliverAgain: (context, delayMs) => (context as SettlingContext).deliverAgain(delayMs),
 };

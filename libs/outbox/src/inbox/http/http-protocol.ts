@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type ExecutionContext, HttpException } from '@nestjs/common';
 import type { HttpAdapterHost } from '@nestjs/core';
-import { InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
+import { InboxRefusedError, InboxUnavailableError, RetryLaterError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
 import { type ReceivedMessage, readCloudEvent } from '../cloud-event/read-cloud-event.js';
@@ -17,6 +17,7 @@ import {
   type RawBodyLimits,
   requireRawBody,
 } from './inbound-request.js';
+import { requestAttempt } from './request-attempt.js';
 import { toHttpException } from './to-http-exception.js';
 import type { WebhookVerifier } from './webhook-verifier.js';
 
@@ -26,6 +27,7 @@ const OUTCOME_HEADER = 'inbox-outcome';
 /** CloudEvents over HTTP, signed as Standard Webhooks, on Express and on Fastify. */
 export class HttpProtocol implements InboundProtocol {
   readonly refusesAtTheDoor = true;
+  readonly attempt: InboundProtocol['attempt'] = requestAttempt;
 
   constructor(
     private readonly host: HttpAdapterHost,
@@ -61,6 +63,8 @@ export class HttpProtocol implements InboundProtocol {
     if (error instanceof InboxUnavailableError) {
       const response: unknown = context.switchToHttp().getResponse();
       this.host.httpAdapter.setHeader(response, 'retry-after', String(error.retryAfterSeconds));
+      if (error instanceof RetryLaterError)
+        this.host.httpAdapter.setHeader(response, 'inbox-retry-after-ms', String(error.delayMs));
     }
     const exception = toHttpException(error);
     if (exception instanceof HttpException)

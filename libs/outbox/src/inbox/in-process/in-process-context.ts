@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../event/index.js';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { MessageSource } from '../broker/message-source.js';
 
 /** What a handler gets by `@Ctx()` when an event is delivered in its own process. */
@@ -6,7 +6,11 @@ export class InProcessContext {
   /** What the inbox said of the event; undefined until it is committed. */
   outcome: 'processed' | 'duplicate' | undefined;
 
-  constructor(readonly event: ReceivedEvent) {}
+  constructor(
+    readonly event: ReceivedEvent,
+    /** What `@InboxAttempt()` provides. */
+    readonly attempt: HandlerAttempt = { number: 1, signal: new AbortController().signal },
+  ) {}
 }
 
 /** Events of the outbox of the same application. Whoever calls hears of a failure, so that nothing is parked here. */
@@ -15,6 +19,7 @@ export const inProcessSource: MessageSource = {
   redelivers: true,
   isSourceOf: (context) => context instanceof InProcessContext,
   event: (context) => (context as InProcessContext).event,
+  attempt: (context) => (context as InProcessContext).attempt,
   raw: (context) => ({
     source: 'the outbox of the same application',
     contentType: 'application/json',

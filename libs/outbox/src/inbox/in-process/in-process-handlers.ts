@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../../errors/index.js';
-import type { EventHandlers, ReceivedEvent } from '../../event/index.js';
+import type { EventHandlers, HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../parking/handler-caller.js';
 import { InProcessContext } from './in-process-context.js';
@@ -32,7 +32,7 @@ export class InProcessHandlers implements EventHandlers {
     return own.length === 0 ? undefined : new Set(own.flatMap(({ handler }) => [...(handler.types ?? [])]));
   }
 
-  async handle(consumer: string, event: ReceivedEvent): Promise<'processed' | 'duplicate'> {
+  async handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {
     const found = this.handlers.inProcess.find(
       ({ handler }) => handler.consumer === consumer && handler.types?.has(event.type),
     );
@@ -42,7 +42,7 @@ export class InProcessHandlers implements EventHandlers {
         `no handler of consumer "${consumer}" takes "${event.type}", or there is one for each request. Put @OnOutboxEvent on a method of a class with one instance.`,
       );
     }
-    const context = new InProcessContext(event);
+    const context = new InProcessContext(event, attempt);
     try {
       await this.caller.call(instance, found.method, event.payload, context);
     } catch (error) {

@@ -5,11 +5,14 @@ import {
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
+  RetryLaterError,
 } from '../../errors/index.js';
 import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
+import { canBeDeferred } from '../broker/amqp-message.js';
 import type { ConsumerHealth } from '../broker/consumer-health.js';
+import type { HandlerCall } from '../pipeline/inbound-protocol.js';
 import type { Refusal } from '../pipeline/refusal.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
 
@@ -19,8 +22,8 @@ export type Verdict = { readonly kind: 'parked' } | Again;
 export interface Again {
   readonly kind: 'again';
   readonly delayMs: number;
-  /** The inbox's database is at fault, not the message. */
-  readonly isOutage: boolean;
+  /** In an `outage` the inbox's database is at fault; a `deferral` was requested with RetryLaterError. */
+  readonly reason: 'failure' | 'outage' | 'deferral';
 }
 
 /** A message can fail before a handler is chosen, so only the consumer's name is required. */
@@ -31,6 +34,7 @@ export interface RedeliveryLimits {
   readonly parkAfter: number;
   readonly redeliveryBaseMs: number;
   readonly redeliveryCapMs: number;
+  readonly maxDeferAgeMs: number;
   readonly retryAfterSeconds: number;
 }
 
@@ -55,18 +59,15 @@ export class FailedMessages {
    */
   async decide(refusal: Failed, message: RawMessage, redelivers: boolean): Promise<Verdict> {
     const failure = failureOf(refusal, message);
-    if (redelivers && refusal.error instanceof InboxUnavailableError && !refusal.isFromHandler) {
-      return this.outage(failure.consumer, refusal.error.cause ?? refusal.error);
+    const deferral = redelivers && refusal.error instanceof RetryLaterError ? refusal.error : undefined;
+    if (redelivers && deferral === undefined && isPassing(refusal.error)) {
+      return refusal.error instanceof InboxUnavailableError && !refusal.isFromHandler
+        ? this.outage(failure.consumer, refusal.error.cause ?? refusal.error)
+        : this.again(this.limits.retryAfterSeconds * 1000, 'failure');
     }
-    if (redelivers && isPassing(refusal.error)) return this.again(this.limits.retryAfterSeconds * 1000);
     try {
-      const attempts = isFinal(refusal.error) ? undefined : await this.store.count(failure);
-      if (attempts !== undefined) this.health.databaseResponded(failure.consumer);
-      this.report(refusal, failure, attempts);
-      if (redelivers && attempts !== undefined && attempts < this.limits.parkAfter) {
-        const { redeliveryBaseMs, redeliveryCapMs } = this.limits;
-        return this.again(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random));
-      }
+      const again = await (deferral ? this.defer(failure, message, deferral) : this.count(refusal, failure));
+      if (redelivers && again !== undefined) return again;
       await this.park(failure, message);
       this.health.databaseResponded(failure.consumer);
       this.telemetry.parked(failure.consumer);
@@ -85,6 +86,33 @@ export class FailedMessages {
     }
   }
 
+  async attemptNumber({ handler, event, manager }: HandlerCall): Promise<number> {
+    return (await this.store.countOf(manager, { consumer: handler.consumer, messageId: event.id })) + 1;
+  }
+
+  /** Undefined when the message has no attempt left. */
+  private async count(refusal: Failed, failure: MessageFailure): Promise<Again | undefined> {
+    if (isFinal(refusal.error)) return undefined;
+    const { parkAfter, redeliveryBaseMs, redeliveryCapMs } = this.limits;
+    const attempts = await this.store.count(failure);
+    this.health.databaseResponded(failure.consumer);
+    this.report(refusal, failure, attempts);
+    if (attempts >= parkAfter) return undefined;
+    return this.again(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random), 'failure');
+  }
+
+  /** Undefined when the message has waited too long. */
+  private async defer(
+    failure: MessageFailure,
+    message: RawMessage,
+    { delayMs }: RetryLaterError,
+  ): Promise<Again | undefined> {
+    const remainingMs = this.limits.maxDeferAgeMs - (await this.store.defer(failure));
+    this.health.databaseResponded(failure.consumer);
+    if (remainingMs <= 0 || !canBeDeferred(message)) return undefined;
+    return this.again(Math.min(delayMs, remainingMs), 'deferral');
+  }
+
   /** When another body is already parked under this id, both are kept. */
   private async park(failure: MessageFailure, message: RawMessage): Promise<void> {
     const storable = storableMessage(message);
@@ -94,18 +122,18 @@ export class FailedMessages {
   }
 
   private outage(consumer: string, cause: unknown): Again {
-    const again = this.again(this.limits.retryAfterSeconds * 1000);
+    const again = this.again(this.limits.retryAfterSeconds * 1000, 'outage');
     this.health.databaseFailed(consumer, describeError(cause), again.delayMs);
-    return { ...again, isOutage: true };
+    return again;
   }
 
-  private again(delayMs: number): Again {
-    return { kind: 'again', delayMs: Math.max(1, Math.round(delayMs)), isOutage: false };
+  private again(delayMs: number, reason: Again['reason']): Again {
+    return { kind: 'again', delayMs: Math.max(1, Math.round(delayMs)), reason };
   }
 
   /** What the inbox itself decided is reported already. */
-  private report({ error }: Failed, failure: MessageFailure, attempts: number | undefined): void {
-    if (attempts === undefined || error instanceof ConfigurationError) return;
+  private report({ error }: Failed, failure: MessageFailure, attempts: number): void {
+    if (error instanceof ConfigurationError) return;
     this.logger.error(logLine('handler failed', { ...fieldsOf(failure), attempts, error: failure.error }));
   }
 }

@@ -1,7 +1,7 @@
 import type { ExecutionContext } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import { methodOf } from '../discovery/handler-identity.js';
 import { toEventInstance } from './event-instance.js';
@@ -95,6 +95,11 @@ export class Delivery implements Admitted {
   /** The validated event. @throws ConfigurationError outside of the handler. */
   requireEventInstance(): object {
     return this.requireRunning().eventInstance ?? this.notRunning();
+  }
+
+  /** @throws ConfigurationError outside of the handler. */
+  async requireAttempt(context: ExecutionContext): Promise<HandlerAttempt> {
+    return this.protocol.attempt(context, { handler: this.handler, event: this.event, manager: this.requireManager() });
   }
 
   /** Manager of the open transaction. @throws ConfigurationError outside of the handler. */

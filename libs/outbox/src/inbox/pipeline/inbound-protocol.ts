@@ -1,8 +1,16 @@
 import type { ExecutionContext } from '@nestjs/common';
-import type { ReceivedEvent } from '../../event/index.js';
+import type { EntityManager } from 'typeorm';
+import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import type { Refusal } from './refusal.js';
+
+/** A handler that is about to run in its transaction. */
+export interface HandlerCall {
+  readonly handler: GuardedHandler;
+  readonly event: ReceivedEvent;
+  readonly manager: EntityManager;
+}
 
 /**
  * How one protocol brings a message in and is told what became of it. Contract: `read` lets nothing unproven in;
@@ -18,6 +26,9 @@ export interface InboundProtocol {
    * @throws InboxRefusedError when it never can be taken, InboxUnavailableError when it cannot be taken now.
    */
   read(context: ExecutionContext): ReceivedEvent;
+
+  /** Called only for handlers that have an `@InboxAttempt()` parameter. */
+  attempt(context: ExecutionContext, call: HandlerCall): HandlerAttempt | Promise<HandlerAttempt>;
 
   /** Looks at what the handler returned, before the commit. @throws to undo what it did, when it says that it failed. */
   requireDone?(answer: unknown): void;

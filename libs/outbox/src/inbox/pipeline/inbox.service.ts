@@ -3,6 +3,7 @@ import {
   InboxConflictError,
   InboxUnavailableError,
   NoActiveTransactionError,
+  NonRetryableError,
   OutboxError,
 } from '../../errors/index.js';
 import { toPayloadJson } from '../../event/index.js';
@@ -163,7 +164,7 @@ export class InboxService {
     try {
       return await work();
     } catch (error) {
-      if (error instanceof InboxUnavailableError) throw error;
+      if (error instanceof InboxUnavailableError || error instanceof NonRetryableError) throw error;
       throw this.store.isTransient(error) ? this.unavailable(message, error) : error;
     }
   }

@@ -1,6 +1,8 @@
+import type { EntityManager } from 'typeorm';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { InboxNames } from '../table-names.js';
 import type {
+  FailedMessageKey,
   FailedMessageStore,
   MessageFailure,
   ParkedMessage,
@@ -9,12 +11,15 @@ import type {
 } from './failed-message-store.js';
 import {
   countFailureSql,
+  deferMessageOnSqliteSql,
+  deferMessageSql,
   listParkedOnSqliteSql,
   listParkedSql,
   parkMessageOnSqliteSql,
   parkMessageSql,
   pruneFailuresOnSqliteSql,
   pruneFailuresSql,
+  readFailureCountSql,
   removeParkedOnSqliteSql,
   removeParkedSql,
 } from './failed-messages.sql.js';
@@ -22,6 +27,8 @@ import {
 /** What differs between the databases of an inbox. */
 interface Dialect {
   readonly count: (names: InboxNames) => string;
+  readonly defer: (names: InboxNames) => string;
+  readonly countOf: (names: InboxNames) => string;
   readonly park: (names: InboxNames) => string;
   readonly list: (names: InboxNames) => string;
   readonly remove: (names: InboxNames) => string;
@@ -32,6 +39,8 @@ interface Dialect {
 
 const POSTGRES: Dialect = {
   count: countFailureSql,
+  defer: deferMessageSql,
+  countOf: readFailureCountSql,
   park: parkMessageSql,
   list: listParkedSql,
   remove: removeParkedSql,
@@ -42,6 +51,8 @@ const POSTGRES: Dialect = {
 
 const SQLITE: Dialect = {
   count: (names) => withQuestionMarks(countFailureSql(names)),
+  defer: (names) => withQuestionMarks(deferMessageOnSqliteSql(names)),
+  countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
   park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
   list: listParkedOnSqliteSql,
   remove: removeParkedOnSqliteSql,
@@ -74,6 +85,16 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   async count(failure: MessageFailure): Promise<number> {
     const rows = await this.query(this.dialect.count(this.names), failureValues(failure));
     return Number(rows[0]?.attempts);
+  }
+
+  async defer(failure: MessageFailure): Promise<number> {
+    const rows = await this.query(this.dialect.defer(this.names), failureValues(failure));
+    return Number(rows[0]?.age_ms);
+  }
+
+  async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
+    const rows: SqlRow[] = await manager.query(this.dialect.countOf(this.names), [consumer, messageId]);
+    return Number(rows[0]?.attempts ?? 0);
   }
 
   async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {

@@ -1,3 +1,4 @@
+import type { EntityManager } from 'typeorm';
 /** A message as it came, for whoever has to look at it, and for processing it once more. */
 export interface RawMessage {
   /** Where it came from, for people: the queue, or topic, partition and offset. */
@@ -42,6 +43,10 @@ export interface ParkedMessageFilter {
 export interface FailedMessageStore {
   /** Counts one more failure. @returns how many there are. */
   count(failure: MessageFailure): Promise<number>;
+  /** Notes a deferral without counting it. @returns the ms since the first deferral, or since the last failure. */
+  defer(failure: MessageFailure): Promise<number>;
+  /** How many failures were counted. Unlike the other calls, it uses the handler's connection. */
+  countOf(manager: EntityManager, key: FailedMessageKey): Promise<number>;
   /** Keeps the message. @returns false, and changes nothing, when another body is parked under its id. */
   park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
   /** Oldest first. */

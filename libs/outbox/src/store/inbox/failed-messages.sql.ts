@@ -8,6 +8,26 @@ set attempts = f.attempts + 1, last_error = excluded.last_error, failed_at = exc
 returning attempts`;
 }
 
+/** Notes a deferral. Parameters as above. One row, `age_ms`. Locks that row. */
+export function deferMessageSql(names: InboxNames): string {
+  return deferring(names, 'extract(epoch from clock_timestamp() - failed_at) * 1000');
+}
+
+export function deferMessageOnSqliteSql(names: InboxNames): string {
+  return deferring(names, "(julianday('now') - julianday(failed_at)) * 86400000");
+}
+
+function deferring({ failed }: InboxNames, ageMs: string): string {
+  return `insert into ${failed} (consumer_name, message_id, event_type, last_error, attempts) values ($1, $2, $3, $4, 0)
+on conflict (consumer_name, message_id) do update set last_error = excluded.last_error
+returning ${ageMs} as age_ms`;
+}
+
+/** $1 consumer, $2 message id. Uses the unique index and locks nothing. No row if the message has never failed. */
+export function readFailureCountSql({ failed }: InboxNames): string {
+  return `select attempts from ${failed} where consumer_name = $1 and message_id = $2`;
+}
+
 const PARKED_COLUMNS =
   'id, consumer_name, message_id, event_type, attempts, last_error, parked_at, source, content_type, headers, body';
 const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $1) and ($2::bigint[] is null or id = any ($2::bigint[]))`;

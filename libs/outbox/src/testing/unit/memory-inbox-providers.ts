@@ -88,6 +88,7 @@ export function memoryInboxProviders(
 const listenerProtocol: InboundProtocol = {
   refusesAtTheDoor: true,
   read: (context) => callOf(context).event,
+  attempt: (context) => callOf(context).attempt,
   settle(context, _handler, { outcome, result }) {
     callOf(context).outcome = outcome;
     return result;

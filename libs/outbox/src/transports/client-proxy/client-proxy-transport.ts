@@ -101,6 +101,9 @@ export class ClientProxyTransport implements Transport {
       await lastValueFrom(this.#client[this.#method](pattern, message), { defaultValue: undefined });
       return delivered;
     } catch (error) {
+      const { code, delayMs } = Object(error);
+      if (code === 'NON_RETRYABLE') return { kind: 'dead', error: describeError(error) };
+      if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
       if (isKafka && this.#method === 'emit') return kafkaFailure(error);

@@ -29,6 +29,8 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     private readonly settlement: Settlement,
     /** Aborts when the server starts closing. A handler that is waiting should then throw or call `deliverAgain()`. */
     readonly signal: AbortSignal = new AbortController().signal,
+    /** Lets another message use this one's concurrency slot until `wait` resolves. The message stays reserved. */
+    readonly idle: (wait: Promise<unknown>) => Promise<void> = (wait) => wait.then(() => undefined),
   ) {
     super([message]);
   }

@@ -141,8 +141,10 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     settlement: Settlement,
     predecessor?: Promise<boolean>,
   ): Promise<boolean> {
-    const context = new MessageContext(message, settlement, this.closing);
-    return this.workload.add(async () => {
+    return this.workload.add(async (idle) => {
+      const context = new MessageContext(message, settlement, this.closing, (wait) =>
+        idle(wait).then(() => this.noteProgress()),
+      );
       this.noteProgress();
       try {
         if ((await predecessor) === false || this.closing.aborted) await context.deliverAgain(0);
@@ -182,7 +184,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     this.activities.succeeded(PROCESSING);
     clearTimeout(this.stallTimer);
     this.stallTimer = setTimeout(() => {
-      if (!this.workload.isEmpty)
+      if (this.workload.isRunning)
         this.activities.failed(PROCESSING, `no handler has finished for ${stalledAfterMs} ms`);
     }, stalledAfterMs).unref();
   }

@@ -73,7 +73,12 @@ export class HttpTransport implements Transport {
   #headersOf(event: OutgoingEvent, body: Buffer): Record<string, string> {
     const { headers, signer } = this.#options;
     const { id } = event.envelope;
-    const own = { ...headers, 'content-type': STRUCTURED_TYPE, 'webhook-id': id };
+    const own = {
+      'outbox-attempt': String(event.attempt),
+      ...headers,
+      'content-type': STRUCTURED_TYPE,
+      'webhook-id': id,
+    };
     return signer === undefined ? own : { ...own, ...signer.sign(id, wallClockMs(), body) };
   }
 }

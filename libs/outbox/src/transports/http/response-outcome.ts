@@ -23,6 +23,15 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (status >= 200 && status < 300) {
     return headers['inbox-outcome'] === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
   }
+  // A handler deferred this one event, so the receiver itself is healthy.
+  const deferredMs = Number(headers['inbox-retry-after-ms']);
+  if (deferredMs >= 1) {
+    return {
+      kind: 'defer',
+      reason: `${error}: the handler asked to retry later.`,
+      delayMs: Math.min(Math.ceil(deferredMs), maxRetryAfterMs),
+    };
+  }
   if (status < 400) return { kind: 'dead', error: `${error}; redirects are not followed.` };
   if (status < 500 && !TRANSIENT_CLIENT_ERRORS.has(status)) return { kind: 'dead', error: `${error}.` };
   const delayMs = retryAfterMs(headers['retry-after'], maxRetryAfterMs);

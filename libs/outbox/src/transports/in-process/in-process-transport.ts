@@ -4,6 +4,7 @@ import {
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
+  RetryLaterError,
 } from '../../errors/index.js';
 import { EVENT_HANDLERS, type EventEnvelope, type EventHandlers, type ReceivedEvent } from '../../event/index.js';
 import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
@@ -64,7 +65,7 @@ export class InProcessTransport implements Transport {
   }
 
   #handleUntilAborted(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
-    const handled = this.#handle(event);
+    const handled = this.#handle(event, signal);
     return untilAborted(handled, signal, () => {
       // The listener continues and keeps its connection, so it still counts after the dispatcher frees its slot.
       void handled.finally(this.#handlers.get(event.destination)?.slots?.().occupy(event.destination));
@@ -73,11 +74,14 @@ export class InProcessTransport implements Transport {
   }
 
   /** Never rejects. */
-  async #handle({ destination, envelope }: OutgoingEvent): Promise<PublishOutcome> {
+  async #handle({ destination, envelope, attempt }: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     try {
       const handlers = this.#handlers.get(destination);
       if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
-      const outcome = await handlers.handle(destination, toReceivedEvent(envelope, this.#source));
+      const outcome = await handlers.handle(destination, toReceivedEvent(envelope, this.#source), {
+        number: attempt,
+        signal,
+      });
       return outcome === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
     } catch (error) {
       return failureOf(error);
@@ -88,6 +92,7 @@ export class InProcessTransport implements Transport {
 function failureOf(error: unknown): PublishOutcome {
   const text = describeError(error);
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
+  if (error instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: error.delayMs };
   if (error instanceof InboxUnavailableError) {
     return { kind: 'defer', reason: text, delayMs: error.retryAfterSeconds * 1000 };
   }
