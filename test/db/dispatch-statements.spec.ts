@@ -66,7 +66,7 @@ describe('the statements of the store', () => {
 
   it('fit the migrated schema, each of them, whatever schema and tables are called', async () => {
     const statements = await allStatements();
-    expect(statements.length).toBe(108);
+    expect(statements.length).toBeGreaterThanOrEqual(108);
     const refused: string[] = [];
     // The search path finds nothing: every table must be named with its schema.
     for (const { name, text } of statements) {

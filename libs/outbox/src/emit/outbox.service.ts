@@ -1,17 +1,20 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
-import { EventNotStoredError, InvalidEventError, NoActiveTransactionError, OutboxError } from '../errors/index.js';
+import { InvalidEventError, NoActiveTransactionError } from '../errors/index.js';
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
 import type { EventStore } from '../store/event-log/index.js';
-import { carriesTrace, type OutboxTelemetry } from '../telemetry/index.js';
-import { type BoundTicket, dataSourceOf, type IsolationLevel, type TransactionContext } from '../transaction/index.js';
+import { carriesTrace, isTracing, type OutboxTelemetry } from '../telemetry/index.js';
+import {
+  asNotStored,
+  type BoundTicket,
+  dataSourceOf,
+  type IsolationLevel,
+  type TransactionContext,
+} from '../transaction/index.js';
 import type { EmitOptions } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
-
-/** Conflicts that PostgreSQL asks to try again: serialization failure, deadlock, lock not available, canceled wait. */
-const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
@@ -77,7 +80,9 @@ export class OutboxService {
       async (manager) => {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
-          await this.storeAll(this.context.ticket(manager), emissions);
+          // The span of a traced emit has to report the outcome of the statement.
+          const isLast = joined === undefined && !isTracing();
+          await this.storeAll(this.context.ticket(manager, { isLast }), emissions);
         }
         return result;
       },
@@ -181,13 +186,4 @@ function isManager(value: unknown): value is EntityManager {
 
 function listOf(events: object | readonly object[]): readonly object[] {
   return Array.isArray(events) ? (events as readonly object[]) : [events];
-}
-
-function asNotStored(error: unknown): OutboxError {
-  if (error instanceof OutboxError) return error;
-  const sqlState = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : 'unknown';
-  return new EventNotStoredError(
-    `PostgreSQL refused the events (${sqlState}), and the transaction can only be rolled back. See the cause.`,
-    { retryable: RETRYABLE_SQLSTATES.has(sqlState), cause: error },
-  );
 }

@@ -5,6 +5,27 @@ import type { PgClient, PgQuery } from './pg-client.js';
 const BEGINS_NESTED = /^SAVEPOINT typeorm_/;
 const ENDS_NESTED = /^(RELEASE|ROLLBACK TO) SAVEPOINT typeorm_/;
 
+/** A statement that waits for the next one on its client. */
+export interface HeldStatement {
+  /** @returns the result of COMMIT. */
+  sendWithCommit(send: (query: PgQuery) => void): Promise<unknown>;
+  sendAlone(send: (query: PgQuery) => void): void;
+}
+
+type GatedQuery = PgClient['query'] & { [HOLD]?: (statement: HeldStatement) => boolean };
+
+const HOLD = Symbol('hold');
+
+/**
+ * Keeps a statement until COMMIT. If anything but ROLLBACK comes first, the statement is sent before that.
+ *
+ * @returns false unless the client is in a transaction that the library opened, with no nested one.
+ */
+export function holdUntilCommit(client: PgClient, statement: HeldStatement): boolean {
+  const query: GatedQuery = client.query;
+  return query[HOLD]?.(statement) ?? false;
+}
+
 /**
  * Refuses every statement on a client once COMMIT or ROLLBACK of its transaction was queued. Without it, work that was
  * not awaited goes on behind the rollback in auto-commit mode and its rows stay. COMMIT itself is refused while a nested
@@ -15,9 +36,11 @@ const ENDS_NESTED = /^(RELEASE|ROLLBACK TO) SAVEPOINT typeorm_/;
 export function closeAfterTransaction(client: PgClient): () => void {
   let isClosed = false;
   let nested = 0;
+  let held: HeldStatement | undefined;
   const original = Object.getOwnPropertyDescriptor(client, 'query');
   const query = client.query;
-  client.query = function (this: PgClient, ...args: unknown[]) {
+  const send = (statement: PgQuery): unknown => query.call(client, statement);
+  const gated: GatedQuery = function (this: PgClient, ...args: unknown[]) {
     const [statement] = args;
     const ends = statement === 'COMMIT' || statement === 'ROLLBACK';
     if (isClosed && !ends) return refuse(statement, statementTooLate());
@@ -25,8 +48,18 @@ export function closeAfterTransaction(client: PgClient): () => void {
     if (ends) isClosed = true;
     if (typeof statement === 'string' && BEGINS_NESTED.test(statement)) nested += 1;
     if (typeof statement === 'string' && ENDS_NESTED.test(statement)) nested -= 1;
+    const earlier = held;
+    held = undefined;
+    if (earlier !== undefined && statement === 'COMMIT') return earlier.sendWithCommit(send);
+    if (!ends) earlier?.sendAlone(send);
     return query.apply(this, args);
   };
+  gated[HOLD] = (statement) => {
+    if (isClosed || nested > 0 || held !== undefined) return false;
+    held = statement;
+    return true;
+  };
+  client.query = gated;
   return () => {
     // `query` is a method of the prototype, unless somebody else has put his own on this client.
     if (original === undefined) delete (client as Partial<PgClient>).query;

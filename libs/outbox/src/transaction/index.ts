@@ -2,6 +2,7 @@ export { outsideTransaction } from './ambient-frame.js';
 export { dataSourceOf } from './ambient-hooks.js';
 export { isLostToOutage } from './connection-state.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
+export { asNotStored } from './not-stored.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 export type { PgResult } from './pg-client.js';
 export { endedError, type TransactionTicket, ticketOf } from './transaction-bound-query.js';

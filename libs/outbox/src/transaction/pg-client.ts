@@ -11,6 +11,7 @@ export interface PgClient {
   /** False while a statement is in progress. */
   readonly readyForQuery?: boolean;
   readonly pipeline?: boolean;
+  readonly connectionParameters?: { readonly query_timeout?: number | false };
   /** Of the server process, as the handshake named it. */
   readonly processID?: number | null;
   getTransactionStatus?(): string | null;
@@ -30,7 +31,7 @@ export interface PgQueryConfig {
   readonly values: readonly unknown[];
 }
 
-type QueryCallback = (error: Error | null | undefined, result: PgResult) => void;
+export type QueryCallback = (error: Error | null | undefined, result: PgResult) => void;
 
 export interface PgQuery {
   /** Read by `submit()`. */

@@ -9,11 +9,13 @@ import {
   hasState,
   IN_FAILED_TRANSACTION,
   type PgClient,
+  type PgQuery,
   type PgQueryConfig,
   type PgResult,
   queryClassOf,
 } from './pg-client.js';
 import { PreparedSession } from './prepared-session.js';
+import { sendWithCommit } from './send-with-commit.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
 interface Epoch {
@@ -32,6 +34,12 @@ export interface TransactionTicket {
    *   when they differ, or null where the statement needs no check of its own.
    */
   query(build: (transactionId: string | null) => PgQueryConfig): Promise<PgResult>;
+  /**
+   * Postpones a statement that stores events to the round trip of COMMIT, which fails if the statement does.
+   *
+   * @returns false if that is not possible; nothing was done then.
+   */
+  sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
 }
 
 /** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
@@ -56,6 +64,7 @@ export function takeTicket(runner: QueryRunner, lockLimitMs?: number): Transacti
   }
   const ticket = ticketBySubmit(runner, client) ?? ticketByTransactionId(client);
   return {
+    sendWithCommit: ticket.sendWithCommit,
     query: async (build) => {
       JoinedTransaction.noteStatement(runner);
       return withWatchdog(runner, () => ticket.query(build), lockLimitMs);
@@ -74,28 +83,31 @@ function ticketBySubmit(runner: QueryRunner, client: PgClient): TransactionTicke
   const session = PreparedSession.of(client, client.connection);
   const ticket = epoch.value;
 
-  class BoundQuery extends Query {
-    override submit(connection: EventEmitter): Error | null | undefined {
-      const status = client.getTransactionStatus?.();
-      if (epoch.value !== ticket || status === 'I' || status === null) return endedError();
-      if (status === 'E') return failedError();
-      if (!session.keepsStatements) this.name = undefined;
-      return super.submit(connection);
-    }
+  function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
+    const status = client.getTransactionStatus?.();
+    if (epoch.value !== ticket || status === 'I' || status === null) return endedError();
+    if (status === 'E') return failedError();
+    if (!session.keepsStatements) this.name = undefined;
+    return Query?.prototype.submit.call(this, connection);
   }
 
   return {
     query: (build) =>
       new Promise((resolve, reject) => {
         const statement = { ...build(null), types: DEFAULT_TYPES };
-        client.query(
-          new BoundQuery(statement, undefined, (error, result) => {
-            if (error) return reject(error);
-            if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
-            resolve(result);
-          }),
-        );
+        const query = new Query(statement, undefined, (error, result) => {
+          if (error) return reject(error);
+          if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
+          resolve(result);
+        });
+        // A subclass per ticket would give every query a new shape and deoptimize node-postgres.
+        query.submit = submit;
+        client.query(query);
       }),
+    sendWithCommit: (statement, onResult) =>
+      epoch.value === ticket &&
+      session.keepsStatements &&
+      sendWithCommit({ runner, client, Query }, statement, onResult),
   };
 }
 

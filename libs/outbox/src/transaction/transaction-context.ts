@@ -113,14 +113,20 @@ export class TransactionContext {
   /**
    * Proof of the transaction of `manager`, or of the ambient one. Synchronous on purpose: see TransactionTicket.
    *
+   * @param options.isLast the caller commits next, so the ticket may offer `sendWithCommit`.
    * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError
    */
-  ticket(manager?: EntityManager): BoundTicket {
+  ticket(manager?: EntityManager, options?: { readonly isLast: boolean }): BoundTicket {
     const runner = (manager === undefined ? this.requireAmbient() : this.requireOwn(manager)).queryRunner;
     if (runner === undefined) throw this.noTransaction();
     const watch = CommitWatch.of(this.dataSource);
     const ticket = takeTicket(runner);
-    return { runner, query: ticket.query, onCommit: (callback) => watch.afterCommit(runner, callback) };
+    return {
+      runner,
+      query: ticket.query,
+      sendWithCommit: options?.isLast ? ticket.sendWithCommit : undefined,
+      onCommit: (callback) => watch.afterCommit(runner, callback),
+    };
   }
 
   private requireAmbient(): EntityManager {

@@ -42,12 +42,29 @@ const ANSWER =
  * Answers one row. `stored`: how many events were written, either all or none. `mode`: of the relay; 3 stores none.
  */
 export function insertUnorderedEventsSql(names: OutboxNames): string {
+  return insertUnordered(names, relayAndInput(names));
+}
+
+/**
+ * As insertUnorderedEventsSql, but it always stores, because COMMIT follows before the result is read. If the mode has
+ * changed to 3, it queues the events itself, which is safe in any mode for events without an order.
+ */
+export function insertEventsAtCommitSql(names: OutboxNames): string {
+  return insertUnordered(
+    names,
+    `relay as materialized (
+  select last_value::int as mode, last_value = ${WAL} as reads_wal from ${names.relayMode}
+), input as materialized (${EMITTED})`,
+  );
+}
+
+function insertUnordered(names: OutboxNames, input: string): string {
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
     payload_bytes: 'i.payload_bytes',
   });
-  return `with ${relayAndInput(names)}, stored as (
+  return `with ${input}, stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, wal_xid)
   select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, ${walXid('relay')}
   from input i
