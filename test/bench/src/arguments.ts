@@ -99,7 +99,10 @@ function withSoakMinutes(given: readonly string[]): string[] {
 }
 
 function readOnly(given: readonly string[], known: readonly string[]): ReadonlySet<string> {
-  const ids = given.flatMap((list) => list.split(',')).map((id) => id.trim().toUpperCase());
+  const ids = given
+    .flatMap((list) => list.split(','))
+    .map((id) => id.trim().toUpperCase())
+    .map((id) => known.find((name) => name.toUpperCase() === id) ?? id);
   const unknown = ids.find((id) => !known.includes(id));
   if (unknown === undefined) return new Set(ids);
   throw new ArgumentError(`--only names "${unknown}", which is no target. Choose among ${known.join(', ')}.`);

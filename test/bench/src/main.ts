@@ -11,7 +11,7 @@ import { targets as allTargets } from './targets/index.js';
 import type { Target } from './targets/target.js';
 
 const SIGNAL_EXIT_CODES = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
-const targets = allTargets.toSorted((a, b) => Number(a.id.slice(1)) - Number(b.id.slice(1)));
+const targets = allTargets.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
 
 process.exit(await main());
 

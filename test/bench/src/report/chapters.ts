@@ -31,7 +31,7 @@ NOTIFY takes between two connections on this machine; nothing that is told by th
     title: 'What does it cost the business transaction?',
     text: `The same transaction with and without an event in it, and with and without wake-ups. Both sides write the same business rows
 through TypeORM.`,
-    ids: ['P5', 'P6'],
+    ids: ['P5', 'emit-overhead', 'P6'],
   },
   {
     title: 'What does order cost?',

@@ -131,5 +131,5 @@ writes this page. \`npm run bench -- --help\` names all options. The samples beh
 }
 
 function place(id: string): number {
-  return id === 'SOAK' ? Number.MAX_SAFE_INTEGER : Number(id.slice(1));
+  return Number(id.slice(1)) || Number.MAX_SAFE_INTEGER;
 }

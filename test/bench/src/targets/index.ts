@@ -1,3 +1,4 @@
+import { emitOverhead } from './emit-overhead.js';
 import { rawLoop } from './p1-raw-loop.js';
 import { peers } from './p2-peers.js';
 import { flat } from './p3-flat.js';
@@ -25,6 +26,7 @@ export const targets: readonly Target[] = [
   flat,
   latency,
   emit,
+  emitOverhead,
   wakeUpThroughput,
   ordered,
   redisStream,

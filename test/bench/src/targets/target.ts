@@ -48,7 +48,7 @@ export interface TargetResult {
 
 /** One of the project's performance targets, with how it is measured. */
 export interface Target {
-  readonly id: `P${number}` | 'SOAK';
+  readonly id: string;
   /** What is promised, in one sentence. */
   readonly title: string;
   run(bench: Bench): Promise<TargetResult>;
