@@ -32,7 +32,8 @@ export class InboxStarter implements OnModuleInit {
   async onModuleInit(): Promise<void> {
     this.handlers.takeHandlers();
     this.telemetry.beginAtZero(this.handlers.consumers);
-    refuseUnverifiableRoutes(this.handlers.routes, this.options);
+    this.handlers.createSources();
+    refuseUnverifiableRoutes(this.handlers.routesWithoutVerifier, this.options);
     if (this.handlers.routes.length > 0) warnAboutBodyParser(this.host);
     await refuseUnsafeServers(this.modules, this.handlers.subscribed);
     refuseUnsafeSubscribers(this.modules, this.handlers.subscribed);

@@ -58,10 +58,12 @@ export {
   OutboxEvent,
   type OutboxEventOptions,
   type ReceivedEvent,
+  type Upcast,
 } from './event/index.js';
 export {
   CloudEventDeserializer,
   enableInboxRoutes,
+  eventBridgeSource,
   Inbox,
   InboxAttempt,
   InboxBacklogService,
@@ -81,13 +83,23 @@ export {
   type InboxRetentionOptions,
   InboxRetentionService,
   InboxService,
+  type InboxSource,
+  type InboxSourceFactory,
   InboxTransaction,
   InProcessContext,
+  nestClientSource,
   OnOutboxEvent,
   ParkedMessageContext,
   ParkedMessageService,
   type RedriveResult,
   receivedEventOf,
+  type SignedSourceOptions,
+  type SourceEvent,
+  type SourceMessage,
+  type SourceOptions,
+  snsSource,
+  standardWebhooksSource,
+  type TimestampedSourceOptions,
 } from './inbox/index.js';
 export { InboxModule, type InboxOptionsFactory, InjectInbox } from './inbox.module.js';
 export {

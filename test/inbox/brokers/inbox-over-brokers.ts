@@ -1,9 +1,11 @@
+import { deepStrictEqual } from 'node:assert';
 import type { MicroserviceOptions } from '@nestjs/microservices';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { OutgoingEvent } from '../../../libs/outbox/src/transports/index.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { outgoingEvent } from '../../transports/transport-events.js';
+import { EXPECTED, SAMPLES } from '../values/specimen.js';
 import { type InboxMicroservice, startInboxMicroservice } from './inbox-service.js';
 
 /** A broker that brings events to a microservice of Nest. */
@@ -74,6 +76,28 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       await broker.publish(order());
       await expectEffects({ shipping: 1, inventory: 1 });
       await expectAllAccepted();
+    });
+
+    it('what emit accepts reaches the handler as an equal value', async () => {
+      const events = SAMPLES.map(({ event, headers }) =>
+        outgoingEvent({ payload: JSON.parse(JSON.stringify(event)), headers, aggregateId: event.key, version: 2 }),
+      );
+      for (const event of events) await broker.publish(event);
+      await expectEffects({ shipping: events.length, inventory: events.length });
+      deepStrictEqual(
+        events.map(({ envelope }) => service.faults.arrivals.get(envelope.id)),
+        EXPECTED,
+      );
+    });
+
+    it('a number that JavaScript would round is parked with its digits', async () => {
+      const data = JSON.stringify(PAYLOAD).replace(':100', ':9007199254740993');
+      const event = `{"specversion":"1.0","id":"large","source":"/a","type":"order.placed","data":${data}}`;
+      await broker.publishRaw(Buffer.from(`{"pattern":"order.placed","data":${event}}`));
+      await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(2);
+      const [parked] = await service.parked.list();
+      expect(parked?.error).toContain('"amountCents" would be rounded');
+      expect(parked?.body.toString()).toContain('9007199254740993');
     });
 
     it('a second copy is accepted and applied by nobody', async () => {

@@ -1,7 +1,10 @@
+import { once } from 'node:events';
+import { createConnection } from 'node:net';
+import { connect } from '@nats-io/transport-node';
 import { type ClientProxy, ClientProxyFactory, type MicroserviceOptions, Transport } from '@nestjs/microservices';
 import { findFreePort } from 'embedded-postgres-server';
+import { Redis } from 'ioredis';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
-import { lastValueFrom } from 'rxjs';
 import { nats, redis } from '../../support/brokers.js';
 import { publishOne } from '../../transports/transport-events.js';
 import { type BrokerUnderTest, describeInboxOver } from './inbox-over-brokers.js';
@@ -29,12 +32,13 @@ describeInboxOver(
 
 /** Whoever listens at the moment is told, and nobody is told twice. */
 function forgetful(optionsOf: () => Promise<MicroserviceOptions>): BrokerUnderTest {
+  let options: MicroserviceOptions;
   let client: ClientProxy;
   let transport: ClientProxyTransport;
   return {
     redelivers: false,
     async open() {
-      const options = await optionsOf();
+      options = await optionsOf();
       client = ClientProxyFactory.create(options as Parameters<typeof ClientProxyFactory.create>[0]);
       transport = new ClientProxyTransport({ client });
       return options;
@@ -43,13 +47,24 @@ function forgetful(optionsOf: () => Promise<MicroserviceOptions>): BrokerUnderTe
       const outcome = await publishOne(transport, event);
       if (outcome.kind !== 'delivered') throw new Error(JSON.stringify(outcome));
     },
-    async publishRaw(body) {
-      const { pattern, data } = JSON.parse(body.toString()) as { pattern: string; data: unknown };
-      await lastValueFrom(client.emit(pattern, data), { defaultValue: undefined });
-    },
+    publishRaw: (body) => sendBytes(options, body),
     async close() {
       await transport.close();
       client.close();
     },
   };
+}
+
+/** Without Nest's client, which would serialize the packet again. */
+async function sendBytes(options: MicroserviceOptions, body: Buffer): Promise<void> {
+  const { pattern } = JSON.parse(body.toString());
+  const { port, host, servers } = Object(options.options);
+  if (servers !== undefined) {
+    const connection = await connect({ servers });
+    connection.publish(pattern, body);
+    await connection.drain();
+  } else if (host !== undefined) {
+    const connection = new Redis({ host, port });
+    await connection.publish(pattern, body).finally(() => connection.disconnect());
+  } else await once(createConnection(port, 'localhost').end(`${body.toString().length}#${body}`).resume(), 'close');
 }

@@ -2,7 +2,7 @@ import { CreateQueueCommand, GetQueueAttributesCommand, SendMessageCommand, SQSC
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { describe, expect, it } from 'vitest';
-import { type SqsEmulator, startLocalFauxqs } from '../../support/sqs-emulators.js';
+import { mayLackElasticmq, type SqsEmulator, startElasticmq } from '../../support/sqs-emulators.js';
 import { publishOne } from '../../transports/transport-events.js';
 import { describeInboxOver } from './inbox-over-brokers.js';
 
@@ -17,7 +17,7 @@ describeInboxOver(
   {
     redelivers: true,
     async open() {
-      server = await startLocalFauxqs();
+      server = await startElasticmq(); // fauxqs rejects characters above U+FFFF, which SQS allows
       const sqs = { ...ACCOUNT, endpoint: server.url };
       client = new SQSClient(sqs);
       queueUrl = (await client.send(new CreateQueueCommand({ QueueName: 'orders' }))).QueueUrl ?? '';
@@ -43,7 +43,7 @@ describeInboxOver(
       await server.stop();
     },
   },
-  false,
+  mayLackElasticmq,
 );
 
 describe('the options of SqsServer', () => {

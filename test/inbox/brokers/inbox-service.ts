@@ -3,16 +3,19 @@ import { EventPattern, MessagePattern, type MicroserviceOptions } from '@nestjs/
 import { Test } from '@nestjs/testing';
 import {
   Inbox,
+  InboxEnvelope,
   InboxEvent,
   type InboxHealth,
   InboxHealthService,
   type InboxModuleOptions,
   InboxTransaction,
   ParkedMessageService,
+  type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { inboxImports, OrderPlaced, Shipment } from '../inbox-app.js';
+import { type Arrival, Specimen } from '../values/specimen.js';
 import { HttpOnlyFilter } from './http-only-filter.js';
 
 /** Under which the brokers bring the events: their type, or the topic of their aggregate. */
@@ -25,6 +28,8 @@ export class Faults {
   readonly left = new Map<string, number>();
   /** How often each was called. */
   readonly calls = new Map<string, number>();
+  /** What the inventory handler received, by event id. */
+  readonly arrivals = new Map<string, Arrival>();
 
   meet(consumer: string): void {
     this.calls.set(consumer, (this.calls.get(consumer) ?? 0) + 1);
@@ -57,9 +62,11 @@ export class InventoryHandlers {
   @Inbox('inventory')
   @EventPattern<string[]>(PATTERNS)
   async onPlaced(
-    @InboxEvent(OrderPlaced) event: OrderPlaced,
+    @InboxEvent(OrderPlaced, Specimen) event: OrderPlaced,
     @InboxTransaction() manager: EntityManager,
+    @InboxEnvelope() { id, headers, aggregateId }: ReceivedEvent,
   ): Promise<void> {
+    this.faults.arrivals.set(id, { event, headers, aggregateId });
     await manager.insert(Shipment, { orderId: event.orderId, consumer: 'inventory' });
     this.faults.meet('inventory');
   }

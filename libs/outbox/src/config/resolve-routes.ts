@@ -10,7 +10,7 @@ export function resolveRoutes(
   label = 'routes',
 ): RouteTable {
   const destinationsByType = new Map<string, string[]>();
-  const definitionsByType = new Map<string, EventDefinition>();
+  const definitionsByType = new Map<string, EventDefinition[]>();
   if (!Array.isArray(routes)) throw new ConfigurationError('"routes" is no list. Give it as [{ events, to }].');
   for (const [index, route] of routes.entries()) {
     const where = `${label}[${index}]`;
@@ -26,7 +26,7 @@ export function resolveRoutes(
     destinationsOf: (type) => destinationsByType.get(type),
     typesTo: (destination) =>
       [...destinationsByType].flatMap(([type, destinations]) => (destinations.includes(destination) ? [type] : [])),
-    definitionOf: (type) => definitionsByType.get(type),
+    definitionOf: (type) => definitionsByType.get(type)?.[0],
   };
 }
 
@@ -43,14 +43,18 @@ function requireLists(where: string, route: RouteOptions): void {
   }
 }
 
-function addDefinition(definitions: Map<string, EventDefinition>, definition: EventDefinition): string {
-  const other = definitions.get(definition.type);
-  if (other !== undefined && other.eventClass !== definition.eventClass) {
+function addDefinition(definitions: Map<string, EventDefinition[]>, definition: EventDefinition): string {
+  const versions = definitions.get(definition.type) ?? [];
+  const other = versions.find(
+    ({ eventClass, version, onDead }) =>
+      eventClass !== definition.eventClass && (version === definition.version || onDead !== definition.onDead),
+  );
+  if (other !== undefined) {
     throw new ConfigurationError(
-      `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type.`,
+      `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type, or different versions and the same "onDead".`,
     );
   }
-  definitions.set(definition.type, definition);
+  definitions.set(definition.type, [...versions, definition]);
   return definition.type;
 }
 

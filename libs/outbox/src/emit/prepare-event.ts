@@ -13,7 +13,7 @@ import {
 import type { StorableEvent } from '../store/event-log/index.js';
 import { carriesTrace } from '../telemetry/index.js';
 import type { EmitOptions } from './emit-options.js';
-import { validateEvent } from './validate-event.js';
+import { validateAsReceived, validateEvent } from './validate-event.js';
 
 const MAX_ID_CHARACTERS = 255;
 const MAX_HEADER_BYTES = 16_384;
@@ -43,8 +43,10 @@ export async function prepareEvent(
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
+  const id = newEventId(); // before the await, so that the ids of one call ascend
+  await validateAsReceived(event, payload.text, definition);
   return {
-    id: newEventId(),
+    id,
     type: definition.type,
     aggregateType: definition.aggregateType,
     aggregateId,

@@ -1,5 +1,23 @@
-import { type ValidationError, validate } from 'class-validator';
+import { Logger } from '@nestjs/common';
 import { InvalidEventError } from '../errors/index.js';
+import {
+  type EventDefinition,
+  findViolations,
+  type Instantiated,
+  instantiate,
+  isPlainObject,
+  type Violation,
+} from '../event/index.js';
+import { logLine } from '../runtime/index.js';
+
+const REPORTED = new WeakSet<EventDefinition>();
+
+/** Paths, written as in a Violation, at which a handler's instance differs from the emitted event. */
+interface Differences {
+  readonly changed: Set<string>;
+  /** Whether a plain object became an instance, whose rules have not been run yet. */
+  hasNewInstances: boolean;
+}
 
 /**
  * Runs the class-validator rules of the event's class; a class without rules passes.
@@ -7,15 +25,71 @@ import { InvalidEventError } from '../errors/index.js';
  * @throws InvalidEventError with every message.
  */
 export async function validateEvent(event: object, type: string): Promise<void> {
-  const problems = await validate(event, { forbidUnknownValues: false, validationError: { target: false } });
-  if (problems.length === 0) return;
-  throw new InvalidEventError(
-    `event ${type} is not valid: ${problems.flatMap((problem) => messagesOf(problem, '')).join('; ')}. Nothing was stored.`,
+  rejectViolations(type, await findViolations(event));
+}
+
+/**
+ * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
+ * rejected, because the receiver may use another class or language.
+ *
+ * @throws InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
+ */
+export async function validateAsReceived(event: object, json: string, definition: EventDefinition): Promise<void> {
+  if (!Object.values(event).some(isComposite)) return;
+  const received = readBack(definition, json)?.instance;
+  if (received === undefined) return;
+  const differences: Differences = { changed: new Set(), hasNewInstances: false };
+  compare(event, received, '', differences);
+  const { changed, hasNewInstances } = differences;
+  if (hasNewInstances) {
+    const violations = await findViolations(received);
+    rejectViolations(
+      definition.type,
+      violations.filter(({ path }) => !overlaps(path, changed)),
+    );
+  }
+  const [path] = changed;
+  if (path === undefined || REPORTED.has(definition)) return;
+  REPORTED.add(definition);
+  new Logger('Outbox').warn(
+    logLine('a handler of this class receives a different value; declare it with @IsDate(), @Type() or @Transform()', {
+      event: definition.eventClass.name,
+      property: path.slice(0, -1),
+    }),
   );
 }
 
-function messagesOf(problem: ValidationError, parent: string): string[] {
-  const own = Object.values(problem.constraints ?? {}).map((message) => `${parent}${message}`);
-  const nested = (problem.children ?? []).flatMap((child) => messagesOf(child, `${parent}${problem.property}.`));
-  return [...own, ...nested];
+function readBack({ eventClass }: EventDefinition, json: string): Instantiated | undefined {
+  try {
+    return instantiate(eventClass, JSON.parse(json));
+  } catch {
+    return undefined; // A class that is only emitted may require constructor arguments.
+  }
+}
+
+function compare(sent: unknown, received: unknown, path: string, differences: Differences): void {
+  if (sent === undefined || sent === received) return;
+  if (!isComposite(sent) || !isComposite(received)) differences.changed.add(path);
+  else if (typeof sent.toJSON === 'function') {
+    if (JSON.stringify(sent) !== JSON.stringify(received) || isPlainObject(received)) differences.changed.add(path);
+  } else {
+    differences.hasNewInstances ||= isPlainObject(sent) && !isPlainObject(received);
+    for (const key of Object.keys(sent)) {
+      if (!(key in Object.prototype)) compare(sent[key], received[key], `${path}${key}.`, differences);
+    }
+  }
+}
+
+function overlaps(path: string, others: ReadonlySet<string>): boolean {
+  return others.has(path) || [...others].some((other) => other.startsWith(path) || path.startsWith(other));
+}
+
+function isComposite(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
+
+function rejectViolations(type: string, violations: readonly Violation[]): void {
+  if (violations.length === 0) return;
+  const messages = violations.map(({ message }) => message);
+  throw new InvalidEventError(`event ${type} is not valid: ${messages.join('; ')}. Nothing was stored.`);
 }

@@ -1,5 +1,7 @@
 import { CloudEvent } from 'cloudevents';
 import type { EventEnvelope, EventHeaders } from './envelope.js';
+import { peekJson } from './exact-json.js';
+import { isObject } from './json-object.js';
 import type { ReceivedEvent } from './received-event.js';
 
 /** Digits of a padded sequence: CloudEvents asks that `sequence` sorts as text, and 19 hold every bigint. */
@@ -38,7 +40,6 @@ export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): C
 
 /** Reads a validated CloudEvent of any producer; what only ours sends is undefined for the others. */
 export function cloudEventToReceivedEvent(event: CloudEvent<unknown>): ReceivedEvent {
-  const sequence = readText(event, 'sequence');
   const version = event.dataversion;
   return {
     id: event.id,
@@ -49,7 +50,7 @@ export function cloudEventToReceivedEvent(event: CloudEvent<unknown>): ReceivedE
     version: typeof version === 'number' ? version : Number.parseInt(readText(event, 'dataversion') ?? '1', 10) || 1,
     aggregateType: readText(event, 'aggregatetype'),
     aggregateId: readText(event, 'partitionkey') ?? event.subject,
-    sequence: sequence !== undefined && /^\d+$/.test(sequence) ? BigInt(sequence) : undefined,
+    sequence: parseSequence(readText(event, 'sequence')),
     createdAt: event.time === undefined ? undefined : new Date(event.time),
   };
 }
@@ -61,9 +62,7 @@ function isTrace([name, value]: readonly [string, string]): boolean {
 
 /** By entries, because an assignment to "__proto__" would set the prototype instead of a header. */
 function readHeaders(event: CloudEvent<unknown>): EventHeaders {
-  const others = Object.entries(parseObject(readText(event, 'outboxheaders'))).filter(
-    (header): header is [string, string] => typeof header[1] === 'string',
-  );
+  const others = Object.entries(parseHeaders(readText(event, 'outboxheaders')));
   const traces = TRACE_HEADERS.flatMap((name) => {
     const value = readText(event, name);
     return value === undefined ? [] : [[name, value] as const];
@@ -72,13 +71,14 @@ function readHeaders(event: CloudEvent<unknown>): EventHeaders {
 }
 
 /** Headers are an extra: a foreign producer's `outboxheaders` that is no JSON object counts as none. */
-function parseObject(text: string | undefined): object {
-  try {
-    const parsed: unknown = JSON.parse(text ?? '{}');
-    return typeof parsed === 'object' && parsed !== null ? parsed : {};
-  } catch {
-    return {};
-  }
+export function parseHeaders(text: string | undefined): EventHeaders {
+  const parsed = text === undefined ? undefined : peekJson(text);
+  const entries = isObject(parsed) ? Object.entries(parsed) : [];
+  return Object.fromEntries(entries.filter((header): header is [string, string] => typeof header[1] === 'string'));
+}
+
+export function parseSequence(text: string | undefined): bigint | undefined {
+  return text !== undefined && /^\d+$/.test(text) ? BigInt(text) : undefined;
 }
 
 function readText(event: CloudEvent<unknown>, attribute: string): string | undefined {

@@ -8,11 +8,16 @@ export type EventClass<T extends object = object> = new (...args: any[]) => T;
 /** What happens to the followers of an ordered event that became a dead letter. */
 export type OnDead = 'block' | 'skip';
 
+/** Functions by version. Each converts the JSON payload of that version to the next version. */
+// biome-ignore lint/suspicious/noExplicitAny: the payload has the shape of a class that may no longer exist.
+export type Upcast = Readonly<Record<number, (payload: any) => object>>;
+
 export interface EventDefinition {
   readonly eventClass: EventClass;
   readonly type: string;
   readonly aggregateType: string;
   readonly version: number;
+  readonly upcast?: Upcast | undefined;
   readonly ordered: boolean;
   readonly onDead: OnDead;
 }

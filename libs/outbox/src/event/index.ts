@@ -1,4 +1,6 @@
-export { cloudEventToReceivedEvent, envelopeToCloudEvent } from './cloud-event.js';
+export { isEventBridgeEvent, isSnsNotification, snsAttributes } from './aws-envelope.js';
+export { cloudEventToReceivedEvent, envelopeToCloudEvent, parseHeaders, parseSequence } from './cloud-event.js';
+export { parseTimestamp } from './declared-dates.js';
 export { declaredType } from './declared-type.js';
 export type { EventEnvelope, EventHeaders } from './envelope.js';
 export {
@@ -8,10 +10,16 @@ export {
   findEventDefinition,
   type OnDead,
   requireEventDefinition,
+  type Upcast,
 } from './event-definition.js';
 export { EVENT_HANDLERS, type EventHandlers, type HandlerAttempt, type HandlerSlots } from './event-handlers.js';
 export { newEventId } from './event-id.js';
+export { InexactJsonError, parseExactJson, parseStoredJson, peekJson } from './exact-json.js';
+export { type Instantiated, instantiate } from './instantiate.js';
+export { isObject, isPlainObject, type JsonObject, memberAt } from './json-object.js';
 export { orderingKey } from './ordering-key.js';
 export { AggregateId, OutboxEvent, type OutboxEventOptions } from './outbox-event.decorator.js';
 export { type PayloadJson, toPayloadJson } from './payload-json.js';
 export type { ReceivedEvent } from './received-event.js';
+export { chooseVersion, upcastPayload } from './versions.js';
+export { findViolations, type Violation } from './violations.js';

@@ -1,5 +1,12 @@
 import { ConfigurationError } from '../errors/index.js';
-import { type EventClass, type OnDead, setAggregateIdProperty, setEventDefinition } from './event-definition.js';
+import {
+  type EventClass,
+  type OnDead,
+  setAggregateIdProperty,
+  setEventDefinition,
+  type Upcast,
+} from './event-definition.js';
+import { requireUpcastChain } from './versions.js';
 
 /** What an event is about, and whether its order matters. */
 export interface OutboxEventOptions {
@@ -7,6 +14,8 @@ export interface OutboxEventOptions {
   readonly aggregate: string;
   /** Version of the payload's shape; default 1. */
   readonly version?: number;
+  /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
+  readonly upcast?: Upcast;
   /** Publish the events of one aggregate in commit order, one at a time; default false, which costs nothing. */
   readonly ordered?: boolean;
   /** Ordered types only: does a dead letter hold the later events of its aggregate (`block`, default) or not (`skip`)? */
@@ -32,11 +41,13 @@ export function OutboxEvent(type: string, options: OutboxEventOptions): (target:
     if (options.onDead !== undefined && options.ordered !== true) {
       throw new ConfigurationError(`${where}: "onDead" only means something together with "ordered: true".`);
     }
+    if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
     setEventDefinition({
       eventClass: target,
       type,
       aggregateType: options.aggregate,
       version,
+      upcast: options.upcast,
       ordered: options.ordered ?? false,
       onDead: options.onDead ?? 'block',
     });

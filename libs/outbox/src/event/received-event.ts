@@ -8,6 +8,8 @@ export interface ReceivedEvent {
   readonly source: string;
   readonly type: string;
   readonly payload: unknown;
+  /** Set by a source whose payload differs between deliveries. A duplicate must match this instead of the payload. */
+  readonly stableContent?: unknown;
   readonly headers: EventHeaders;
   readonly version: number;
   readonly aggregateType: string | undefined;

@@ -4,11 +4,14 @@ import { ConfigurationError } from '../errors/index.js';
 import type { EventClass } from '../event/index.js';
 import { InboxGuard } from './pipeline/inbox.guard.js';
 import { MAX_CONSUMER_CHARACTERS } from './pipeline/processed-entry.js';
+import type { InboxSource, InboxSourceFactory } from './sources/inbox-source.js';
 
 /** What a consumer takes, and whether its answer is kept. */
 export interface InboxConsumerOptions {
   /** Store the handler's answer with the record and give it to duplicates; JSON of at most 1 MiB. Default false. */
   readonly keepResult?: boolean;
+  /** How messages are verified and read, for example `stripeSource({ secret })`; default CloudEvents. */
+  readonly source?: InboxSource | InboxSourceFactory;
   /** Types that the handler takes, as event classes or text; default those of `@InboxEvent`, else all. */
   readonly events?: readonly (EventClass | string)[];
   /** Token of the DataSource whose inbox is meant, as given to InboxModule. Needed only beside several inboxes. */

@@ -39,6 +39,18 @@ export {
   InboxRetentionService,
 } from './retention/inbox-retention.service.js';
 export { InboxRetentionLoop } from './retention/inbox-retention-loop.js';
+export { eventBridgeSource, snsSource } from './sources/aws-sources.js';
+export type {
+  InboxSource,
+  InboxSourceFactory,
+  SignedSourceOptions,
+  SourceEvent,
+  SourceMessage,
+  SourceOptions,
+  TimestampedSourceOptions,
+} from './sources/inbox-source.js';
+export { nestClientSource } from './sources/nest-client-source.js';
+export { standardWebhooksSource } from './sources/standard-webhooks-source.js';
 export { refuseUnsafeServers } from './startup/refuse-unsafe-servers.js';
 export { refuseUnsafeSubscribers } from './startup/refuse-unsafe-subscribers.js';
 export { refuseUnverifiableRoutes } from './startup/refuse-unverifiable-routes.js';

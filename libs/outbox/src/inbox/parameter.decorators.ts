@@ -24,7 +24,7 @@ const TransactionParameter = createParamDecorator((_: unknown, context: Executio
 );
 
 /**
- * The event's payload as an instance of that one of these classes whose `@OutboxEvent` type is the type of the message,
+ * The event's payload as an instance of the class whose `@OutboxEvent` matches the type and version of the message,
  * validated. A message of another type, or with fields that break the rules of class-validator, is refused with 422 and
  * nothing is recorded. A property that the class does not know stays on the instance.
  *

@@ -5,8 +5,15 @@ import { headerTexts } from './header-texts.js';
 export interface AmqpMessage {
   readonly content: Buffer;
   readonly fields: { readonly exchange?: string; readonly routingKey?: string };
-  readonly properties: { readonly contentType?: string; readonly headers?: Readonly<Record<string, unknown>> };
+  readonly properties: {
+    readonly contentType?: string;
+    readonly messageId?: string;
+    readonly headers?: Readonly<Record<string, unknown>>;
+  };
 }
+
+/** Carries the `messageId` property, so that a parked message keeps it. */
+export const MESSAGE_ID_HEADER = 'amqp-message-id';
 
 /** Half of the default delivery limit of a RabbitMQ 4 quorum queue. The other half is left for restarts. */
 const MAX_REQUEUES = 10;
@@ -25,7 +32,7 @@ export function toRawMessage({ content, fields, properties }: AmqpMessage): RawM
   return {
     source: `RabbitMQ exchange "${fields.exchange ?? ''}", routing key "${fields.routingKey ?? ''}"`,
     contentType: properties.contentType ?? '',
-    headers: headerTexts(properties.headers),
+    headers: headerTexts({ ...properties.headers, [MESSAGE_ID_HEADER]: properties.messageId }),
     body: content,
   };
 }

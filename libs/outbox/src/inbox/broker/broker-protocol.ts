@@ -7,6 +7,8 @@ import type { FailedMessages } from '../parking/failed-messages.js';
 import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
+import type { InboxSource } from '../sources/inbox-source.js';
+import { readWithSource } from '../sources/read-with-source.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import { type MessageHold, TryAgain } from './message-hold.js';
 import type { MessageSource } from './message-source.js';
@@ -41,11 +43,13 @@ export class BrokerProtocol implements InboundProtocol {
     private readonly held: MessageHold,
   ) {}
 
-  read(context: ExecutionContext): ReceivedEvent {
+  read(context: ExecutionContext, format?: InboxSource): ReceivedEvent | Promise<ReceivedEvent> {
     const rpc = context.switchToRpc();
     const message = rpc.getContext<object>();
     const source = this.sourceOf(message);
-    return source.event?.(message) ?? readMessage(source.raw(message, rpc.getData()));
+    if (source.event !== undefined) return source.event(message);
+    const raw = source.raw(message, rpc.getData());
+    return format === undefined ? readMessage(raw) : readWithSource(format, raw);
   }
 
   async attempt(context: ExecutionContext, call: HandlerCall): Promise<HandlerAttempt> {

@@ -1,6 +1,6 @@
-import { bodyOf } from './body-of.js';
 import { headerTexts } from './header-texts.js';
 import type { MessageSource } from './message-source.js';
+import { bodyOfPacket } from './packet-text.js';
 
 /** What is used of `NatsContext`. */
 interface NatsContext {
@@ -27,7 +27,7 @@ export const natsSource: MessageSource = {
       source: `NATS subject "${nats.getSubject()}"`,
       contentType: texts['content-type'] ?? '',
       headers: headerTexts(texts),
-      body: bodyOf(data),
+      body: bodyOfPacket(data),
     };
   },
 };
@@ -41,7 +41,7 @@ export const redisSource: MessageSource = {
     source: `Redis channel "${(context as { getChannel(): string }).getChannel()}"`,
     contentType: '',
     headers: {},
-    body: bodyOf(data),
+    body: bodyOfPacket(data),
   }),
 };
 
@@ -54,6 +54,6 @@ export const tcpSource: MessageSource = {
     source: `TCP pattern "${(context as { getPattern(): string }).getPattern()}"`,
     contentType: '',
     headers: {},
-    body: bodyOf(data),
+    body: bodyOfPacket(data),
   }),
 };

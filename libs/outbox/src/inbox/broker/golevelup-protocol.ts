@@ -6,6 +6,8 @@ import type { FailedMessages } from '../parking/failed-messages.js';
 import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
+import type { InboxSource } from '../sources/inbox-source.js';
+import { readWithSource } from '../sources/read-with-source.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import { type MessageHold, TryAgain } from './message-hold.js';
@@ -42,8 +44,9 @@ export class GolevelupProtocol implements InboundProtocol {
     private readonly held: MessageHold,
   ) {}
 
-  read(context: ExecutionContext): ReceivedEvent {
-    return readMessage(toRawMessage(messageOf(context)));
+  read(context: ExecutionContext, format?: InboxSource): ReceivedEvent | Promise<ReceivedEvent> {
+    const raw = toRawMessage(messageOf(context));
+    return format === undefined ? readMessage(raw) : readWithSource(format, raw);
   }
 
   async attempt(_: ExecutionContext, call: HandlerCall): Promise<HandlerAttempt> {

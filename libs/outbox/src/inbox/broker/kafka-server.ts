@@ -1,3 +1,5 @@
+import type { KafkaParser } from './kafka-record.js';
+
 export interface KafkaPosition {
   readonly topic: string;
   readonly partition: number;
@@ -35,6 +37,7 @@ export interface KafkaDelivery {
 /** What is used of Nest's `ServerKafka`. */
 export interface KafkaServer {
   readonly groupId: string;
+  readonly parser?: KafkaParser | null;
   readonly consumer: KafkaConsumer | null;
   readonly options: {
     readonly subscribe?: { readonly fromBeginning?: boolean };

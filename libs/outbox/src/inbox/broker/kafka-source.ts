@@ -1,16 +1,11 @@
 import type { RawMessage } from '../../store/inbox/index.js';
-import { bodyOf } from './body-of.js';
-import { headerTexts } from './header-texts.js';
+import { contentOf, type KafkaRecord } from './kafka-record.js';
 import type { KafkaConsumer, KafkaDelivery, KafkaPosition } from './kafka-server.js';
 import type { MessageSource } from './message-source.js';
 
 /** What is used of `KafkaContext`. */
 interface KafkaContext {
-  getMessage(): {
-    readonly offset: string;
-    readonly value: unknown;
-    readonly headers?: Readonly<Record<string, unknown>>;
-  };
+  getMessage(): KafkaRecord & { readonly offset: string };
   getTopic(): string;
   getPartition(): number;
   getConsumer(): KafkaConsumer;
@@ -27,13 +22,13 @@ export const kafkaSource: MessageSource = {
   isSourceOf: (context) => 'getPartition' in context && 'getConsumer' in context,
   raw(context): RawMessage {
     const kafka = context as KafkaContext;
-    const { offset, value, headers } = kafka.getMessage();
-    const texts = headerTexts(headers);
+    const { offset } = kafka.getMessage();
+    const { headers, body } = contentOf(kafka.getMessage());
     return {
       source: `Kafka topic "${kafka.getTopic()}", partition ${kafka.getPartition()}, offset ${offset}`,
-      contentType: texts['content-type'] ?? '',
-      headers: texts,
-      body: bodyOf(value),
+      contentType: headers['content-type'] ?? '',
+      headers,
+      body,
     };
   },
   async accept(context) {

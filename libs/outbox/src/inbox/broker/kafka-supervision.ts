@@ -1,5 +1,6 @@
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
+import { keepOriginalRecords } from './kafka-record.js';
 import type { KafkaDelivery, KafkaServer } from './kafka-server.js';
 import { repeatSeek } from './kafka-source.js';
 import { subscribeWithoutGaps } from './kafka-subscription.js';
@@ -18,6 +19,7 @@ export function superviseKafka(server: KafkaServer, handlers: readonly HandlerMe
     const patterns: string[] = [];
     subscribeWithoutGaps(server, patterns);
     accompanyHandlers(server);
+    if (server.parser) keepOriginalRecords(server.parser);
     supervised = { patterns, read: watchKafkaServer(server) };
     SUPERVISED.set(server, supervised);
   }

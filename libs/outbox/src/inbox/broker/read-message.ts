@@ -1,9 +1,26 @@
 import { InboxRefusedError } from '../../errors/index.js';
-import { declaredType, type ReceivedEvent } from '../../event/index.js';
+import {
+  declaredType,
+  isEventBridgeEvent,
+  isSnsNotification,
+  memberAt,
+  parseHeaders,
+  parseSequence,
+  parseTimestamp,
+  peekJson,
+  type ReceivedEvent,
+  snsAttributes,
+} from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
+import { decodeBody, parseBody } from '../cloud-event/json-body.js';
 import { mediaTypeOf } from '../cloud-event/media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
-import { readCloudEvent } from '../cloud-event/read-cloud-event.js';
+import { readCloudEvent, readStructuredEvent } from '../cloud-event/read-cloud-event.js';
+import { requireSingleId } from '../cloud-event/single-id.js';
+import { isNestPacket, nestClientSource } from '../sources/nest-client-source.js';
+import { NO_TYPE, readVerified, toSourceMessage } from '../sources/read-with-source.js';
+import { MESSAGE_ID_HEADER } from './amqp-message.js';
+import { SECOND_ID_HEADER } from './kafka-record.js';
 
 /** How the bindings mark attributes: AMQP (two spellings), Kafka, and NATS, which writes values as HTTP does. */
 const PREFIXES = [
@@ -13,7 +30,6 @@ const PREFIXES = [
   { prefix: 'ce-', isEncoded: true },
 ] as const;
 
-const STRUCTURED_TYPE = 'application/cloudevents+json';
 const JSON_TYPE = 'application/json';
 
 /** The type of a Debezium record that declares none. */
@@ -21,12 +37,12 @@ const UNTYPED = 'debezium.outbox';
 
 /** Whether the sender named a type. Only then can a consumer know that a message is not meant for it. */
 export function isRealType(type: string | undefined): type is string {
-  return type !== undefined && type !== UNTYPED && type.trim() !== '';
+  return type !== undefined && type !== UNTYPED && type !== NO_TYPE && type.trim() !== '';
 }
 
 /**
- * Reads an event from a message of any broker: a CloudEvent in binary or structured mode, by itself or in the packet of a
- * Nest client, or a record of Debezium's Outbox Event Router, which has the event's id in the header `id`.
+ * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet
+ * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an AMQP `messageId`.
  *
  * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
  */
@@ -34,18 +50,24 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   const mediaType = mediaTypeOf(raw.contentType);
   const attributes = attributesOf(raw);
   const isStructured = mediaType.startsWith('application/cloudevents');
-  const body = raw.body.toString('utf8');
-  if (!isStructured && Object.keys(attributes).length > 0) {
+  const body = decodeBody(raw.body);
+  const { headers } = raw;
+  if (isStructured || Object.keys(attributes).length > 0) {
+    if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
     return readCloudEvent({ mediaType: mediaType || JSON_TYPE, body, attributesAre: '', attributes: () => attributes });
   }
-  const embedded = isStructured ? body : embeddedEvent(body);
-  if (embedded !== undefined) {
-    const structuredType = isStructured ? mediaType : STRUCTURED_TYPE;
-    return readCloudEvent({ mediaType: structuredType, body: embedded, attributesAre: '', attributes: () => ({}) });
+  const parsed = parseIfJson(body);
+  // With the documented connector the body is always the payload, even if it looks like an envelope.
+  const embedded = headers.id !== undefined && 'eventHeaders' in headers ? undefined : embeddedEvent(parsed);
+  if (embedded !== undefined) return readStructuredEvent(embedded);
+  if (headers.id !== undefined) return routedEvent(raw, headers.id, parsed ?? parseBody(body));
+  if (isSnsNotification(parsed)) {
+    return readMessage({ ...raw, contentType: '', headers: snsAttributes(parsed), body: Buffer.from(parsed.Message) });
   }
-  if (raw.headers.id !== undefined) return routedEvent(raw, raw.headers.id, body);
+  if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
+    return readVerified(nestClientSource(), toSourceMessage(raw));
   throw new InboxRefusedError(
-    'the message is no event: it has neither the attributes of a CloudEvent as headers, nor a CloudEvent as its body, nor the header "id" of Debezium.',
+    'the message is no event: it has neither the attributes of a CloudEvent as headers, nor a CloudEvent as its body, nor the header "id" of Debezium. For other formats, give the handler a "source".',
     400,
   );
 }
@@ -61,46 +83,40 @@ function attributesOf({ headers }: RawMessage): Record<string, string> {
   return {};
 }
 
-/** A CloudEvent that is the body, or the data of a packet `{ pattern, data }`, as Nest's clients write it. */
-function embeddedEvent(body: string): string | undefined {
-  const parsed = parseObject(body);
-  if (parsed === undefined) return undefined;
-  if ('specversion' in parsed) return body;
-  const { data } = parsed as { data?: unknown };
-  const isPacket = 'pattern' in parsed && typeof data === 'object' && data !== null && 'specversion' in data;
-  return isPacket ? JSON.stringify(data) : undefined;
+function idsOf({ headers }: RawMessage): (string | undefined)[] {
+  return PREFIXES.map(({ prefix, isEncoded }) => {
+    const id = headers[`${prefix}id`];
+    return id !== undefined && isEncoded ? decodeHeaderValue(`${prefix}id`, id) : id;
+  });
 }
 
-/** The router puts the type into a header only when it is told to; else the topic has to say it. */
-function routedEvent({ headers, source }: RawMessage, id: string, body: string): ReceivedEvent {
-  const payload = parseJson(body);
+function embeddedEvent(body: unknown): unknown {
+  const candidates = [body, isNestPacket(body) && body.data, isEventBridgeEvent(body) && body.detail];
+  return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
+}
+
+/** All headers but `id` depend on the connector's configuration; see docs/guides/debezium.md. */
+function routedEvent({ headers, source }: RawMessage, id: string, payload: unknown): ReceivedEvent {
+  requireSingleId([id, headers[SECOND_ID_HEADER]]);
   return {
     id,
     source,
     type: declaredType(headers, undefined) ?? UNTYPED,
     payload,
-    headers: {},
-    version: 1,
-    aggregateType: undefined,
-    aggregateId: undefined,
-    sequence: undefined,
-    createdAt: undefined,
+    headers: parseHeaders(headers.eventHeaders),
+    version: Number.parseInt(headers.eventVersion ?? '1', 10) || 1,
+    aggregateType: headers.aggregateType,
+    aggregateId: headers.aggregateId,
+    sequence: parseSequence(headers.aggregateSequence),
+    createdAt: parseTimestamp(headers.eventTime),
   };
 }
 
-function parseObject(text: string): object | undefined {
+function parseIfJson(text: string): unknown {
   try {
-    const parsed: unknown = JSON.parse(text);
-    return typeof parsed === 'object' && parsed !== null ? parsed : undefined;
-  } catch {
-    return undefined; // whoever needs it to be JSON says so
-  }
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
+    return parseBody(text);
   } catch (error) {
-    throw new InboxRefusedError('the body is no JSON.', 400, { cause: error });
+    if (peekJson(text) === undefined) return undefined;
+    throw error;
   }
 }

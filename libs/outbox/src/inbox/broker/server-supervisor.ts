@@ -7,11 +7,12 @@ import { isKafkaServer } from './kafka-server.js';
 import { superviseKafka } from './kafka-supervision.js';
 import type { MessageHold } from './message-hold.js';
 import { microserviceServers } from './microservice-servers.js';
+import { keepPacketTexts, type ParsingServer } from './packet-text.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
 import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
 import { type ReplyingServer, superviseReplies } from './request-replies.js';
 
-interface MicroserviceServer extends ReplyingServer {
+interface MicroserviceServer extends ReplyingServer, ParsingServer {
   readonly transportId?: unknown;
   health?(): ServerState;
 }
@@ -48,7 +49,7 @@ export class ServerSupervisor {
       superviseSubscription(server, this.health, this.hold);
     } else if (typeof server.health === 'function') {
       this.health.watch(server.constructor.name, server.health.bind(server));
-    }
+    } else keepPacketTexts(server);
   }
 }
 

@@ -1,7 +1,8 @@
 import { CloudEvent, ValidationError } from 'cloudevents';
 import { InboxRefusedError } from '../../errors/index.js';
 import { cloudEventToReceivedEvent, type ReceivedEvent } from '../../event/index.js';
-import { isJson } from './media-type.js';
+import { decodeBody, parseBody } from './json-body.js';
+import { isJson, mediaTypeOf } from './media-type.js';
 
 const STRUCTURED = 'application/cloudevents';
 const BATCH = 'application/cloudevents-batch';
@@ -27,22 +28,39 @@ export function readCloudEvent(message: ReceivedMessage): ReceivedEvent {
   if (mediaType.startsWith(BATCH)) {
     throw new InboxRefusedError('batches of events are not taken here; send each event by itself.', 422);
   }
-  const attributes = mediaType.startsWith(STRUCTURED) ? structuredAttributes(body) : binaryModeEvent(message);
+  return mediaType.startsWith(STRUCTURED)
+    ? readStructuredEvent(parseBody(body))
+    : readAttributes(binaryModeEvent(message));
+}
+
+/** The same for an event in structured mode that is already parsed. */
+export function readStructuredEvent(event: unknown): ReceivedEvent {
+  return readAttributes(withDecodedData(structuredAttributes(event)));
+}
+
+function readAttributes(attributes: Attributes): ReceivedEvent {
   requireIdentity(attributes);
   const received = cloudEventToReceivedEvent(validate(attributes));
   // The package fills in the present for a time that is missing, which would be this delivery's and not the event's.
-  return attributes.time === undefined ? { ...received, createdAt: undefined } : received;
+  return attributes.time ? received : { ...received, createdAt: undefined };
 }
 
 type Attributes = Record<string, unknown>;
 
 /** A member that is null counts as absent (JSON Event Format), except for the data, where it is a value. */
-function structuredAttributes(body: string): Attributes {
-  const event = parseJson(body);
+function structuredAttributes(event: unknown): Attributes {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
     throw new InboxRefusedError('the body is no CloudEvent: it is no JSON object.', 400);
   }
   return Object.fromEntries(Object.entries(event).filter(([name, value]) => value !== null || name === 'data'));
+}
+
+/** Some SDKs encode all data that they were given as bytes, including JSON. */
+function withDecodedData(attributes: Attributes): Attributes {
+  const { data, data_base64: encoded, datacontenttype: type } = attributes;
+  if (typeof encoded !== 'string' || data != null || typeof type !== 'string' || !isJson(mediaTypeOf(type)))
+    return attributes;
+  return { ...attributes, data_base64: undefined, data: parseBody(decodeBody(Buffer.from(encoded, 'base64'))) };
 }
 
 function binaryModeEvent(message: ReceivedMessage): Attributes {
@@ -50,12 +68,13 @@ function binaryModeEvent(message: ReceivedMessage): Attributes {
   const attributes = message.attributes();
   if (Object.keys(attributes).length === 0) {
     throw new InboxRefusedError(
-      `the message is no CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributesAre}.`,
+      `the message is no CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributesAre}. For other formats, give the handler a "source".`,
       400,
     );
   }
+  if (body === '') return { ...attributes, data: undefined };
   requireJsonType(mediaType);
-  return { ...attributes, datacontenttype: mediaType, data: body === '' ? undefined : parseJson(body) };
+  return { ...attributes, datacontenttype: mediaType, data: parseBody(body) };
 }
 
 /** The package would make up an id that is missing, and with it a new event at every delivery. */
@@ -67,7 +86,7 @@ function requireIdentity({ id, specversion, data_base64, datacontenttype }: Attr
     throw new InboxRefusedError('the CloudEvent has another "specversion" than 1.0.', 400);
   }
   if (data_base64 !== undefined) throw notJson();
-  if (typeof datacontenttype === 'string') requireJsonType(datacontenttype.toLowerCase());
+  if (typeof datacontenttype === 'string') requireJsonType(mediaTypeOf(datacontenttype));
 }
 
 function requireJsonType(mediaType: string): void {
@@ -97,12 +116,4 @@ function problemsOf(error: unknown): string[] {
     return `${instancePath.slice(1)} ${message}`.trim();
   });
   return complaints.length > 0 ? complaints : error.message.split('\n', 1);
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    throw new InboxRefusedError('the body is no JSON.', 400, { cause: error });
-  }
 }

@@ -1,19 +1,29 @@
 import { ConfigurationError } from '../../errors/index.js';
-import { type EventClass, findEventDefinition } from '../../event/index.js';
+import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/index.js';
 import { type ConsumerDeclaration, findConsumer } from '../consumer.decorator.js';
 import { inboxParametersOf } from '../parameter.decorators.js';
+import { type FindProvider, lazySource } from '../sources/resolve-source.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import type { HandlerMethod } from './handler-method.js';
 
 /** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
-export function describeHandler(handler: HandlerMethod, takersOfItsPattern: number): GuardedHandler {
+export function describeHandler(
+  handler: HandlerMethod,
+  takersOfItsPattern: number,
+  find: FindProvider,
+): GuardedHandler {
   const declaration = requireConsumer(handler);
-  const classes = new Map<string, EventClass>();
+  const classes = new Map<string, EventDefinition[]>();
   for (const eventClass of inboxParametersOf(handler.controller.prototype, handler.name) ?? []) {
-    classes.set(typeOf(handler.where, eventClass), eventClass);
+    const definition = definitionOf(handler.where, eventClass);
+    const others = classes.get(definition.type)?.filter(({ version }) => version !== definition.version) ?? [];
+    classes.set(
+      definition.type,
+      [...others, definition].sort((one, other) => one.version - other.version),
+    );
   }
   const declared = declaration.events?.map((event) =>
-    typeof event === 'string' ? event : typeOf(handler.where, event),
+    typeof event === 'string' ? event : definitionOf(handler.where, event).type,
   );
   const surplus = classes.size === 0 ? undefined : declared?.find((type) => !classes.has(type));
   if (surplus !== undefined) {
@@ -29,7 +39,8 @@ export function describeHandler(handler: HandlerMethod, takersOfItsPattern: numb
     answersRequests: handler.isRoute || handler.isInProcess || (handler.subscription?.answersRequests ?? false),
     takersOfItsPattern,
     types: types && new Set(types),
-    eventClassOf: (type) => classes.get(type),
+    classesOf: (type) => classes.get(type),
+    source: declaration.source && lazySource(handler.where, declaration.source, find),
   };
 }
 
@@ -46,8 +57,8 @@ function requireConsumer(handler: HandlerMethod): ConsumerDeclaration {
   );
 }
 
-function typeOf(where: string, eventClass: EventClass): string {
+function definitionOf(where: string, eventClass: EventClass): EventDefinition {
   const definition = findEventDefinition(eventClass);
-  if (definition !== undefined) return definition.type;
+  if (definition !== undefined) return definition;
   throw new ConfigurationError(`${where} names ${eventClass.name} in "events", which carries no @OutboxEvent.`);
 }

@@ -1,4 +1,5 @@
-import type { EventClass } from '../../event/index.js';
+import type { EventDefinition } from '../../event/index.js';
+import type { InboxSource } from '../sources/inbox-source.js';
 
 /** What the decorators of one guarded handler say. */
 export interface GuardedHandler {
@@ -12,8 +13,10 @@ export interface GuardedHandler {
   readonly takersOfItsPattern: number;
   /** Types that it takes; undefined means all. */
   readonly types: ReadonlySet<string> | undefined;
-  /** The class that `@InboxEvent` names for a type. */
-  eventClassOf(type: string): EventClass | undefined;
+  /** The classes that `@InboxEvent` names for a type, in ascending order of version. */
+  classesOf(type: string): readonly EventDefinition[] | undefined;
+  /** Absent for the default formats. @throws ConfigurationError if the source cannot be created. */
+  readonly source?: (() => InboxSource) | undefined;
 }
 
 /** The handlers that belong to one inbox. */

@@ -1,5 +1,5 @@
 import type { InjectionToken } from '@nestjs/common';
-import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
+import { type DiscoveryService, type MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
@@ -73,7 +73,7 @@ export class InboxHandlers implements GuardedHandlers {
     );
     const handlers = own.map((method) => ({
       method,
-      handler: describeHandler(method, takersOf(method, this.methods)),
+      handler: describeHandler(method, takersOf(method, this.methods), (token) => this.providerFor(method, token)),
     }));
     this.called = handlers.filter(
       ({ method }) => method.isRoute || method.isInProcess || method.subscription !== undefined,
@@ -123,6 +123,17 @@ export class InboxHandlers implements GuardedHandlers {
     return this.called.filter(({ method }) => method.isRoute).map(({ method }) => method.where);
   }
 
+  /** The routes that depend on the module's secret. */
+  get routesWithoutVerifier(): readonly string[] {
+    const routes = this.called.filter(({ method, handler }) => method.isRoute && !handler.source?.().verify);
+    return routes.map(({ method }) => method.where);
+  }
+
+  /** Makes a misconfigured source fail at startup. @throws ConfigurationError */
+  createSources(): void {
+    for (const { handler } of this.called) handler.source?.();
+  }
+
   find(controller: unknown, handler: object): GuardedHandler | undefined {
     if (this.hasServer && !this.isTaken) this.takeHandlers();
     return this.handlers.get(controller)?.get(methodOf(handler));
@@ -144,6 +155,15 @@ export class InboxHandlers implements GuardedHandlers {
     const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
     const instances = wrappers.filter(({ metatype, isNotMetatype }) => metatype === controller && !isNotMetatype);
     return instances.map(({ instance }) => instance as object | undefined).find((instance) => instance !== undefined);
+  }
+
+  /** A provider of the handler's module or its imports takes precedence over others with the same token. */
+  private providerFor({ controller }: HandlerMethod, token: InjectionToken): unknown {
+    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
+    const host = wrappers.find(({ metatype }) => metatype === controller)?.host;
+    const owner =
+      [...(host?.imports ?? [])].find(({ exports }) => !host?.hasProvider(token) && exports.has(token)) ?? host;
+    return owner?.getProviderByKey<ModuleRef>(ModuleRef).instance.get(token, { strict: owner.hasProvider(token) });
   }
 
   private allInboxes(): InboxHandlers[] {

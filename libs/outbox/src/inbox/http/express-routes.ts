@@ -21,13 +21,16 @@ export function expressRoutes(adapter: AbstractHttpAdapter, limit: number) {
   const parsers: Middleware[] = [];
   // Obtains the parser of the application's own Express version without installing it globally.
   const collector = Object.create(adapter, { use: { value: (parser: Middleware) => parsers.push(parser) } });
-  collector.useBodyParser('json', true, { type: ['application/json', '+json'], limit, strict: false });
+  collector.useBodyParser('json', true, { type: ['application/json', 'text/json', '+json'], limit, strict: false });
+  collector.useBodyParser('urlencoded', true, { limit, extended: true });
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
   const { stack } = express._router ?? express.router;
   const marker = stack.at(-1);
 
   return (register: () => unknown, method: Method, path: unknown): void => {
-    const position = stack.findIndex((layer) => layer === marker || /^(json|raw|text)Parser$/.test(layer.name));
+    const position = stack.findIndex(
+      (layer) => layer === marker || /^(json|raw|text|urlencoded)Parser$/.test(layer.name),
+    );
     express[method](path, watchResponse, ...parsers);
     stack.splice(position, 0, ...stack.splice(-1));
     register();

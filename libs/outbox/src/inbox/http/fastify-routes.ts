@@ -25,7 +25,7 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter, bodyLimit: number) {
       scope.removeAllContentTypeParsers();
       scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, (request, rawBody, done) => {
         Object.assign(request, { rawBody });
-        if (isJson(mediaTypeOfRequest(request))) parseJson(request, rawBody, done);
+        if (rawBody.length > 0 && isJson(mediaTypeOfRequest(request))) parseJson(request, rawBody, done);
         else done(null, rawBody);
       });
       // Errors of the parser reach the global filters before any guard runs.

@@ -1,19 +1,24 @@
-import { isUtf8 } from 'node:buffer';
 import { type ExecutionContext, HttpException } from '@nestjs/common';
 import type { HttpAdapterHost } from '@nestjs/core';
 import { InboxRefusedError, InboxUnavailableError, RetryLaterError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
+import { headerTexts } from '../broker/header-texts.js';
+import { decodeBody } from '../cloud-event/json-body.js';
 import { decodeHeaderValue, prefixedAttributes } from '../cloud-event/prefixed-attributes.js';
 import { type ReceivedMessage, readCloudEvent } from '../cloud-event/read-cloud-event.js';
+import { requireSingleId } from '../cloud-event/single-id.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
 import type { Refusal } from '../pipeline/refusal.js';
+import type { InboxSource } from '../sources/inbox-source.js';
+import { readWithSource } from '../sources/read-with-source.js';
 import { allowAcknowledgement, noteFailureStatus } from './acknowledgement.js';
 import {
   headerOf,
   type InboundRequest,
   mediaTypeOfRequest,
+  occurrencesOf,
   type RawBodyLimits,
   requireRawBody,
 } from './inbound-request.js';
@@ -23,6 +28,7 @@ import type { WebhookVerifier } from './webhook-verifier.js';
 
 /** Header that tells a sender that its event had been processed before. */
 const OUTCOME_HEADER = 'inbox-outcome';
+const ID_HEADERS = ['ce-id', 'webhook-id', 'svix-id', 'x-github-delivery'];
 
 /** CloudEvents over HTTP, signed as Standard Webhooks, on Express and on Fastify. */
 export class HttpProtocol implements InboundProtocol {
@@ -36,13 +42,22 @@ export class HttpProtocol implements InboundProtocol {
   ) {}
 
   /** The signature comes before everything that looks into the body. */
-  read(context: ExecutionContext): ReceivedEvent {
+  read(context: ExecutionContext, source?: InboxSource): ReceivedEvent | Promise<ReceivedEvent> {
     const request = context.switchToHttp().getRequest<InboundRequest>();
-    const bytes = requireRawBody(request, this.host.httpAdapter.getType(), this.limits);
-    // Bytes that are no UTF-8 would all be verified as the same replacement character.
-    if (!isUtf8(bytes)) throw new InboxRefusedError('the body is not encoded in UTF-8.', 400);
-    const body = bytes.toString('utf8');
-    this.verifier.verify(request, body);
+    const bytes = requireRawBody(request, this.host.httpAdapter.getType(), this.limits, source ? 'any' : 'json');
+    const body = decodeBody(bytes);
+    if (!source?.verify) this.verifier.verify(request, body);
+    for (const name of ID_HEADERS) {
+      if (request.headers[name]?.includes(',')) requireSingleId(occurrencesOf(request, name));
+    }
+    if (source !== undefined) {
+      return readWithSource(source, {
+        source: 'HTTP',
+        contentType: '',
+        headers: headerTexts(request.headers),
+        body: bytes,
+      });
+    }
     const event = readCloudEvent(messageOf(request, body));
     requireSameId(request, event.id);
     return event;
@@ -51,12 +66,19 @@ export class HttpProtocol implements InboundProtocol {
   /** 200 for a duplicate, whatever status the handler's method has: for the sender, done is done. */
   settle(context: ExecutionContext, _: GuardedHandler, result: InboxResult<unknown>): unknown {
     allowAcknowledgement(context.switchToHttp().getResponse());
-    if (result.outcome === 'duplicate') {
-      const response: unknown = context.switchToHttp().getResponse();
-      this.host.httpAdapter.status(response, 200);
-      this.host.httpAdapter.setHeader(response, OUTCOME_HEADER, result.outcome);
-    }
+    if (result.outcome === 'duplicate') this.respondWithoutHandler(context, result.outcome);
     return result.result;
+  }
+
+  ignore(context: ExecutionContext): void {
+    allowAcknowledgement(context.switchToHttp().getResponse());
+    this.respondWithoutHandler(context, 'ignored');
+  }
+
+  private respondWithoutHandler(context: ExecutionContext, outcome: string): void {
+    const response: unknown = context.switchToHttp().getResponse();
+    this.host.httpAdapter.status(response, 200);
+    this.host.httpAdapter.setHeader(response, OUTCOME_HEADER, outcome);
   }
 
   refuse(context: ExecutionContext, { error }: Refusal): never {

@@ -1,17 +1,26 @@
 import { InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
-import { isJson, mediaTypeOf } from '../cloud-event/media-type.js';
+import { FORM, isJson, mediaTypeOf } from '../cloud-event/media-type.js';
 
 /** What Express and Fastify requests have in common, as far as it matters here. */
 export interface InboundRequest {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   /** The very bytes of the body; Nest keeps them when it is created with `rawBody: true`. */
   readonly rawBody?: unknown;
+  /** Names and values, alternating. Fastify has them under `raw`. */
+  readonly rawHeaders?: readonly string[];
+  readonly raw?: InboundRequest;
 }
 
 /** Text of a header; undefined when it is absent. The names are lower case. */
 export function headerOf(request: InboundRequest, name: string): string | undefined {
   const value = request.headers[name];
   return typeof value === 'string' ? value : value?.join(', ');
+}
+
+/** Each occurrence of a header, which `headers` joins with commas. */
+export function occurrencesOf(request: InboundRequest, name: string): readonly string[] {
+  const { rawHeaders = [] } = request.raw ?? request;
+  return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
 }
 
 /** Media type without parameters, in lower case. */
@@ -30,10 +39,16 @@ export interface RawBodyLimits {
  * @throws InboxRefusedError 415, 413 or 400; InboxUnavailableError when the application was not set up to keep the
  *   bytes, because then the message may be fine and must not be lost.
  */
-export function requireRawBody(request: InboundRequest, platform: string, limits: RawBodyLimits): Buffer {
+export function requireRawBody(
+  request: InboundRequest,
+  platform: string,
+  limits: RawBodyLimits,
+  formats: 'json' | 'any',
+): Buffer {
   const { rawBody } = request;
   const mediaType = mediaTypeOfRequest(request);
-  if (!isJson(mediaType)) {
+  if (hasNoBody(request)) return Buffer.alloc(0);
+  if (!isJson(mediaType) && !(formats === 'any' && (mediaType === FORM || Buffer.isBuffer(rawBody)))) {
     throw new InboxRefusedError(
       `content-type is ${JSON.stringify(mediaType)}; events come as application/cloudevents+json, or as application/json with ce- headers.`,
       415,
@@ -46,6 +61,12 @@ export function requireRawBody(request: InboundRequest, platform: string, limits
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, the limit is ${limits.maxBodyBytes}.`, 413);
   }
   return rawBody;
+}
+
+function hasNoBody({ headers, rawBody }: InboundRequest): boolean {
+  if (Buffer.isBuffer(rawBody)) return rawBody.length === 0;
+  const announced = headers['content-length'] ?? headers['transfer-encoding'] ?? headers['content-type'];
+  return announced === undefined || announced === '0';
 }
 
 function howToKeepRawBody(platform: string, mediaType: string): string {

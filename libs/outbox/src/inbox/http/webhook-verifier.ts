@@ -20,8 +20,8 @@ export class WebhookVerifier {
   readonly #options: WebhookVerifierOptions;
 
   /** @throws ConfigurationError, which never contains the secret, unless each is 24 to 64 bytes in base64. */
-  constructor(options: WebhookVerifierOptions) {
-    this.#keys = options.secrets.map((secret, index) => new Webhook(requireKey(secret, index)));
+  constructor(options: WebhookVerifierOptions, owner = 'InboxModule') {
+    this.#keys = options.secrets.map((secret, index) => new Webhook(requireKey(secret, index, owner)));
     this.#options = options;
   }
 
@@ -62,13 +62,13 @@ function unsigned(reason: string): InboxRefusedError {
   return new InboxRefusedError(`the signature was not accepted: ${reason}.`, 401);
 }
 
-function requireKey(secret: unknown, index: number): string {
+function requireKey(secret: unknown, index: number, owner: string): string {
   const base64 = typeof secret !== 'string' ? '' : secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
   const key = Buffer.from(base64, 'base64');
   // Buffer skips what is no base64; only a text that comes back unchanged was base64 throughout.
   if (key.toString('base64') !== base64 || key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
     throw new ConfigurationError(
-      `InboxModule: secret ${index + 1} is not ${MIN_KEY_BYTES} to ${MAX_KEY_BYTES} bytes in padded base64, with or without the prefix "${PREFIX}". Generate one: openssl rand -base64 32.`,
+      `${owner}: secret ${index + 1} is not ${MIN_KEY_BYTES} to ${MAX_KEY_BYTES} bytes in padded base64, with or without the prefix "${PREFIX}". Generate one: openssl rand -base64 32.`,
     );
   }
   return base64;

@@ -1,8 +1,10 @@
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
+import { peekJson } from '../../event/index.js';
 import type { FailedMessageStore, ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import { readMessage } from '../broker/read-message.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
+import { isNestPacket } from '../sources/nest-client-source.js';
 import type { HandlerCaller } from './handler-caller.js';
 import { ParkedMessageContext } from './parked-message-context.js';
 
@@ -70,11 +72,13 @@ export class ParkedMessageService {
   }
 }
 
-/** What a handler gets as `@Payload()`; of a message that cannot be read, the text. The inbox will say why it cannot. */
+/** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
 function payloadOf(message: ParkedMessage): unknown {
   try {
     return readMessage(message).payload;
   } catch {
-    return message.body.toString('utf8');
+    const text = message.body.toString('utf8');
+    const body = peekJson(text) ?? text;
+    return isNestPacket(body) ? body.data : body;
   }
 }

@@ -112,8 +112,8 @@ export class Delivery implements Admitted {
    * duplicate, also when the rules have become stricter since.
    */
   private async run(manager: EntityManager, callHandler: () => Promise<unknown>): Promise<unknown> {
-    const eventClass = this.handler.eventClassOf(this.event.type);
-    const eventInstance = eventClass && (await toEventInstance(eventClass, this.event));
+    const classes = this.handler.classesOf(this.event.type);
+    const eventInstance = classes && (await toEventInstance(classes, this.event));
     this.running = { manager, eventInstance };
     try {
       const answer = await callHandler();

@@ -1,34 +1,57 @@
-import { plainToInstance } from 'class-transformer';
-import { type ValidationError, validate } from 'class-validator';
-import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
-import type { EventClass, ReceivedEvent } from '../../event/index.js';
+import { ConfigurationError, InboxRefusedError, RetryLaterError } from '../../errors/index.js';
+import {
+  chooseVersion,
+  type EventClass,
+  type EventDefinition,
+  findViolations,
+  type Instantiated,
+  instantiate,
+  isObject,
+  type ReceivedEvent,
+  upcastPayload,
+} from '../../event/index.js';
+
+const UNKNOWN_VERSION_RETRY_MS = 5000;
 
 /**
- * Makes an instance of the payload and checks it with the class-validator rules of its class; a class without rules
- * takes any object.
+ * Builds and validates an instance of the class for the event's version.
  *
+ * @param classes of the event's type, in ascending order of version.
  * @throws InboxRefusedError (422) with one line for each field that is wrong; it never contains a value.
+ * @throws RetryLaterError instead if the event is newer than every class, so that it waits for a deployment.
  */
-export async function toEventInstance(eventClass: EventClass, event: ReceivedEvent): Promise<object> {
-  const { payload, type } = event;
-  if (typeof payload !== 'object' || payload === null || Array.isArray(payload)) {
-    throw new InboxRefusedError(`the payload of "${type}" is no JSON object.`, 422);
+export async function toEventInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {
+  const { type, version } = event;
+  try {
+    const definition = chooseVersion(classes, version);
+    if (definition !== undefined) return await validInstance(definition, event);
+    throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
+  } catch (error) {
+    if (!(error instanceof InboxRefusedError) || classes.some((known) => known.version >= version)) throw error;
+    throw new RetryLaterError(
+      `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`,
+      UNKNOWN_VERSION_RETRY_MS,
+    );
   }
-  requireConstructible(eventClass);
-  const instance = transform(eventClass, payload, type);
-  const problems = await validate(instance, {
-    forbidUnknownValues: false,
-    validationError: { target: false, value: false },
-  });
-  if (problems.length === 0) return instance;
+}
+
+async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
+  const { payload, type } = event;
+  if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is no JSON object.`, 422);
+  requireConstructible(definition.eventClass);
+  const { instance, complete } = await transform(definition, event);
+  const violations = await findViolations(instance);
+  if (violations.length === 0) return complete();
   throw new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, {
-    problems: problems.flatMap((problem) => messagesOf(problem, '')),
+    problems: violations.map(({ message }) => message),
   });
 }
 
-function transform(eventClass: EventClass, payload: object, type: string): object {
+async function transform({ eventClass, upcast, type }: EventDefinition, event: ReceivedEvent): Promise<Instantiated> {
   try {
-    return plainToInstance(eventClass, payload);
+    const payload = upcast === undefined ? event.payload : await upcastPayload(upcast, event.version, event.payload);
+    if (!isObject(payload)) throw new TypeError('the upcast did not return an object');
+    return instantiate(eventClass, payload);
   } catch (error) {
     throw new InboxRefusedError(`the payload of "${type}" cannot be turned into ${eventClass.name}.`, 422, {
       cause: error,
@@ -46,10 +69,4 @@ function requireConstructible(eventClass: EventClass): void {
       error,
     );
   }
-}
-
-function messagesOf(problem: ValidationError, parent: string): string[] {
-  const own = Object.values(problem.constraints ?? {}).map((message) => `${parent}${message}`);
-  const nested = (problem.children ?? []).flatMap((child) => messagesOf(child, `${parent}${problem.property}.`));
-  return [...own, ...nested];
 }

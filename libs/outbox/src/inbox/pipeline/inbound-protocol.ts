@@ -2,6 +2,7 @@ import type { ExecutionContext } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import type { InboxSource } from '../sources/inbox-source.js';
 import type { InboxResult } from './inbox-message.js';
 import type { Refusal } from './refusal.js';
 
@@ -21,11 +22,11 @@ export interface InboundProtocol {
   readonly refusesAtTheDoor: boolean;
 
   /**
-   * Authenticates the message and reads it.
+   * Authenticates the message and reads it. Returns a promise only for a source that verifies asynchronously.
    *
    * @throws InboxRefusedError when it never can be taken, InboxUnavailableError when it cannot be taken now.
    */
-  read(context: ExecutionContext): ReceivedEvent;
+  read(context: ExecutionContext, source?: InboxSource): ReceivedEvent | Promise<ReceivedEvent>;
 
   /** Called only for handlers that have an `@InboxAttempt()` parameter. */
   attempt(context: ExecutionContext, call: HandlerCall): HandlerAttempt | Promise<HandlerAttempt>;

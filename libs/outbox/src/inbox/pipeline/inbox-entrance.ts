@@ -44,11 +44,46 @@ export class InboxEntrance {
         `${handler.where} is guarded by InboxGuard in a context of type "${context.getType()}". It takes messages by ${[...this.protocols.keys()].join(', ')} only.`,
       );
     }
+    this.enter(context, handler, protocol, () => protocol.read(context, handler.source?.()));
+  }
+
+  /** The guard is synchronous, so the interceptor waits for the verification before anything is recorded. */
+  private enterLater(
+    context: ExecutionContext,
+    handler: GuardedHandler,
+    protocol: InboundProtocol,
+    reading: Promise<ReceivedEvent>,
+  ): void {
+    const settled = Promise.allSettled([reading]);
+    letIn(context, {
+      apply: async (...call) => {
+        const [result] = await settled;
+        this.enter(context, handler, protocol, () => {
+          if (result.status === 'rejected') throw result.reason;
+          return result.value;
+        });
+        return findDelivery(context)?.apply(...call);
+      },
+    });
+  }
+
+  private enter(
+    context: ExecutionContext,
+    handler: GuardedHandler,
+    protocol: InboundProtocol,
+    read: () => ReceivedEvent | Promise<ReceivedEvent>,
+  ): void {
     let event: ReceivedEvent | undefined;
     try {
-      event = protocol.read(context);
+      const reading = read();
+      if ('then' in reading) {
+        this.enterLater(context, handler, protocol, reading);
+        return;
+      }
+      event = reading;
       if (!takes(handler, event)) {
-        if (protocol.refusesAtTheDoor) throw notTaken(handler, event);
+        // A provider sends all types to one endpoint, and disables an endpoint that keeps failing.
+        if (protocol.refusesAtTheDoor && handler.source === undefined) throw notTaken(handler, event);
         if (!isRealType(event.type)) throw untyped();
         letIn(context, new PassingDelivery(handler, protocol));
         return;
@@ -71,7 +106,7 @@ function takes({ types }: GuardedHandler, { type }: ReceivedEvent): boolean {
 
 function untyped(): InboxRefusedError {
   return new InboxRefusedError(
-    'the message has no event type, and the handler takes only certain types. For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
+    'the message has no event type, and the handler takes only certain types. With a source, return "type" from "map" or "read". For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
     400,
   );
 }

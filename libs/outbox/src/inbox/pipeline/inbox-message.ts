@@ -9,7 +9,7 @@ export interface InboxMessage {
    * processing in the trace of the event; see docs/operations/telemetry.md.
    */
   readonly event: Pick<ReceivedEvent, 'id' | 'type' | 'payload'> &
-    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt'>>;
+    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt' | 'stableContent'>>;
   /** Store what the handler gives back and return it to duplicates; it must be JSON of at most 1 MiB. Default false. */
   readonly keepResult?: boolean;
 }

@@ -1,5 +1,5 @@
 import { describeError } from '../../errors/index.js';
-import type { EventEnvelope, EventHeaders } from '../../event/index.js';
+import { type EventEnvelope, type EventHeaders, parseStoredJson } from '../../event/index.js';
 import { DEAD } from '../db/delivery-state.js';
 import type { TextRow } from '../db/sql-client.js';
 import type { ClaimedDelivery, ReapedDelivery } from './delivery-store.js';
@@ -99,7 +99,7 @@ function toEnvelope(row: TextRow): EventEnvelope {
     type: row[CLAIM_COLUMNS.type] ?? '',
     aggregateType: text(row, 'aggregatetype'),
     aggregateId: text(row, 'aggregateid'),
-    payload: payload == null ? null : JSON.parse(payload),
+    payload: payload == null ? null : parseStoredJson(payload),
     headers: headers === NO_HEADERS ? {} : (JSON.parse(headers) as EventHeaders),
     version: Number(text(row, 'version')),
     sequence: sequence == null ? undefined : BigInt(sequence),

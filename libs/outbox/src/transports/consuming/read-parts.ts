@@ -1,4 +1,4 @@
-import { declaredType } from '../../event/index.js';
+import { declaredType, peekJson } from '../../event/index.js';
 import type { ConsumedMessage } from './message-context.js';
 import type { ReadMessage } from './message-server.js';
 
@@ -27,11 +27,8 @@ export function readParts(
 
 function parse(body: Buffer): unknown {
   const text = body.toString('utf8');
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text; // whoever needs an event says what is wrong with it
-  }
+  const parsed = peekJson(text);
+  return parsed === undefined ? text : parsed; // whoever needs an event says what is wrong with it
 }
 
 function typeOf(value: unknown): string | undefined {

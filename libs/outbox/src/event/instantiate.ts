@@ -1,0 +1,93 @@
+import 'reflect-metadata';
+import { type ClassTransformOptions, plainToInstance, TransformationType, Type } from 'class-transformer';
+// @ts-expect-error The package has no declaration at this path.
+import { TransformOperationExecutor } from 'class-transformer/cjs/TransformOperationExecutor.js';
+import { reviveDates } from './declared-dates.js';
+import type { EventClass } from './event-definition.js';
+import { copyJson, isObject, isPlainObject, type JsonObject } from './json-object.js';
+
+/** The members of class-transformer 0.5 that are overridden. */
+interface Executor {
+  transform(source: unknown, value: unknown, type: unknown, arrayType?: unknown, isMap?: boolean): unknown;
+  getKeys(type: unknown, value: JsonObject, isMap?: boolean): string[];
+}
+
+const Executor: new (type: TransformationType, options: ClassTransformOptions) => Executor = TransformOperationExecutor;
+const KEYS_PER_CALL = 128;
+
+/**
+ * Applies class-transformer's decorators without its defects: it drops keys that are named like members of `Object`,
+ * fails on a key `constructor`, and takes quadratic time in the number of keys.
+ */
+class LosslessExecutor extends Executor {
+  readonly withheld: [instance: object, key: string, value: unknown][] = [];
+
+  constructor() {
+    super(TransformationType.PLAIN_TO_CLASS, { exposeUnsetFields: true });
+  }
+
+  override transform(source: unknown, value: unknown, type: unknown, arrayType?: unknown, isMap?: boolean): unknown {
+    if (!isPlainObject(value)) return super.transform(source, value, type, arrayType, isMap);
+    if (isMap) return new Map(Object.entries(value).map(([key, item]) => [key, this.transform(undefined, item, type)]));
+    if (type === undefined || type === Object) return copyJson(value);
+    const instance = super.transform(source, value, type, arrayType, isMap);
+    if (isObject(instance) && Object.keys(value).some(isBuiltInName)) {
+      for (const key of this.getKeys(type, value)) {
+        if (isDropped(instance, key)) this.withheld.push([instance, key, copyJson(value[key])]);
+      }
+    }
+    return instance;
+  }
+
+  override getKeys(type: unknown, value: JsonObject, isMap?: boolean): string[] {
+    if (Object.keys(value).length <= KEYS_PER_CALL) return super.getKeys(type, value, isMap);
+    const entries = Object.entries(value);
+    const keys: string[] = [];
+    for (let start = 0; start < entries.length; start += KEYS_PER_CALL) {
+      keys.push(...super.getKeys(type, Object.fromEntries(entries.slice(start, start + KEYS_PER_CALL)), isMap));
+    }
+    return [...new Set(keys)];
+  }
+}
+
+function isBuiltInName(key: string): boolean {
+  return key in Object.prototype;
+}
+
+/** A method that the class defines is never replaced. */
+function isDropped(instance: JsonObject, key: string): boolean {
+  if (key === 'constructor' || key === '__proto__') return true;
+  return isBuiltInName(key) && instance[key] === Reflect.get(Object.prototype, key);
+}
+
+/** False if a bundler gave the decorators the package's ES module build, which stores its metadata separately. */
+function seesDecorators(): boolean {
+  class Probe {}
+  Type(() => String)(Probe.prototype, 'value');
+  const probe = new LosslessExecutor().transform(undefined, { value: 1 }, Probe);
+  return isObject(probe) && probe.value === '1';
+}
+
+const IS_EXECUTOR_USABLE = seesDecorators();
+
+export interface Instantiated {
+  readonly instance: object;
+  /** Adds the keys that shadow members of `Object`. Call it after validation, which finds its rules by `constructor`. */
+  complete(): object;
+}
+
+/** Builds the instance that a handler receives for a payload. */
+export function instantiate(eventClass: EventClass, payload: object): Instantiated {
+  const executor = new LosslessExecutor();
+  const instance: object = IS_EXECUTOR_USABLE
+    ? Object(executor.transform(undefined, payload, eventClass))
+    : plainToInstance(eventClass, payload);
+  reviveDates(instance);
+  const complete = (): object => {
+    for (const [target, key, value] of executor.withheld) {
+      Reflect.defineProperty(target, key, { value, enumerable: true, writable: true, configurable: true });
+    }
+    return instance;
+  };
+  return { instance, complete };
+}

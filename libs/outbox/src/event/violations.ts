@@ -1,0 +1,22 @@
+import { type ValidationError, validate } from 'class-validator';
+
+export interface Violation {
+  /** Every segment ends with a dot: `lines.0.count.`. */
+  readonly path: string;
+  readonly message: string;
+}
+
+/** Runs the class-validator rules of the instance's class. A class without rules has no violations. */
+export async function findViolations(instance: object): Promise<Violation[]> {
+  const errors = await validate(instance, {
+    forbidUnknownValues: false,
+    validationError: { target: false, value: false },
+  });
+  return errors.flatMap((error) => violationsOf(error, ''));
+}
+
+function violationsOf({ property, constraints = {}, children = [] }: ValidationError, parent: string): Violation[] {
+  const path = `${parent}${property}.`;
+  const own = Object.values(constraints).map((message) => ({ path, message: `${parent}${message}` }));
+  return [...own, ...children.flatMap((child) => violationsOf(child, path))];
+}

@@ -1,0 +1,20 @@
+import { isUtf8 } from 'node:buffer';
+import { InboxRefusedError } from '../../errors/index.js';
+import { InexactJsonError, parseExactJson } from '../../event/index.js';
+
+/** @throws InboxRefusedError (400) for invalid UTF-8, because different bodies would decode to the same text. */
+export function decodeBody(bytes: Buffer): string {
+  if (!isUtf8(bytes)) throw new InboxRefusedError('the body is not encoded in UTF-8.', 400);
+  return bytes.toString('utf8');
+}
+
+/** @throws InboxRefusedError (400) if the text is not JSON, or parsing would change a value. */
+export function parseBody(text: string): unknown {
+  try {
+    return parseExactJson(text);
+  } catch (error) {
+    if (!(error instanceof InexactJsonError))
+      throw new InboxRefusedError('the body is no JSON.', 400, { cause: error });
+    throw new InboxRefusedError(`the body has no exact canonical JSON form: ${error.message}.`, 400);
+  }
+}

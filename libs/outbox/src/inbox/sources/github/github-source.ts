@@ -1,0 +1,26 @@
+import { verify } from '@octokit/webhooks-methods';
+import { memberAt } from '../../../event/index.js';
+import { parseBody } from '../../cloud-event/json-body.js';
+import type { InboxSource, SignedSourceOptions } from '../inbox-source.js';
+import { mapped, secretsOf } from '../source-options.js';
+
+/** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */
+export function githubSource(options: SignedSourceOptions): InboxSource {
+  const secrets = secretsOf('githubSource', options);
+  return {
+    async verify({ headers, body }) {
+      const signature = headers['x-hub-signature-256'] ?? '';
+      return (await Promise.all(secrets.map((secret) => verify(secret, body, signature)))).includes(true);
+    },
+    read: mapped(options, ({ headers, body }) => {
+      const payload = parseBody(body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body);
+      return {
+        id: headers['x-github-delivery'],
+        type: headers['x-github-event'],
+        payload,
+        stableContent: [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')],
+        source: 'github',
+      };
+    }),
+  };
+}

@@ -1,0 +1,23 @@
+import { wholeNumber } from '../../config/index.js';
+import { ConfigurationError } from '../../errors/index.js';
+import type { InboxSource, SignedSourceOptions, SourceOptions, TimestampedSourceOptions } from './inbox-source.js';
+
+export function secretsOf(source: string, options: SignedSourceOptions): readonly string[] {
+  const secrets = [options?.secret ?? []].flat();
+  if (secrets.length > 0 && secrets.every((secret) => typeof secret === 'string' && secret.trim() !== ''))
+    return secrets;
+  throw new ConfigurationError(
+    `${source}: "secret" is missing or empty. Decorators run before ConfigModule loads .env; use source: { inject: [ConfigService], useFactory } in that case.`,
+  );
+}
+
+export function toleranceSecondsOf({ toleranceSeconds }: TimestampedSourceOptions): number {
+  return wholeNumber('toleranceSeconds', toleranceSeconds, 300, 1, 86_400);
+}
+
+export function mapped({ map }: SourceOptions, read: InboxSource['read']): InboxSource['read'] {
+  return (message) => {
+    const event = read(message);
+    return { ...event, ...map?.(event.payload, message) };
+  };
+}

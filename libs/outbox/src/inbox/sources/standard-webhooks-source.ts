@@ -1,0 +1,42 @@
+import { parseTimestamp } from '../../event/index.js';
+import { requireSingleId } from '../cloud-event/single-id.js';
+import { WebhookVerifier } from '../http/webhook-verifier.js';
+import type { InboxSource, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';
+import { mapped, secretsOf, toleranceSecondsOf } from './source-options.js';
+
+const NAME = 'standardWebhooksSource';
+
+/** JSON webhooks that are signed as Standard Webhooks, with `webhook-*` or `svix-*` headers. The payload is the body. */
+export function standardWebhooksSource(options: TimestampedSourceOptions): InboxSource {
+  const verifier = new WebhookVerifier(
+    {
+      secrets: secretsOf(NAME, options),
+      requireSignature: true,
+      signatureToleranceSeconds: toleranceSecondsOf(options),
+    },
+    NAME,
+  );
+  return {
+    verify({ headers, body }) {
+      verifier.verify({ headers: standardHeaders(headers) }, body);
+      return true;
+    },
+    read: mapped(options, ({ headers, json }) => {
+      requireSingleId([headers['webhook-id'], headers['svix-id']]);
+      return {
+        id: standardHeaders(headers)['webhook-id'],
+        type: json?.type ?? json?.event_type ?? json?.eventType ?? json?.event,
+        payload: json,
+        stableContent: json?.data,
+        createdAt: parseTimestamp(json?.timestamp),
+      };
+    }),
+  };
+}
+
+function standardHeaders(headers: SourceMessage['headers']): SourceMessage['headers'] {
+  const names = ['id', 'timestamp', 'signature'];
+  return Object.fromEntries(
+    names.map((name) => [`webhook-${name}`, headers[`webhook-${name}`] ?? headers[`svix-${name}`]]),
+  );
+}
