@@ -6,6 +6,7 @@ import { dataSourceOptions } from './database/data-source-options.js';
 import type { Environment } from './environment.js';
 import { HealthModule } from './health/health.module.js';
 import { OrdersModule } from './orders/orders.module.js';
+import { payments } from './payments/payments.module.js';
 
 @Module({})
 class AppModule {}
@@ -29,7 +30,9 @@ export async function appModule(
       }),
       OutboxModule.forRoot(outbox),
       ...(monolith?.modulesInside() ?? []),
-      ...(environment.ROLE === 'dispatcher' ? [] : [OrdersModule, HealthModule, ...dashboard(environment)]),
+      ...(environment.ROLE === 'dispatcher'
+        ? []
+        : [OrdersModule, HealthModule, ...dashboard(environment), ...payments(environment)]),
       ...surroundings,
     ],
   };

@@ -53,6 +53,10 @@ export class Environment {
   @IsString({ message: 'WEBHOOK_SECRET must be set in production: generate one with `openssl rand -base64 32`.' })
   WEBHOOK_SECRET: string;
 
+  /** Enables `POST /webhooks/payments`, which accepts Standard Webhooks signed with this secret. */
+  @IsOptional()
+  PAYMENT_WEBHOOK_SECRET?: string = undefined;
+
   /** Opens the outbox dashboard to whoever gives it as the password. */
   @IsOptional()
   @MinLength(12, { message: 'DASHBOARD_TOKEN must have 12 characters or more.' })

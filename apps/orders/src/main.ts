@@ -1,5 +1,6 @@
 import { ValidationPipe } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { enableInboxRoutes } from 'nestjs-transactional-outbox';
 import {
   metricsModule,
   quietUntilStarted,
@@ -21,6 +22,7 @@ async function startApi(environment: Environment): Promise<void> {
   const metrics = metricsModule(startMetrics());
   const module = await appModule(environment, await outboxOptions(environment), metrics);
   const app = await NestFactory.create(module, quietUntilStarted);
+  enableInboxRoutes(app);
   app.useGlobalPipes(new ValidationPipe({ whitelist: true, forbidNonWhitelisted: true, transform: true }));
   await startListening(app, `orders (${environment.ROLE})`, environment.PORT);
 }

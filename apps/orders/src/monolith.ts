@@ -1,5 +1,5 @@
 import type { DynamicModule } from '@nestjs/common';
-import { InboxModule } from 'nestjs-transactional-outbox';
+import { InboxModule, type MigrationClass } from 'nestjs-transactional-outbox';
 import { consumerModules, shippingEntities, shippingMigrations } from 'shipping-app';
 import type { DataSourceOptions } from 'typeorm';
 import { dataSourceOptions } from './database/data-source-options.js';
@@ -14,9 +14,13 @@ export function modulesInside(): DynamicModule[] {
 
 export function monolithDataSourceOptions(url: string): DataSourceOptions {
   const own = dataSourceOptions(url);
+  // Both applications list the inbox's migrations.
+  const migrations = new Map(
+    [...own.migrations, ...shippingMigrations()].map((step: MigrationClass) => [new step().name ?? step.name, step]),
+  );
   return {
     ...own,
     entities: [...own.entities, ...shippingEntities],
-    migrations: [...own.migrations, ...shippingMigrations()],
+    migrations: [...migrations.values()],
   };
 }

@@ -1,0 +1,16 @@
+import { type DynamicModule, Module } from '@nestjs/common';
+import { InboxModule } from 'nestjs-transactional-outbox';
+import type { Environment } from '../environment.js';
+import { OrdersModule } from '../orders/orders.module.js';
+import { PAYMENT_WEBHOOK_SECRET, PaymentsController } from './payments.controller.js';
+
+@Module({ imports: [OrdersModule], controllers: [PaymentsController] })
+class PaymentsModule {}
+
+/** The webhook exists only if its secret is set. */
+export function payments({ PAYMENT_WEBHOOK_SECRET: secret, TRANSPORT }: Environment): DynamicModule[] {
+  if (!secret) return [];
+  // The monolith already has an inbox.
+  const imports = TRANSPORT === 'in-process' ? [] : [InboxModule.forRoot({})];
+  return [{ module: PaymentsModule, imports, providers: [{ provide: PAYMENT_WEBHOOK_SECRET, useValue: secret }] }];
+}
