@@ -46,7 +46,7 @@ const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
 const STORE_SUBJECTS = {
   emit: ['event-log'],
   inbox: ['inbox', 'migrations'],
-  dispatch: ['audit', 'destinations', 'queue', 'relay', 'wake-up'],
+  dispatch: ['audit', 'destinations', 'queue', 'relay', 'scheduled', 'wake-up'],
   'store/audit': [],
   'store/backlog': ['queue'],
   'store/db': [],
@@ -61,7 +61,8 @@ const STORE_SUBJECTS = {
   'store/relay': ['audit', 'queue'],
   'store/replay': ['audit', 'queue'],
   'store/retention': ['partitions'],
-  'store/testing': [],
+  'store/scheduled': ['event-log'],
+  'store/testing': ['scheduled'],
   'store/wake-up': [],
 };
 

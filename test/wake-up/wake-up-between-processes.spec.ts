@@ -6,6 +6,7 @@ import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveTables } from '../../libs/outbox/src/config/index.js';
 import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { SCHEDULED_WAKE_UP } from '../../libs/outbox/src/store/scheduled/index.js';
 import { wakeUpChannel } from '../../libs/outbox/src/store/wake-up/index.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -157,7 +158,7 @@ describe('a dispatcher that would poll once an hour', () => {
     await emit();
     await eventually(() => expect(heard).toEqual(['memory']));
     await dispatching.close();
-    await eventually(() => expect(heard).toEqual(['memory', 'memory']));
+    await eventually(() => expect(heard).toEqual(['memory', 'memory', SCHEDULED_WAKE_UP]));
     await listener.end();
   });
 });

@@ -17,6 +17,8 @@ export type {
 } from './config/index.js';
 export { type DispatchSummary, OutboxDispatcher } from './dispatch/index.js';
 export {
+  type CancelTarget,
+  type ComputedEmitsEventOptions,
   type EmitOptions,
   EmitsEvent,
   type EmitsEventOptions,
@@ -61,6 +63,7 @@ export {
   type Upcast,
 } from './event/index.js';
 export {
+  type AroundHandler,
   CloudEventDeserializer,
   enableInboxRoutes,
   eventBridgeSource,

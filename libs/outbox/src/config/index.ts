@@ -1,5 +1,6 @@
 export { refuseBareImport, withOptions } from './bare-import.js';
 export { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './feature-routes.js';
+export { optionalFunction } from './function-option.js';
 export type {
   Completion,
   DestinationOptions,

@@ -206,6 +206,8 @@ export interface OutboxModuleOptions {
    * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
+  /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; undefined values are omitted. */
+  readonly headers?: (event: object) => Readonly<Record<string, string | undefined>> | undefined;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
   /**

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../errors/index.js';
+import { optionalFunction } from './function-option.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
 import { resolveDatabaseTimeout } from './resolve-database-timeout.js';
@@ -47,6 +48,7 @@ export function resolveOptions(options: OutboxModuleOptions, discovered?: Discov
     wal: resolveWal(options),
     retention: resolveRetention(options.retention, routing.destinations.values()),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
+    headers: optionalFunction('headers', options.headers),
     currentManager: options.currentManager,
     expectEventsFor: options.expectEventsFor ?? [],
   };

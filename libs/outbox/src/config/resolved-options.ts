@@ -7,6 +7,7 @@ import type {
   DestinationOptions,
   DispatcherOptions,
   MigrateMode,
+  OutboxModuleOptions,
   OutboxRetentionOptions,
   OutboxTableOptions,
   Relay,
@@ -57,6 +58,7 @@ export interface ResolvedOptions {
   readonly wal: ResolvedWal;
   readonly retention: ResolvedRetention | undefined;
   readonly databaseTimeoutMs: number | undefined;
+  readonly headers: OutboxModuleOptions['headers'];
   readonly currentManager: CurrentManager | undefined;
   readonly expectEventsFor: readonly EntityTarget<ObjectLiteral>[];
 }

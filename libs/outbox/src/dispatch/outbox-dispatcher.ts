@@ -5,12 +5,14 @@ import type { ResolvedOptions } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { rememberContext, type Signal } from '../runtime/index.js';
 import type { OutboxNames } from '../store/db/index.js';
+import { PostgresScheduledStore, SCHEDULED_WAKE_UP } from '../store/scheduled/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';
-import type { DispatchSummary } from './dispatch-summary.js';
+import { addSummaries, type DispatchSummary } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
 import { WalRelay } from './relay/wal-relay.js';
+import { ScheduledEvents } from './scheduled/scheduled-events.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
 export interface OutboxDispatcherParts {
@@ -34,6 +36,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   /** What runs here must not live in the transaction of whoever happened to ask for it. */
   private readonly detached = rememberContext();
   private engine: DispatcherEngine | undefined;
+  private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
   private relay: WalRelay | undefined;
 
@@ -50,10 +53,16 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
         ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry)
         : undefined;
       this.engine = engine;
+      this.scheduled =
+        engine && new ScheduledEvents(new PostgresScheduledStore(engine.pool, names), emitted, this.logger);
       const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
       if (runsLoop) {
         engine.startLoops();
-        await this.schedule.start(() => engine.wake());
+        this.scheduled?.wake();
+        await this.schedule.start(() => {
+          engine.wake();
+          this.scheduled?.wake();
+        });
       } else if (engine !== undefined) {
         await this.schedule.start(() => void this.drainOnTick(engine));
       }
@@ -61,14 +70,15 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
         dataSource,
         names,
         emitted,
-        destinations: new Set(options.destinations.keys()),
+        destinations: new Set([...options.destinations.keys(), SCHEDULED_WAKE_UP]),
         logger: this.logger,
         betweenProcesses: options.dispatcher.wakeUp,
       });
       this.wakeUp.start(
         runsLoop
           ? {
-              wake: (destination) => engine.wake(destination),
+              wake: (destination) =>
+                destination === SCHEDULED_WAKE_UP ? this.scheduled?.wake() : engine.wake(destination),
               relyOnWakeUps: (areArriving) => this.schedule.relyOnWakeUps(areArriving),
             }
           : undefined,
@@ -86,7 +96,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     this.engine = undefined;
     await this.schedule.stop();
     await relay?.stop();
-    await Promise.all([wakeUp?.leaveLoop(), engine?.stop()]);
+    await Promise.all([wakeUp?.leaveLoop(), this.scheduled?.stop(), engine?.stop()]);
     if (engine !== undefined) wakeUp?.tellOthers();
   }
 
@@ -101,7 +111,11 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
    * @throws ConfigurationError when the dispatcher is switched off or not running.
    */
   async dispatchOnce(): Promise<DispatchSummary> {
-    return this.detached(() => this.requireEngine().dispatchOnce());
+    return this.detached(async () => {
+      const engine = this.requireEngine();
+      await this.scheduled?.promoteBatch();
+      return engine.dispatchOnce();
+    });
   }
 
   /**
@@ -110,7 +124,14 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
    * @throws ConfigurationError when the dispatcher is switched off or not running.
    */
   async drain(): Promise<DispatchSummary> {
-    return this.detached(() => this.requireEngine().drain());
+    return this.detached(() => this.drainWithScheduled(this.requireEngine()));
+  }
+
+  private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {
+    await this.scheduled?.promoteAll();
+    let total = await engine.drain();
+    while (await this.scheduled?.promoteAll()) total = addSummaries(total, await engine.drain());
+    return total;
   }
 
   private startRelay({ pool }: DispatcherEngine): WalRelay {
@@ -133,10 +154,14 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   /** Ticks that come while the last one is still draining are skipped. */
   private async drainOnTick(engine: DispatcherEngine): Promise<void> {
-    if (this.isTicking) return;
+    if (this.isTicking) {
+      // Under constant load the drain never ends, and due events must still join it.
+      await this.scheduled?.promoteAll();
+      return;
+    }
     this.isTicking = true;
     try {
-      await engine.drain();
+      await this.drainWithScheduled(engine);
     } catch (error) {
       this.logger.error('scheduled dispatch failed', error);
     } finally {

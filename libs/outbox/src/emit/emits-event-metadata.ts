@@ -7,7 +7,7 @@ export interface EmitsEventSpec {
   readonly eventClass: EventClass;
   /** Makes the event, its fields, a list of either, or nothing, of the method's result and arguments. */
   readonly map: (result: unknown, ...args: unknown[]) => unknown;
-  readonly options: EmitsEventOptions;
+  readonly options: ComputedEmitsEventOptions<never>;
   readonly className: string;
   readonly method: string;
 }
@@ -17,6 +17,12 @@ export interface EmitsEventOptions extends EmitOptions {
   /** Token of the DataSource whose outbox is meant, as given to OutboxModule; default the default one. */
   readonly dataSource?: InjectionToken;
 }
+
+/** EmitsEventOptions in which each option of `emit()` may be a function of the method's result and arguments. */
+export type ComputedEmitsEventOptions<R> = Pick<EmitsEventOptions, 'dataSource'> & {
+  // biome-ignore lint/suspicious/noExplicitAny: the user declares the types of the arguments, as in `map`.
+  readonly [K in keyof EmitOptions]?: EmitOptions[K] | ((result: R, ...args: any[]) => EmitOptions[K]);
+};
 
 const SPECS = Symbol('nestjs-transactional-outbox:emits-event');
 

@@ -4,8 +4,8 @@ import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { type EventClass, requireEventDefinition } from '../event/index.js';
-import { addSpec, type EmitsEventOptions, type EmitsEventSpec, specsOf } from './emits-event-metadata.js';
-import { eventsOf } from './map-result.js';
+import { addSpec, type ComputedEmitsEventOptions, type EmitsEventSpec, specsOf } from './emits-event-metadata.js';
+import { emissionOf } from './map-result.js';
 import { OutboxService } from './outbox.service.js';
 
 /** The fields of an event class, without its methods. */
@@ -42,18 +42,18 @@ export function EmitsEvent<E extends object, R = unknown>(
   eventClass: EventClass<E>,
   // biome-ignore lint/suspicious/noExplicitAny: the arguments' types are those that the user writes in `map`.
   map: (result: R, ...args: any[]) => MappedEvent<NoInfer<E>>,
-  options?: EmitsEventOptions,
+  options?: ComputedEmitsEventOptions<R>,
 ): EmitsEventDecorator<R>;
 export function EmitsEvent<E extends object>(eventClass: EventClass<E>): EmitsEventDecorator<MappedEvent<E>>;
-export function EmitsEvent<E extends object>(
+export function EmitsEvent<E extends object, R extends MappedEvent<E> = MappedEvent<E>>(
   eventClass: EventClass<E>,
   map: undefined,
-  options: EmitsEventOptions,
-): EmitsEventDecorator<MappedEvent<E>>;
+  options: ComputedEmitsEventOptions<R>,
+): EmitsEventDecorator<NoInfer<R>>;
 export function EmitsEvent(
   eventClass: EventClass,
   map?: (result: never, ...args: unknown[]) => unknown,
-  options: EmitsEventOptions = {},
+  options: ComputedEmitsEventOptions<never> = {},
 ): EmitsEventDecorator<never> {
   return (target, member, descriptor) => {
     const method = requireMethod(target, member, descriptor);
@@ -85,7 +85,7 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
       const result = await method.apply(this, args);
       return {
         result,
-        emissions: specs.map((spec) => ({ events: eventsOf(spec, result, args), options: spec.options })),
+        emissions: specs.map((spec) => emissionOf(spec, result, args)),
       };
     });
   };

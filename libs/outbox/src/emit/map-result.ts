@@ -1,9 +1,37 @@
 import { InvalidEventError } from '../errors/index.js';
 import type { EventClass } from '../event/index.js';
+import type { EmitOptions } from './emit-options.js';
 import type { EmitsEventSpec } from './emits-event-metadata.js';
+import type { Emission } from './outbox.service.js';
+import { runCallback } from './run-callback.js';
+
+const OPTIONS: readonly (keyof EmitOptions)[] = [
+  'headers',
+  'delayMs',
+  'deliverAt',
+  'cancelKey',
+  'dedupeKey',
+  'dedupeWindowMs',
+];
+
+/** The events of one declaration with their options. Option functions are not called if there is no event. */
+export function emissionOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): Emission {
+  const events = eventsOf(spec, result, args);
+  const options: Record<string, unknown> = {};
+  for (const name of events.length === 0 ? [] : OPTIONS) {
+    const option: unknown = spec.options[name];
+    options[name] =
+      typeof option === 'function'
+        ? runCallback(`The "${name}" function of @EmitsEvent on ${spec.className}.${spec.method}`, () =>
+            option(result, ...args),
+          )
+        : option;
+  }
+  return { events, options };
+}
 
 /** The events that one declaration makes of a call: none, one or several. */
-export function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): readonly object[] {
+function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): readonly object[] {
   const mapped = spec.map(result, ...args);
   if (mapped === undefined || mapped === null) return [];
   if (mapped instanceof Promise) {

@@ -3,7 +3,13 @@ import type { ResolvedOptions } from '../config/index.js';
 import { InvalidEventError, NoActiveTransactionError } from '../errors/index.js';
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { EventStore } from '../store/event-log/index.js';
+import {
+  type CancelTarget,
+  type EventStore,
+  SCHEDULED_WAKE_UP,
+  type StorableEvent,
+  type StoreOptions,
+} from '../store/event-log/index.js';
 import { carriesTrace, isTracing, type OutboxTelemetry } from '../telemetry/index.js';
 import {
   asNotStored,
@@ -12,6 +18,7 @@ import {
   type IsolationLevel,
   type TransactionContext,
 } from '../transaction/index.js';
+import { cancelTargetOf, storeOptionsOf } from './check-options.js';
 import type { EmitOptions } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
@@ -53,6 +60,24 @@ export class OutboxService {
     } catch (error) {
       return Promise.reject(error);
     }
+  }
+
+  /**
+   * Cancels scheduled events in the current transaction, or in that of the manager. A rollback restores them.
+   *
+   * @returns true if an event was canceled; false if none matches or a dispatcher has already taken it.
+   * @throws the transaction errors of `emit()`; InvalidEventError or LimitExceededError for a bad target, before any SQL;
+   *   EventNotStoredError if PostgreSQL rejects the statement.
+   */
+  cancel(target: CancelTarget): Promise<boolean>;
+  cancel(manager: EntityManager, target: CancelTarget): Promise<boolean>;
+  async cancel(...args: [CancelTarget] | [EntityManager, CancelTarget]): Promise<boolean> {
+    const target = cancelTargetOf(args.at(-1));
+    // An absent manager must be rejected, and not fall back to the ambient transaction.
+    const manager = args.length === 1 ? undefined : Object(args[0]);
+    return this.store.cancel(this.context.ticket(manager, { caller: 'cancel()' }), target).catch((error) => {
+      throw asNotStored(error, 'the cancellation');
+    });
   }
 
   /**
@@ -112,20 +137,35 @@ export class OutboxService {
     emissions: readonly Emission[],
     trace: EventHeaders | undefined,
   ): Promise<string[]> {
-    const prepared = await Promise.all(
-      emissions.flatMap(({ events, options }) =>
-        events.map((event) => prepareEvent(event, options, this.options, trace)),
-      ),
-    );
-    const { areQueued } = await this.store.insert(ticket, prepared).catch((error) => {
+    const checked = emissions.map(({ events, options }) => storeOptionsOf(events, options));
+    const prepare = ({ events, options }: Emission): Promise<StorableEvent>[] =>
+      events.map((event) => prepareEvent(event, options, this.options, trace));
+    if (checked.every((options) => options === undefined))
+      return this.write(ticket, await Promise.all(emissions.flatMap(prepare)));
+    // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
+    const prepared = await Promise.all(emissions.map((emission) => Promise.all(prepare(emission))));
+    const immediate = { ...ticket, sendWithCommit: undefined };
+    const ids: string[][] = [];
+    for (const [index, events] of prepared.entries()) ids.push(await this.write(immediate, events, checked[index]));
+    return ids.flat();
+  }
+
+  private async write(
+    ticket: BoundTicket,
+    events: readonly StorableEvent[],
+    options?: StoreOptions,
+  ): Promise<string[]> {
+    const { areQueued, firstIds } = await this.store.insert(ticket, events, options).catch((error) => {
       throw asNotStored(error);
     });
     this.detector?.noteEmitted(ticket.runner);
-    for (const destination of new Set(areQueued ? prepared.flatMap((event) => event.destinations) : [])) {
+    if (firstIds !== undefined) return [...firstIds];
+    if (options?.schedule !== undefined) ticket.onCommit(this.wakeUpFor(SCHEDULED_WAKE_UP));
+    for (const destination of new Set(areQueued ? events.flatMap((event) => event.destinations) : [])) {
       ticket.onCommit(this.wakeUpFor(destination));
     }
-    ticket.onCommit(() => this.telemetry.emitted(prepared.map(({ type }) => type)));
-    return prepared.map((event) => event.id);
+    ticket.onCommit(() => this.telemetry.emitted(events.map(({ type }) => type)));
+    return events.map((event) => event.id);
   }
 
   /** One function for each destination, so that a transaction remembers it once however much it emits. */

@@ -7,16 +7,17 @@ import {
   type EventHeaders,
   findEventDefinition,
   newEventId,
+  newEventIdAt,
   orderingKey,
   toPayloadJson,
 } from '../event/index.js';
+import { wallClockMs } from '../runtime/index.js';
 import type { StorableEvent } from '../store/event-log/index.js';
-import { carriesTrace } from '../telemetry/index.js';
 import type { EmitOptions } from './emit-options.js';
+import { headersJson } from './headers-json.js';
 import { validateAsReceived, validateEvent } from './validate-event.js';
 
 const MAX_ID_CHARACTERS = 255;
-const MAX_HEADER_BYTES = 16_384;
 
 /**
  * Checks one event completely before any SQL is sent, so that the caller's transaction stays usable when it is refused.
@@ -43,7 +44,7 @@ export async function prepareEvent(
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
-  const id = newEventId(); // before the await, so that the ids of one call ascend
+  const id = idFor(emit); // before the await, so that the ids of one call ascend
   await validateAsReceived(event, payload.text, definition);
   return {
     id,
@@ -52,7 +53,7 @@ export async function prepareEvent(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
-    headers: headersJson(emit, trace),
+    headers: headersJson(event, emit, options, trace),
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
     destinations,
@@ -65,6 +66,11 @@ export function definitionOf(event: object): EventDefinition {
   throw new InvalidEventError(
     `${event.constructor?.name ?? 'this value'} is no outbox event. Emit an instance of a class that carries @OutboxEvent.`,
   );
+}
+
+function idFor({ deliverAt, delayMs }: EmitOptions): string {
+  if (deliverAt !== undefined) return newEventIdAt(Math.max(deliverAt.getTime(), wallClockMs()));
+  return delayMs === undefined ? newEventId() : newEventIdAt(wallClockMs() + delayMs);
 }
 
 function aggregateIdOf(event: object, definition: EventDefinition): string {
@@ -90,21 +96,8 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
   return text;
 }
 
-function headersJson(emit: EmitOptions, trace: EventHeaders | undefined): string {
-  const headers = emit.headers ?? {};
-  for (const [name, value] of Object.entries(headers)) {
-    if (typeof value !== 'string') throw new InvalidEventError(`header "${name}" is no text. Headers carry text only.`);
-  }
-  const limit = toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
-  if (limit.bytes > MAX_HEADER_BYTES) throw new LimitExceededError('headers', limit.bytes, MAX_HEADER_BYTES, 'bytes');
-  if (trace === undefined || carriesTrace(headers)) return limit.text;
-  // Business before telemetry: where both do not fit, the event goes without a trace.
-  const traced = toPayloadJson({ ...headers, ...trace }, Number.MAX_SAFE_INTEGER, 'headers');
-  return traced.bytes > MAX_HEADER_BYTES ? limit.text : traced.text;
-}
-
 /** Counts as PostgreSQL does: an emoji is one character, although JavaScript stores it in two units. */
-function requireLength(field: string, value: string): void {
+export function requireLength(field: string, value: string): void {
   if (value.length <= MAX_ID_CHARACTERS) return;
   const characters = [...value].length;
   if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, 'characters');

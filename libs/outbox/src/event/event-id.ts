@@ -4,3 +4,8 @@ import { v7 } from 'uuid';
 export function newEventId(): string {
   return v7();
 }
+
+/** An id for a scheduled event. It carries the due time, so that the event enters the log's partition of that day. */
+export function newEventIdAt(dueAtMs: number): string {
+  return v7({ msecs: Math.floor(dueAtMs) });
+}

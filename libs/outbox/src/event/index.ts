@@ -1,4 +1,5 @@
 export { isEventBridgeEvent, isSnsNotification, snsAttributes } from './aws-envelope.js';
+export { causationHeaders, runCausedBy } from './causation.js';
 export { cloudEventToReceivedEvent, envelopeToCloudEvent, parseHeaders, parseSequence } from './cloud-event.js';
 export { parseTimestamp } from './declared-dates.js';
 export { declaredType } from './declared-type.js';
@@ -13,7 +14,7 @@ export {
   type Upcast,
 } from './event-definition.js';
 export { EVENT_HANDLERS, type EventHandlers, type HandlerAttempt, type HandlerSlots } from './event-handlers.js';
-export { newEventId } from './event-id.js';
+export { newEventId, newEventIdAt } from './event-id.js';
 export { InexactJsonError, parseExactJson, parseStoredJson, peekJson } from './exact-json.js';
 export { type Instantiated, instantiate } from './instantiate.js';
 export { isObject, isPlainObject, type JsonObject, memberAt } from './json-object.js';

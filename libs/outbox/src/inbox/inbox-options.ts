@@ -1,6 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
 import type { MigrateMode } from '../config/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
+import type { AroundHandler } from './pipeline/handler-context.js';
 
 /** Deletes records that are older than the dedupe window, by itself; one process at a time. */
 export interface InboxRetentionOptions {
@@ -78,6 +79,8 @@ export interface InboxModuleOptions {
    * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
+  /** Wraps every handler inside its transaction, to restore context such as the tenant from the event's headers. */
+  readonly aroundHandler?: AroundHandler;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
 }

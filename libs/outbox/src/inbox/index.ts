@@ -27,6 +27,7 @@ export { ParkedMessageService, type RedriveResult } from './parking/parked-messa
 export { ParkedMessageContext, parkedSource } from './parking/parked-message-context.js';
 export { receivedEventOf } from './pipeline/delivery.js';
 export { EnhancerWatch } from './pipeline/enhancer-watch.js';
+export type { AroundHandler } from './pipeline/handler-context.js';
 export type { InboundProtocol } from './pipeline/inbound-protocol.js';
 export { InboxGuard } from './pipeline/inbox.guard.js';
 export { InboxService } from './pipeline/inbox.service.js';

@@ -1,4 +1,4 @@
-import { type MigrateMode, resolveDatabaseTimeout, wholeNumber } from '../config/index.js';
+import { type MigrateMode, optionalFunction, resolveDatabaseTimeout, wholeNumber } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../store/migrations/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
@@ -29,6 +29,7 @@ export interface ResolvedInboxOptions {
   readonly listenerConcurrency: number | undefined;
   readonly isolation: IsolationLevel | undefined;
   readonly databaseTimeoutMs: number | undefined;
+  readonly aroundHandler?: InboxModuleOptions['aroundHandler'];
   readonly currentManager: CurrentManager | undefined;
 }
 
@@ -73,6 +74,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     ...resolveListeners(options),
     isolation: options.isolation,
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
+    aroundHandler: optionalFunction('aroundHandler', options.aroundHandler),
     currentManager: options.currentManager,
   };
 }

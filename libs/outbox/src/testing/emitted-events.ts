@@ -18,6 +18,7 @@ export type LogReader = Pick<EntityManager, 'query'>;
 /**
  * The events in the log, oldest first: those that were emitted in the transaction of `reader` and not yet committed, and all
  * that are committed. In a transaction of its own for each test (`rollBackAfter`), or after `clearOutbox`, those of this test.
+ * Events that are still scheduled are included, and have `deliverAt`.
  *
  * @param eventClass only events of this type.
  * @throws ConfigurationError when the class is no `@OutboxEvent`.

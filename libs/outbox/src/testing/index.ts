@@ -1,4 +1,5 @@
 export type { EmittedEvent, UnfinishedDelivery } from '../store/testing/index.js';
+export { advanceSchedule } from './advance-schedule.js';
 export { clearOutbox } from './clear-outbox.js';
 export { type Drained, type DrainOptions, drain } from './drain.js';
 export { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';

@@ -4,11 +4,11 @@ import { EventNotStoredError, OutboxError } from '../errors/index.js';
 const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 
 /** The error for a failed statement that was to store events. */
-export function asNotStored(error: unknown): OutboxError {
+export function asNotStored(error: unknown, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
   const sqlState = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : 'unknown';
   return new EventNotStoredError(
-    `PostgreSQL refused the events (${sqlState}), and the transaction can only be rolled back. See the cause.`,
+    `PostgreSQL refused ${what} (${sqlState}), and the transaction can only be rolled back. See the cause.`,
     { retryable: RETRYABLE_SQLSTATES.has(sqlState), cause: error },
   );
 }

@@ -116,49 +116,50 @@ export class TransactionContext {
    * @param options.isLast the caller commits next, so the ticket may offer `sendWithCommit`.
    * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError
    */
-  ticket(manager?: EntityManager, options?: { readonly isLast: boolean }): BoundTicket {
-    const runner = (manager === undefined ? this.requireAmbient() : this.requireOwn(manager)).queryRunner;
-    if (runner === undefined) throw this.noTransaction();
+  ticket(manager?: EntityManager, { isLast = false, caller = 'emit()' } = {}): BoundTicket {
+    const runner = (manager === undefined ? this.requireAmbient(caller) : this.requireOwn(manager, caller)).queryRunner;
+    if (runner === undefined) throw this.noTransaction(caller);
     const watch = CommitWatch.of(this.dataSource);
     const ticket = takeTicket(runner);
     return {
       runner,
       query: ticket.query,
-      sendWithCommit: options?.isLast ? ticket.sendWithCommit : undefined,
+      sendWithCommit: isLast ? ticket.sendWithCommit : undefined,
       onCommit: (callback) => watch.afterCommit(runner, callback),
     };
   }
 
-  private requireAmbient(): EntityManager {
+  private requireAmbient(caller: string): EntityManager {
     const current = this.current();
     if (current !== undefined) return current;
     if (findFrame(this.dataSource)?.ended) {
       throw new TransactionEndedError(
-        'emit() was called after the transaction of this call had ended, and nothing was stored. Await it inside the decorated method or transaction.',
+        `${caller} was called after the transaction of this call had ended, and nothing was stored. Await it inside the decorated method or transaction.`,
       );
     }
-    throw this.noTransaction();
+    throw this.noTransaction(caller);
   }
 
-  private requireOwn(manager: EntityManager): EntityManager {
+  private requireOwn(manager: EntityManager, caller: string): EntityManager {
     const owner = dataSourceOf(manager);
     if (owner === undefined) {
       throw new NoActiveTransactionError(
-        'emit() was given something that is no EntityManager. Pass the manager of the open transaction first.',
+        `${caller} was given something that is no EntityManager. Pass the manager of the open transaction first.`,
       );
     }
     if (owner !== this.dataSource) {
       throw new ForeignDataSourceError(
-        `emit() was given a manager of ${nameOf(owner)}, but this outbox is in ${this.name} (${nameOf(this.dataSource)}). Use the outbox of that DataSource, or its transaction.`,
+        `${caller} was given a manager of ${nameOf(owner)}, but this outbox is in ${this.name} (${nameOf(this.dataSource)}). Use the outbox of that DataSource, or its transaction.`,
       );
     }
-    if (manager.queryRunner?.isTransactionActive !== true || manager.queryRunner.isReleased) throw this.noTransaction();
+    if (manager.queryRunner?.isTransactionActive !== true || manager.queryRunner.isReleased)
+      throw this.noTransaction(caller);
     return manager;
   }
 
-  private noTransaction(): NoActiveTransactionError {
+  private noTransaction(caller: string): NoActiveTransactionError {
     return new NoActiveTransactionError(
-      `emit() was called where no transaction of ${this.name} is active, and nothing was stored. Use @EmitsEvent, outbox.transaction(), or pass the manager of dataSource.transaction().`,
+      `${caller} was called where no transaction of ${this.name} is active, and nothing was stored. Use @EmitsEvent, outbox.transaction(), or pass the manager of dataSource.transaction().`,
     );
   }
 }

@@ -13,13 +13,14 @@ import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inb
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
 import type { ResolvedInboxOptions } from '../resolve-inbox-options.js';
+import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 import { toProcessedEntry } from './processed-entry.js';
 
 const MAX_RESULT_BYTES = 1_048_576;
 
-type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation'>;
+type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation' | 'aroundHandler'>;
 
 /** The work of one call, with the wait that is left for the record. */
 type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
@@ -118,7 +119,7 @@ export class InboxService {
       throw isCanceled(error) ? this.unavailable(message, error) : error;
     });
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
-    const result = await handler(manager);
+    const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));
     if (message.keepResult && result !== undefined) {
       const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');
       await this.store.keepResult(manager, entry.consumer, entry.eventId, text);

@@ -7,7 +7,9 @@ import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client
 
 /** The parts of node-postgres that are used here. */
 interface PooledClient extends PostgresConnection, StepClient {
-  query(config: string | StepQuery): Promise<StepAnswer & { readonly rows: readonly SqlRow[] }>;
+  query(
+    config: string | StepQuery | Parameters<PgPool['query']>[0],
+  ): Promise<StepAnswer & { readonly rows: readonly SqlRow[] }>;
   release(destroy?: boolean): void;
   on(event: 'error', listener: () => void): unknown;
   off(event: 'error', listener: () => void): unknown;
@@ -47,6 +49,10 @@ set enable_hashjoin = off; set enable_mergejoin = off; set jit = off; set defaul
 const SESSION_DEADLINES = `set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives_count = 5;
 set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
 select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
+
+/** The lock timeout is below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
+const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = 500;
+set local idle_in_transaction_session_timeout = 10000`;
 
 const isSaidByItsStatements = (): undefined => undefined;
 
@@ -114,12 +120,30 @@ export class DispatcherPool implements SqlClient, SqlSteps {
 
   async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {
     if (steps.length === 0) return [];
+    return this.withClient((client) =>
+      runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.leaseMs }),
+    );
+  }
+
+  /** A short transaction whose statements depend on each other's results. It is rolled back if `work` rejects. */
+  transaction<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+    return this.withClient(async (client) => {
+      await client.query(BEGIN_SHORT_TRANSACTION);
+      const result = await work({
+        query: (text, values) => client.query({ text, values: [...values], types: DEFAULT_TYPES }),
+      });
+      await client.query('commit');
+      return result;
+    });
+  }
+
+  private async withClient<T>(work: (client: PooledClient) => Promise<T>): Promise<T> {
     const client = await this.pool.connect();
     // A connection may end between two answers. Its statements fail then; without a listener the process would end.
     client.on('error', isSaidByItsStatements);
     let hasFailed = true;
     try {
-      const results = await runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.leaseMs });
+      const results = await work(client);
       hasFailed = false;
       return results;
     } finally {

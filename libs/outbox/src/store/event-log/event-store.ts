@@ -17,7 +17,29 @@ export interface StorableEvent {
   readonly destinations: readonly string[];
 }
 
+/** When events are due: exactly one of `deliverAt` and `delayMs` is set. */
+export interface Schedule {
+  readonly deliverAt: Date | undefined;
+  readonly delayMs: number | undefined;
+  readonly cancelKey: string | undefined;
+}
+
+export interface StoreOptions {
+  readonly schedule?: Schedule;
+  readonly dedupe?: { readonly digest: Buffer; readonly windowMs: number };
+}
+
+/** The scheduled events to cancel: the one with this id, or all with this `cancelKey`. */
+export type CancelTarget =
+  | { readonly id: string; readonly key?: never }
+  | { readonly key: string; readonly id?: never };
+
+/** Announced like a destination after events were scheduled. No destination can have a blank name. */
+export const SCHEDULED_WAKE_UP = ' ';
+
 export interface StoredEvents {
+  /** Set if nothing was stored because the dedupe key is in use: the ids that were stored with it. */
+  readonly firstIds?: readonly string[];
   /** Whether they are due with the commit; else whoever reads the WAL queues them later. */
   readonly areQueued: boolean;
 }
@@ -28,5 +50,7 @@ export interface StoredEvents {
  * the order given.
  */
 export interface EventStore {
-  insert(ticket: TransactionTicket, events: readonly StorableEvent[]): Promise<StoredEvents>;
+  insert(ticket: TransactionTicket, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
+  /** @returns whether a matching event was still scheduled. */
+  cancel(ticket: TransactionTicket, target: CancelTarget): Promise<boolean>;
 }

@@ -1,18 +1,7 @@
 import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
-
-/**
- * $1 is the list of events as one JSON text (event-rows.ts), because a set of arrays costs three times as much to take
- * apart for a single event, and because with one parameter PostgreSQL plans a prepared statement once.
- * $2 is null, or the id of the transaction that the events are meant for: in another one there are none.
- * JSON's null is a payload like any other, while `json_to_recordset` makes no value of it.
- */
-export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coalesce(payload, 'null') as payload, headers, version,
-    ordering_key, adds, behind, payload_bytes, destinations
-  from json_to_recordset($1::json) as t(place int, id uuid, aggregatetype text, aggregateid text, type text, payload jsonb,
-    headers jsonb, version int, ordering_key bigint, adds int, behind int, payload_bytes int, destinations text[])
-  where ($2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8)`;
+import { ALL_EMITTED, EMITTED, type EmittedInput } from './emitted-input.js';
 
 /**
  * What reads the log from the WAL queues the events; else this statement does. The sequence is seen as it is now, while a
@@ -21,28 +10,25 @@ export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coal
  *
  * In mode 3 events have no rows until they are read (send-events.sql.ts): then there are none here, unless `lastMode` is 3.
  */
-function relayAndInput(names: OutboxNames, lastMode = WAL): string {
+function relayAndInput(names: OutboxNames, emitted: EmittedInput, lastMode = WAL): string {
   return `relay as materialized (
   select last_value::int as mode, last_value > ${POLL} as reads_wal from ${names.relayMode}
-), input as materialized (
-  ${EMITTED} and (select mode from relay) <= ${lastMode}
-)`;
+), ${emitted.where(`(select mode from relay) <= ${lastMode}`)}`;
 }
 
 /** @param relay the name of the expression that says how events get into the queue. */
 const walXid = (relay: string): string => `case when (select reads_wal from ${relay}) then pg_current_xact_id() end`;
 
 /** Either all events of the list are stored or none; `backend_pid` is for PreparedSession. */
-const ANSWER =
-  'select count(*)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid from input';
+const ANSWER = 'select count(*)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid';
 
 /**
  * Writes unordered events and, unless they are read from the WAL, a delivery for each destination. Locks nothing that exists.
  *
  * Answers one row. `stored`: how many events were written, either all or none. `mode`: of the relay; 3 stores none.
  */
-export function insertUnorderedEventsSql(names: OutboxNames): string {
-  return insertUnordered(names, relayAndInput(names));
+export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return insertUnordered(names, relayAndInput(names, emitted), emitted.columns);
 }
 
 /**
@@ -58,7 +44,7 @@ export function insertEventsAtCommitSql(names: OutboxNames): string {
   );
 }
 
-function insertUnordered(names: OutboxNames, input: string): string {
+function insertUnordered(names: OutboxNames, input: string, columns = ''): string {
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
@@ -73,7 +59,7 @@ function insertUnordered(names: OutboxNames, input: string): string {
   from input i cross join lateral unnest(i.destinations) as d(destination)
   where not (select reads_wal from relay)
 )
-${ANSWER}`;
+${ANSWER}${columns} from input`;
 }
 
 /**
@@ -84,16 +70,16 @@ ${ANSWER}`;
  * the counter is locked. Nor may the relay be looked at before (`settled`): a writer that waited here through a switch would queue
  * its event at once, and the one before it, of a writer that began later, would come out of the WAL behind it.
  */
-export function insertOrderedEventsSql(names: OutboxNames): string {
-  return insertOrdered(names, relayAndInput(names));
+export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return insertOrdered(names, relayAndInput(names, emitted), emitted.columns);
 }
 
 /** As insertOrderedEventsSql, in mode 3 too: without a usable slot, rows are the only safe place for events. */
-export function insertEventsWithoutSlotSql(names: OutboxNames): string {
-  return insertOrdered(names, relayAndInput(names, WAL_ONLY));
+export function insertEventsWithoutSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return insertOrdered(names, relayAndInput(names, emitted, WAL_ONLY), emitted.columns);
 }
 
-function insertOrdered(names: OutboxNames, input: string): string {
+function insertOrdered(names: OutboxNames, input: string, columns: string): string {
   const insert = insertDeliveries(names, {
     event_id: 'n.id',
     destination: 'd.destination',
@@ -124,5 +110,5 @@ function insertOrdered(names: OutboxNames, input: string): string {
   where not (select reads_wal from settled)
   order by n.place
 )
-${ANSWER}`;
+${ANSWER}${columns} from input`;
 }

@@ -1,59 +1,85 @@
 import { endedError, type TransactionTicket } from '../../transaction/index.js';
 import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
+import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import type { OutboxNames } from '../table-names.js';
+import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import { toEventRows } from './event-rows.js';
-import type { EventStore, StorableEvent, StoredEvents } from './event-store.js';
+import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
 import {
   insertEventsAtCommitSql,
   insertEventsWithoutSlotSql,
   insertOrderedEventsSql,
   insertUnorderedEventsSql,
 } from './insert-events.sql.js';
+import { cancelEventsSql, scheduleEventsSql } from './schedule-events.sql.js';
 import { sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 
+type Statements = Readonly<Record<'unordered' | 'ordered' | 'sent' | 'sentToIdleSlot' | 'withoutSlot', Statement>>;
+
 export class PostgresEventStore implements EventStore {
-  private readonly unordered: Statement;
+  private readonly plain: Statements;
+  private readonly deduplicating: Statements;
   private readonly atCommit: Statement;
-  private readonly ordered: Statement;
-  private readonly sent: Statement;
-  private readonly sentToIdleSlot: Statement;
-  private readonly withoutSlot: Statement;
-  /** As it was last seen; each statement looks for itself whether it still is, and does nothing when not. */
+  private readonly scheduling: Statement;
+  private readonly cancelSql: string;
+  /** The relay mode that was last seen. Each statement checks the current one itself. */
   private mode: unknown;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
-  constructor(names: OutboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
-    this.unordered = statementOf('outbox_emit', insertUnorderedEventsSql(names), { preparesStatements });
-    this.atCommit = statementOf('outbox_emit', insertEventsAtCommitSql(names), { preparesStatements });
-    this.ordered = statementOf('outbox_emit', insertOrderedEventsSql(names), { preparesStatements });
-    this.sent = statementOf('outbox_emit', sendEventsSql(names), { preparesStatements });
-    this.sentToIdleSlot = statementOf('outbox_emit', sendEventsToIdleSlotSql(names), { preparesStatements });
-    this.withoutSlot = statementOf('outbox_emit', insertEventsWithoutSlotSql(names), { preparesStatements });
+  constructor(names: OutboxNames, options: { readonly preparesStatements: boolean }) {
+    const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
+    const statements = (emitted: EmittedInput): Statements => ({
+      unordered: statement(insertUnorderedEventsSql(names, emitted)),
+      ordered: statement(insertOrderedEventsSql(names, emitted)),
+      sent: statement(sendEventsSql(names, emitted)),
+      sentToIdleSlot: statement(sendEventsToIdleSlotSql(names, emitted)),
+      withoutSlot: statement(insertEventsWithoutSlotSql(names, emitted)),
+    });
+    this.plain = statements(ALL_EMITTED);
+    this.deduplicating = statements(unlessDuplicate(names));
+    this.atCommit = statement(insertEventsAtCommitSql(names));
+    this.scheduling = statement(scheduleEventsSql(names));
+    this.cancelSql = cancelEventsSql(names);
   }
 
-  async insert(ticket: TransactionTicket, events: readonly StorableEvent[]): Promise<StoredEvents> {
+  async insert(
+    ticket: TransactionTicket,
+    events: readonly StorableEvent[],
+    options: StoreOptions = {},
+  ): Promise<StoredEvents> {
     if (events.length === 0) return { areQueued: false };
-    const inserted = events.some((event) => event.orderingKey !== undefined) ? this.ordered : this.unordered;
+    const statements = options.dedupe === undefined ? this.plain : this.deduplicating;
+    const inserted = events.some((event) => event.orderingKey !== undefined)
+      ? statements.ordered
+      : statements.unordered;
     const rowsJson = toEventRows(events);
-    if (inserted === this.unordered && this.postpone(ticket, rowsJson)) return { areQueued: this.mode === POLL };
     const execute = async (statement: Statement) => {
-      const { rows } = await ticket.query((transactionId) => ({ ...statement, values: [rowsJson, transactionId] }));
+      const { rows } = await ticket.query((id) => ({ ...statement, values: [rowsJson, id, ...valuesOf(options)] }));
       const [row = {}] = rows;
-      return { isStored: row.stored === events.length, mode: row.mode, mayReadRelay: row.may_read_relay === true };
+      return { stored: outcomeOf(row, events.length), mode: row.mode, mayReadRelay: row.may_read_relay === true };
     };
+    if (options.schedule !== undefined) return (await execute(this.scheduling)).stored ?? throwEnded();
+    if (inserted === this.plain.unordered && this.postpone(ticket, rowsJson)) return { areQueued: this.mode === POLL };
     for (;;) {
       const isSending = this.mode === WAL_ONLY;
-      const { isStored, mode, mayReadRelay } = await execute(isSending ? this.sent : inserted);
+      const { stored, mode, mayReadRelay } = await execute(isSending ? statements.sent : inserted);
       this.mode = mode;
-      if (isStored) return { areQueued: mode === POLL };
+      if (stored !== undefined) return stored;
       if ((mode === WAL_ONLY) !== isSending) continue;
-      if (!isSending) throw endedError();
+      if (!isSending) throwEnded();
       // No reader streams the slot. The transaction now shares the senders' lock, so the mode cannot change.
-      if (mayReadRelay && (await execute(this.sentToIdleSlot)).isStored) return { areQueued: false };
-      if ((await execute(this.withoutSlot)).isStored) return { areQueued: false };
-      throw endedError();
+      const sent = mayReadRelay ? (await execute(statements.sentToIdleSlot)).stored : undefined;
+      return sent ?? (await execute(statements.withoutSlot)).stored ?? throwEnded();
     }
+  }
+
+  async cancel(ticket: TransactionTicket, { id, key }: CancelTarget): Promise<boolean> {
+    const { rows } = await ticket.query((transactionId) => ({
+      text: this.cancelSql,
+      values: [id, key, transactionId],
+    }));
+    return (rows[0] ?? throwEnded()).is_canceled === true;
   }
 
   private postpone(ticket: TransactionTicket, rowsJson: string): boolean {
@@ -62,4 +88,21 @@ export class PostgresEventStore implements EventStore {
       this.mode = rows[0]?.mode;
     });
   }
+}
+
+/** The parameters from $3 on. */
+function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
+  const key = [dedupe?.digest, dedupe?.windowMs];
+  if (schedule !== undefined) return [...key, schedule.deliverAt?.toISOString(), schedule.delayMs, schedule.cancelKey];
+  return dedupe === undefined ? [] : key;
+}
+
+/** Undefined if the statement did nothing. */
+function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
+  if (Array.isArray(row.first_ids)) return { areQueued: false, firstIds: row.first_ids };
+  return row.stored === events ? { areQueued: row.mode === POLL } : undefined;
+}
+
+function throwEnded(): never {
+  throw endedError();
 }

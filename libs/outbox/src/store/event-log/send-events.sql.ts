@@ -2,7 +2,7 @@ import { WAL_ONLY } from '../db/relay-mode.js';
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from '../relay/event-message.js';
 import { slotNameOf } from '../relay/relay-ddl.js';
 import type { OutboxNames } from '../table-names.js';
-import { EMITTED } from './insert-events.sql.js';
+import { ALL_EMITTED, type EmittedInput } from './emitted-input.js';
 
 /** A slot that is still being created has no confirmed position. */
 const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
@@ -20,9 +20,10 @@ const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null
  * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
  * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.
  */
-export function sendEventsSql(names: OutboxNames): string {
+export function sendEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   return sendIf(
     names,
+    emitted,
     `select from pg_get_replication_slots() s
     where s.slot_name = ${slotNameOf(literal(names.event))} and ${VALID_SLOT}
       and (s.active_pid in (select pid from pg_stat_get_wal_senders()) or not ${mayReadRelay(names)})`,
@@ -30,9 +31,10 @@ export function sendEventsSql(names: OutboxNames): string {
 }
 
 /** As sendEventsSql, if the next reader will continue from the slot instead of replacing it. Reads the relay's row. */
-export function sendEventsToIdleSlotSql(names: OutboxNames): string {
+export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   return sendIf(
     names,
+    emitted,
     `select from ${names.relay} r join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database()
     where ${VALID_SLOT} and s.confirmed_flush_lsn <= r.position
       and r.system_id = (select system_identifier from pg_control_system())::text`,
@@ -43,14 +45,12 @@ function mayReadRelay(names: OutboxNames): string {
   return `has_table_privilege(${literal(names.relay)}, 'select')`;
 }
 
-function sendIf(names: OutboxNames, usableSlot: string): string {
+function sendIf(names: OutboxNames, emitted: EmittedInput, usableSlot: string): string {
   return `with sending as materialized (
   select pg_advisory_xact_lock_shared(hashtextextended(${literal(sendersOf(names))}, 0))
 ), relay as materialized (
   select case when count(*) > 0 then (select last_value::int from ${names.relayMode}) end as mode from sending
-), input as materialized (
-  ${EMITTED} and case when (select mode from relay) = ${WAL_ONLY} then exists (${usableSlot}) end
-), sent as materialized (
+), ${emitted.where(`case when (select mode from relay) = ${WAL_ONLY} then exists (${usableSlot}) end`)}, sent as materialized (
   select pg_logical_emit_message(true, ${literal(eventPrefixOf(names))}, convert_to(row_to_json(m)::text, 'UTF8')) as lsn
   from (
     select ${MESSAGE_FORMAT} as format, pg_current_xact_id()::text as xid, clock_timestamp() as created_at, i.id, i.aggregatetype,
@@ -59,7 +59,7 @@ function sendIf(names: OutboxNames, usableSlot: string): string {
   ) m
 )
 select count(lsn)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid,
-  count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay
+  count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay${emitted.columns}
 from sent`;
 }
 

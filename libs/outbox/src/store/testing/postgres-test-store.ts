@@ -1,15 +1,19 @@
 import type { EventEnvelope, EventHeaders } from '../../event/index.js';
 import type { SqlClient } from '../db/sql-client.js';
+import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';
 import { clearOutboxSql } from './clear-outbox.sql.js';
 import { makeRetriesDueSql } from './make-retries-due.sql.js';
 import { readEmittedEventsSql } from './read-emitted-events.sql.js';
 import { readUnfinishedSql } from './read-unfinished.sql.js';
+import { advanceScheduleSql, clearScheduledSql, readScheduledEventsSql } from './scheduled.sql.js';
 
 /** An event in the log, and where it is to go. */
 export interface EmittedEvent extends EventEnvelope {
   /** Names of the destinations that its type was routed to when it was emitted. */
   readonly destinations: readonly string[];
+  /** The due time of an event that is still scheduled. */
+  readonly deliverAt?: Date;
 }
 
 /** A delivery that has not arrived. */
@@ -42,6 +46,7 @@ interface EventRow {
   readonly sequence: string | null;
   readonly destinations: string;
   readonly created_at: string;
+  readonly deliver_at?: string;
 }
 
 interface UnfinishedRow {
@@ -64,7 +69,11 @@ export class PostgresTestStore {
 
   /** @param type of the events; undefined for all. */
   async emitted(type?: string): Promise<EmittedEvent[]> {
-    return (await this.rows<EventRow>(readEmittedEventsSql(this.names), [type ?? null])).map((row) => ({
+    // Read first, so that an event that becomes due in between is not missed.
+    const scheduled = await this.scheduledRows<EventRow>(readScheduledEventsSql(this.names), [type ?? null]);
+    const logged = await this.rows<EventRow>(readEmittedEventsSql(this.names), [type ?? null]);
+    const ids = new Set(logged.map(({ id }) => id));
+    return [...logged, ...scheduled.filter(({ id }) => !ids.has(id))].map((row) => ({
       id: row.id,
       type: row.type,
       aggregateType: row.aggregatetype,
@@ -75,6 +84,7 @@ export class PostgresTestStore {
       sequence: row.sequence === null ? undefined : BigInt(row.sequence),
       createdAt: new Date(row.created_at),
       destinations: JSON.parse(row.destinations),
+      ...(row.deliver_at === undefined ? {} : { deliverAt: new Date(row.deliver_at) }),
     }));
   }
 
@@ -98,7 +108,18 @@ export class PostgresTestStore {
 
   /** @returns how many events there were. */
   async clear(): Promise<number> {
-    return (await this.rows<{ events: number }>(clearOutboxSql(this.names)))[0]?.events ?? 0;
+    const [scheduled] = await this.scheduledRows<{ events: number }>(clearScheduledSql(this.names));
+    const [logged] = await this.rows<{ events: number }>(clearOutboxSql(this.names));
+    return (scheduled?.events ?? 0) + (logged?.events ?? 0);
+  }
+
+  /** @returns how many scheduled events are due now. */
+  async advanceSchedule(byMs: number): Promise<number> {
+    return (await this.rows<{ due: number }>(advanceScheduleSql(this.names), [byMs]))[0]?.due ?? 0;
+  }
+
+  private async scheduledRows<Row>(text: string, values?: readonly unknown[]): Promise<readonly Row[]> {
+    return (await readAccess(this.client, this.names)).isGranted ? this.rows(text, values) : [];
   }
 
   private async rows<Row>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {

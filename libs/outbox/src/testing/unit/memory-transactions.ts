@@ -5,6 +5,7 @@ import type { BoundTicket } from '../../transaction/index.js';
 
 interface Frame {
   readonly effects: (() => void)[];
+  readonly undos: (() => void)[];
   isEnded: boolean;
 }
 
@@ -19,11 +20,15 @@ export class MemoryTransactions {
 
   async run<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     const parent = this.openFrame();
-    const frame: Frame = { effects: [], isEnded: false };
+    const frame: Frame = { effects: [], undos: [], isEnded: false };
     try {
       const result = await this.frames.run(frame, work, this.manager);
       for (const effect of frame.effects) applyIn(parent, effect);
+      parent?.undos.push(...frame.undos);
       return result;
+    } catch (error) {
+      for (const undo of frame.undos.toReversed()) undo();
+      throw error;
     } finally {
       frame.isEnded = true;
     }
@@ -31,6 +36,14 @@ export class MemoryTransactions {
 
   onCommit(effect: () => void): void {
     applyIn(this.frames.getStore(), effect);
+  }
+
+  /** Sets or deletes an entry immediately, so that the transaction sees it, and restores it after a rollback. */
+  write<V>(map: Map<string, V>, key: string, value: V | undefined): void {
+    const set = (to: V | undefined): unknown => (to === undefined ? map.delete(key) : map.set(key, to));
+    const previous = map.get(key);
+    this.openFrame()?.undos.push(() => set(previous));
+    set(value);
   }
 
   ticket(): BoundTicket {

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { resolveOptions } from '../../config/index.js';
+import { type OutboxModuleOptions, resolveOptions } from '../../config/index.js';
 import { attachOutbox, type EmitOptions, isEvents, OutboxService } from '../../emit/index.js';
 import { Signal } from '../../runtime/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
@@ -13,6 +13,8 @@ export interface RecordingOutboxOptions {
   readonly manager?: object;
   /** Largest payload, as in OutboxModule; default 1 MiB. */
   readonly maxPayloadBytes?: number;
+  /** Returns headers for every event, as in OutboxModule. */
+  readonly headers?: OutboxModuleOptions['headers'];
 }
 
 /**
@@ -24,10 +26,10 @@ export class RecordingOutbox extends OutboxService {
   readonly transactions: MemoryTransactions;
   private readonly log: MemoryEventStore;
 
-  constructor({ manager, maxPayloadBytes }: RecordingOutboxOptions = {}) {
+  constructor({ manager, maxPayloadBytes, headers }: RecordingOutboxOptions = {}) {
     const transactions = new MemoryTransactions(manager);
     const log = new MemoryEventStore(transactions);
-    const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes });
+    const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes, headers });
     const routes = { ...options.routes, destinationsOf: () => [] };
     super(transactions, log, { ...options, routes }, new Signal(() => undefined), undefined, new OutboxTelemetry());
     this.transactions = transactions;
@@ -39,9 +41,9 @@ export class RecordingOutbox extends OutboxService {
     return [...this.log.events];
   }
 
-  /** Removes the recorded events. */
+  /** Removes the recorded events and dedupe keys. */
   clear(): void {
-    this.log.events.length = 0;
+    this.log.clear();
   }
 
   /** Makes the `@EmitsEvent` methods of an instance created with `new` record here, and returns the instance. */

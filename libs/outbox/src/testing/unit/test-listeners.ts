@@ -27,7 +27,7 @@ export class TestListeners {
     const sender = new RecordingOutbox(this.options);
     const recorded = isRecorded(event) ? [event] : await sender.emit([event], options).then(() => sender.events);
     const outcomes: Record<string, 'processed' | 'duplicate'> = {};
-    for (const { destinations: _destinations, ...envelope } of recorded) {
+    for (const { destinations: _destinations, deliverAt: _deliverAt, ...envelope } of recorded) {
       const received = { ...envelope, id: options.id ?? envelope.id, source: '/nestjs-transactional-outbox' };
       for (const { inbox, consumer } of this.listenersOf(envelope.type))
         outcomes[consumer] = await inbox.handle(consumer, received);

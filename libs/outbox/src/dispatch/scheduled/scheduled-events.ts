@@ -1,0 +1,100 @@
+import type { Logger } from '@nestjs/common';
+import { ConfigurationError, describeError } from '../../errors/index.js';
+import { logLine, rememberContext, type Signal } from '../../runtime/index.js';
+import type { PostgresScheduledStore } from '../../store/scheduled/index.js';
+
+const LOCKED_RETRY_MS = 50;
+const FAILED_RETRY_MS = 1000;
+/** Bounds the drift between the timer and the database's clock. */
+const LONGEST_WAIT_MS = 60_000;
+
+interface Pass {
+  readonly promoted: number;
+  /** Time until the next pass: 0 after progress, infinite if nothing is scheduled. */
+  readonly waitMs: number;
+}
+
+/** Promotes scheduled events to the log when they are due, and deletes expired dedupe keys. Logs failures and never rejects. */
+export class ScheduledEvents {
+  private readonly detached = rememberContext();
+  private lastPass: Promise<unknown> = Promise.resolve();
+  private timer: NodeJS.Timeout | undefined;
+  private isWoken = false;
+  private isStopped = false;
+  private isFailing = false;
+  private hasEvents = false;
+
+  constructor(
+    private readonly store: PostgresScheduledStore,
+    private readonly emitted: Signal<string>,
+    private readonly logger: Logger,
+  ) {}
+
+  /** Promotes what is due in the background, and sets a timer for the next due time. */
+  wake(): void {
+    if (this.isWoken) return;
+    this.isWoken = true;
+    void this.inTurn(async () => {
+      this.isWoken = false;
+      const { waitMs } = await this.pass();
+      clearTimeout(this.timer);
+      if (Number.isFinite(waitMs)) this.timer = setTimeout(() => this.wake(), Math.min(waitMs, LONGEST_WAIT_MS));
+    });
+  }
+
+  promoteBatch(): Promise<Pass> {
+    return this.inTurn(() => this.pass());
+  }
+
+  /** @returns the number of events that were promoted. */
+  async promoteAll(): Promise<number> {
+    for (let total = 0; ; ) {
+      const { promoted, waitMs } = await this.promoteBatch();
+      total += promoted;
+      if (waitMs > 0) return total;
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await this.lastPass;
+    clearTimeout(this.timer);
+  }
+
+  /** Passes run one at a time: a concurrent one would skip locked events and report that nothing is due. */
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.detached(() => this.lastPass.then(work));
+    this.lastPass = result;
+    return result;
+  }
+
+  private async pass(): Promise<Pass> {
+    if (this.isStopped) return { promoted: 0, waitMs: Number.POSITIVE_INFINITY };
+    try {
+      const { dueInMs, hasExpiredKeys } = await this.store.next();
+      this.hasEvents = Number.isFinite(dueInMs);
+      const promoted = dueInMs > 0 ? 0 : await this.promote();
+      const pruned = hasExpiredKeys ? await this.store.pruneKeys() : 0;
+      this.isFailing = false;
+      if (promoted + pruned > 0) return { promoted, waitMs: 0 };
+      return { promoted, waitMs: dueInMs > 0 ? Math.ceil(dueInMs) : LOCKED_RETRY_MS };
+    } catch (error) {
+      this.report(error);
+      return { promoted: 0, waitMs: this.hasEvents ? FAILED_RETRY_MS : Number.POSITIVE_INFINITY };
+    }
+  }
+
+  private report(error: unknown): void {
+    // Claims already report an outage. A second warning is useful only if it delays scheduled events.
+    const isRelevant = this.hasEvents || error instanceof ConfigurationError;
+    if (!isRelevant || this.isFailing || this.isStopped) return;
+    this.isFailing = true;
+    this.logger.warn(logLine('could not process scheduled events, retrying', { error: describeError(error) }));
+  }
+
+  private async promote(): Promise<number> {
+    const { promoted, queuedFor } = await this.store.promote();
+    for (const destination of queuedFor) this.emitted.announce(destination);
+    return promoted;
+  }
+}

@@ -1,0 +1,45 @@
+import { WAL_ONLY } from '../db/relay-mode.js';
+import type { OutboxNames } from '../table-names.js';
+import { unlessDuplicate } from './emitted-input.js';
+
+/**
+ * Stores events (emitted-input.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
+ * Creates missing counters of ordered aggregates and locks no existing one: a dispatcher can skip a locked counter, but
+ * would have to wait for an uncommitted one. In mode 3 only the WAL reader writes counters.
+ * Returns one row; `stored` is 0 for a duplicate or in another transaction.
+ */
+export function scheduleEventsSql(names: OutboxNames): string {
+  const emitted = unlessDuplicate(names);
+  return `with ${emitted.where('true')}, counters as (
+  insert into ${names.aggregate} (aggregatetype, aggregateid, sequence)
+  select i.aggregatetype, i.aggregateid, 0 from input i
+  where i.adds is not null and (select last_value from ${names.relayMode}) <> ${WAL_ONLY} and not exists (
+    select from ${names.aggregate} a where a.aggregatetype = i.aggregatetype and a.aggregateid = i.aggregateid offset 0)
+  order by i.aggregatetype, i.aggregateid
+  on conflict do nothing
+), stored as (
+  insert into ${names.scheduled} (id, due_at, cancel_key, dedupe_digest, aggregatetype, aggregateid, type, payload,
+    payload_bytes, headers, version, ordering_key, destinations)
+  select i.id, coalesce($5::timestamptz, statement_timestamp() + $6::float8 * interval '1 millisecond'), $7::text, $3,
+    i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version, i.ordering_key, i.destinations
+  from input i order by i.place
+)
+select count(*)::int as stored, pg_backend_pid() as backend_pid${emitted.columns} from input`;
+}
+
+/**
+ * Deletes the scheduled events with id $1 or cancel key $2, by their indexes, and frees their dedupe keys. The row lock
+ * decides a race with a dispatcher. Returns no row in a transaction other than $3.
+ */
+export function cancelEventsSql(names: OutboxNames): string {
+  return `with bound as materialized (
+  select where $3::xid8 is null or pg_current_xact_id_if_assigned() = $3::xid8
+), canceled as (
+  delete from ${names.scheduled} where (id = $1::uuid or cancel_key = $2::text) and exists (select from bound)
+  returning id, dedupe_digest
+), freed as (
+  delete from ${names.dedupe}
+  where digest = any (array(select dedupe_digest from canceled)) and event_ids <@ array(select id from canceled)
+)
+select exists (select from canceled) as is_canceled from bound`;
+}

@@ -1,0 +1,53 @@
+import type { OutboxNames } from '../table-names.js';
+
+/**
+ * Whether the tables $1 (scheduled events) and $2 (dedupe keys) exist and the role may use them, and whether they were
+ * ever written. Needs no grant, which an application that uses neither may lack. Returns one row of text.
+ */
+export const READ_ACCESS_SQL = `select (select bool_and(has_table_privilege(s, p) and has_table_privilege(d, p))
+    from unnest(array['select', 'update', 'delete']) p)::text as is_granted,
+  (pg_relation_size(s) + pg_relation_size(d) > 0)::text as is_used
+from to_regclass($1) s, to_regclass($2) d`;
+
+/** Reads the first entry of two indexes and locks no row. `due_in_ms` is null if nothing is scheduled. */
+export function readNextDueSql(names: OutboxNames): string {
+  return `select (extract(epoch from (select min(due_at) from ${names.scheduled}) - clock_timestamp()) * 1000)::float8 as due_in_ms,
+  (select min(expires_at) from ${names.dedupe}) < now() - interval '1 minute' as has_expired_keys`;
+}
+
+/**
+ * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
+ * counters of their aggregates. Never waits for a business transaction, which may hold a counter and then cancel: it
+ * skips locked events and counters, and later events of those aggregates. No rows: nothing can be taken now.
+ */
+export function takeDueEventsSql(names: OutboxNames): string {
+  const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
+  return `with locked as materialized (
+  select s.id, s.due_at, s.place, s.ordering_key, s.payload_bytes from ${names.scheduled} s
+  where s.due_at <= now()
+    and (s.ordering_key is null or exists (${counter} for update skip locked) or not exists (${counter} offset 0))
+  order by s.due_at, s.place limit $1 for update skip locked
+), ready as (
+  select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before
+  from locked l
+  where l.ordering_key is null or not exists (
+    select from ${names.scheduled} e
+    where e.ordering_key = l.ordering_key and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
+), taken as (
+  delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2))
+  returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations
+)
+select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
+  headers::text, version, ordering_key::text as "orderingKey", destinations
+from taken order by due_at, place`;
+}
+
+/** Deletes up to $1 expired keys, using the index on their expiry. Skips those that an emit is claiming again. */
+export function pruneDedupeKeysSql(names: OutboxNames): string {
+  return `with pruned as (
+  delete from ${names.dedupe} where digest = any (array(
+    select digest from ${names.dedupe} where expires_at < now() order by expires_at limit $1 for update skip locked))
+  returning 1
+)
+select count(*)::int as pruned from pruned`;
+}
