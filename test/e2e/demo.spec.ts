@@ -65,6 +65,7 @@ describe('the demo', () => {
     const dashboard = addressIn(await child.waitForLine(/^ {3}http:\S+\/outbox /, 1000));
     expect(await (await fetch(`${dashboard}/api/overview`)).json()).toMatchObject({
       destinations: [
+        { name: 'expiry', status: 'healthy' },
         { name: 'inventory', status: 'healthy' },
         { name: 'shipping', status: 'healthy' },
       ],

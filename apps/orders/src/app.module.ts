@@ -1,5 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { OutboxModule, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import { InboxModule, OutboxModule, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
 import { databaseModule } from 'sample-support';
 import { dashboard } from './dashboard/dashboard.js';
 import { dataSourceOptions } from './database/data-source-options.js';
@@ -29,10 +29,10 @@ export async function appModule(
         migrationLock: 1_764_300_000,
       }),
       OutboxModule.forRoot(outbox),
+      InboxModule.forRoot({}),
+      OrdersModule,
       ...(monolith?.modulesInside() ?? []),
-      ...(environment.ROLE === 'dispatcher'
-        ? []
-        : [OrdersModule, HealthModule, ...dashboard(environment), ...payments(environment)]),
+      ...(environment.ROLE === 'dispatcher' ? [] : [HealthModule, ...dashboard(environment), ...payments(environment)]),
       ...surroundings,
     ],
   };

@@ -1,5 +1,5 @@
 import type { DynamicModule } from '@nestjs/common';
-import { InboxModule, type MigrationClass } from 'nestjs-transactional-outbox';
+import type { MigrationClass } from 'nestjs-transactional-outbox';
 import { consumerModules, shippingEntities, shippingMigrations } from 'shipping-app';
 import type { DataSourceOptions } from 'typeorm';
 import { dataSourceOptions } from './database/data-source-options.js';
@@ -8,8 +8,7 @@ import { dataSourceOptions } from './database/data-source-options.js';
 // handlers run where the dispatcher runs.
 
 export function modulesInside(): DynamicModule[] {
-  // Nothing comes from outside, so there is no sender to know by a signature.
-  return [InboxModule.forRoot({ allowUnsigned: true }), ...consumerModules({ kind: 'in-process' })];
+  return consumerModules({ kind: 'in-process' });
 }
 
 export function monolithDataSourceOptions(url: string): DataSourceOptions {

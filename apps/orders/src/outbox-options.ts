@@ -1,6 +1,8 @@
 import type { OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 import type { Environment } from './environment.js';
+import { PaymentOverdue } from './orders/payment-overdue.event.js';
 import { loadTransport } from './transports/load-transport.js';
 
 /** Which events go where. The same in every process: who emits writes down the destinations, who dispatches serves them. */
@@ -11,10 +13,12 @@ export async function outboxOptions(environment: Environment) {
     destinations: {
       shipping: { transport: transportTo('shipping') },
       inventory: { transport: transportTo('inventory') },
+      expiry: { transport: new InProcessTransport() },
     },
     routes: [
       { events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] },
       { events: [OrderPlaced, OrderCancelled], to: ['inventory'] },
+      { events: [PaymentOverdue], to: ['expiry'] },
     ],
     retention: { deliveredForMs: 30 * 24 * 3_600_000 },
     dispatcher: { enabled: dispatches },

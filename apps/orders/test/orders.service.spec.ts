@@ -35,7 +35,7 @@ describe('OrdersService without a database', () => {
 
   it('emits nothing when a cancelled order is paid', async () => {
     const outbox = new RecordingOutbox();
-    const orders = outbox.attach(new OrdersService(repository));
+    const orders = outbox.attach(new OrdersService(repository, outbox));
 
     await expect(orders.pay(id)).rejects.toThrow('already cancelled');
 

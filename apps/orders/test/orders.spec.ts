@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { OutboxModule, outboxMigrations } from 'nestjs-transactional-outbox';
+import { InboxModule, inboxMigrations, OutboxModule, outboxMigrations } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import {
+  advanceSchedule,
   drain,
   expectEmitted,
   expectNothingEmitted,
@@ -17,6 +19,7 @@ import { CreateOrders1764300000000 } from '../src/database/1764300000000-create-
 import { Order } from '../src/orders/order.entity.js';
 import { OrdersModule } from '../src/orders/orders.module.js';
 import { OrdersService } from '../src/orders/orders.service.js';
+import { PAYMENT_PERIOD_MS, PaymentOverdue } from '../src/orders/payment-overdue.event.js';
 
 const ORDER = { sku: 'LAMP-1', quantity: 2, amountCents: 4200 };
 
@@ -34,14 +37,18 @@ describe('orders', () => {
           type: 'postgres',
           url: database.url,
           entities: [Order],
-          migrations: [CreateOrders1764300000000, ...outboxMigrations()],
+          migrations: [CreateOrders1764300000000, ...outboxMigrations(), ...inboxMigrations()],
           migrationsRun: true,
         }),
         OutboxModule.forRoot({
-          destinations: { shipping: { transport: shipping } },
-          routes: [{ events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] }],
+          destinations: { shipping: { transport: shipping }, expiry: { transport: new InProcessTransport() } },
+          routes: [
+            { events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] },
+            { events: [PaymentOverdue], to: ['expiry'] },
+          ],
           dispatcher: { schedule: false },
         }),
+        InboxModule.forRoot({}),
         OrdersModule,
       ],
     }).compile();
@@ -73,5 +80,17 @@ describe('orders', () => {
     const { id } = await orders.place(ORDER);
     expect((await drain(app, { retries: 'now' })).left).toEqual([]);
     expect(shipping.inner.accepted.map(({ envelope }) => envelope.payload)).toMatchObject([{ orderId: id }]);
+  });
+
+  it('an unpaid order expires, and a paid one does not', async () => {
+    const [unpaid, paid] = [await orders.place(ORDER), await orders.place(ORDER)];
+    await orders.pay(paid.id);
+    await drain(app);
+    expect(await orders.get(unpaid.id)).toMatchObject({ status: 'placed' });
+
+    await advanceSchedule(app, PAYMENT_PERIOD_MS);
+    await drain(app);
+    expect(await orders.get(unpaid.id)).toMatchObject({ status: 'cancelled' });
+    expect(await orders.get(paid.id)).toMatchObject({ status: 'paid' });
   });
 });

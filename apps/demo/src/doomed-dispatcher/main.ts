@@ -19,8 +19,8 @@ const shipping = {
 
 await NestFactory.createApplicationContext(
   await appModule(environment, {
-    destinations: { shipping },
-    routes: routes.filter(({ to }) => to.includes('shipping')),
+    destinations: { shipping, expiry: destinations.expiry },
+    routes: routes.filter(({ to }) => !to.includes('inventory')),
     dispatcher,
     relay,
   }),

@@ -1,17 +1,25 @@
 import { ConflictException, Injectable, NotFoundException } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { EmitsEvent } from 'nestjs-transactional-outbox';
+import { EmitsEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 import { Repository } from 'typeorm';
 import type { ListOrdersDto } from './list-orders.dto.js';
 import { Order, type OrderStatus } from './order.entity.js';
+import { PAYMENT_PERIOD_MS, PaymentOverdue } from './payment-overdue.event.js';
 import type { PlaceOrderDto } from './place-order.dto.js';
 
 @Injectable()
 export class OrdersService {
-  constructor(@InjectRepository(Order) private readonly orders: Repository<Order>) {}
+  constructor(
+    @InjectRepository(Order) private readonly orders: Repository<Order>,
+    private readonly outbox: OutboxService,
+  ) {}
 
   @EmitsEvent(OrderPlaced, ({ id, sku, quantity, amountCents }: Order) => ({ orderId: id, sku, quantity, amountCents }))
+  @EmitsEvent(PaymentOverdue, ({ id }: Order) => ({ orderId: id }), {
+    delayMs: PAYMENT_PERIOD_MS,
+    cancelKey: ({ id }) => `payment:${id}`,
+  })
   place(order: PlaceOrderDto): Promise<Order> {
     return this.orders.save(this.orders.create(order));
   }
@@ -24,6 +32,12 @@ export class OrdersService {
   @EmitsEvent(OrderCancelled, ({ id }: Order, _id: string, reason: string) => ({ orderId: id, reason }))
   cancel(id: string, _reason: string): Promise<Order> {
     return this.moveTo('cancelled', id, ['placed', 'paid']);
+  }
+
+  /** Checks the status, because a payment can arrive after PaymentOverdue has become due. */
+  async expire(id: string): Promise<void> {
+    const order = await this.orders.findOne({ where: { id }, lock: { mode: 'pessimistic_write' } });
+    if (order?.status === 'placed') await this.cancel(id, 'not paid in time');
   }
 
   list({ status, limit }: ListOrdersDto): Promise<Order[]> {
@@ -43,6 +57,7 @@ export class OrdersService {
     const order = await this.orders.findOne({ where: { id }, lock: { mode: 'pessimistic_write' } });
     if (order === null) return this.unknown(id);
     if (!from.includes(order.status)) throw new ConflictException(`order ${id} is already ${order.status}`);
+    await this.outbox.cancel({ key: `payment:${id}` });
     return this.orders.save({ ...order, status });
   }
 

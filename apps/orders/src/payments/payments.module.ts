@@ -1,5 +1,4 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { InboxModule } from 'nestjs-transactional-outbox';
 import type { Environment } from '../environment.js';
 import { OrdersModule } from '../orders/orders.module.js';
 import { PAYMENT_WEBHOOK_SECRET, PaymentsController } from './payments.controller.js';
@@ -8,9 +7,7 @@ import { PAYMENT_WEBHOOK_SECRET, PaymentsController } from './payments.controlle
 class PaymentsModule {}
 
 /** The webhook exists only if its secret is set. */
-export function payments({ PAYMENT_WEBHOOK_SECRET: secret, TRANSPORT }: Environment): DynamicModule[] {
+export function payments({ PAYMENT_WEBHOOK_SECRET: secret }: Environment): DynamicModule[] {
   if (!secret) return [];
-  // The monolith already has an inbox.
-  const imports = TRANSPORT === 'in-process' ? [] : [InboxModule.forRoot({})];
-  return [{ module: PaymentsModule, imports, providers: [{ provide: PAYMENT_WEBHOOK_SECRET, useValue: secret }] }];
+  return [{ module: PaymentsModule, providers: [{ provide: PAYMENT_WEBHOOK_SECRET, useValue: secret }] }];
 }
