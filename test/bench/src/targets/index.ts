@@ -17,6 +17,7 @@ import { relays } from './p17-relays.js';
 import { relayLoad } from './p18-relay-load.js';
 import { oneAggregate } from './p19-one-aggregate.js';
 import { scaleOut } from './scale-out.js';
+import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
 import type { Target } from './target.js';
 
@@ -27,6 +28,7 @@ export const targets: readonly Target[] = [
   latency,
   emit,
   emitOverhead,
+  scheduled,
   wakeUpThroughput,
   ordered,
   redisStream,
