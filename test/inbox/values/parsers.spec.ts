@@ -179,7 +179,8 @@ describe('an envelope', () => {
       },
     ));
 
-  it('is rejected if its ids disagree or its body is not UTF-8', () => {
+  it('is rejected if its ids disagree or its body is not JSON in UTF-8', () => {
+    expect(() => read('{"id":"a",}')).toThrow('not valid JSON');
     expect(() => read('{}', { ce_id: 'a', 'ce-id': 'b' })).toThrow('ambiguous');
     expect(() => read('{}', contentOf({ value: '', headers: { id: ['a', 'b'] } }).headers)).toThrow('ambiguous');
     expect(() => read(Buffer.from('"é"', 'latin1'), { id: 'a' })).toThrow('UTF-8');
