@@ -96,6 +96,18 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect([callsFor(event), await failureOf(event)]).toEqual([3, expect.objectContaining({ is_parked: false })]);
   });
 
+  it('ordered events wait for the retries of an earlier one', async () => {
+    const aggregateId = randomUUID();
+    const events = [2, 0, 1, 0].map((failures, index) =>
+      outgoingEvent({ aggregateId, sequence: BigInt(index + 1), payload: { orderId: randomUUID(), failures } }),
+    );
+    for (const event of events) await publish(event);
+    const ids = events.map(orderIdOf);
+    const applied = () =>
+      database.query('select "orderId" from shipments where "orderId" = any ($1) order by id', [ids]);
+    await expect.poll(applied, PATIENT).toEqual(ids.map((orderId) => ({ orderId })));
+  });
+
   it('an event that its handler cannot process is parked after so many times, and comes no more until it is redriven', async () => {
     const event = order({ failures: 3 });
     await publish(event);

@@ -85,7 +85,7 @@ export function brokerProviders(dataSource: InjectionToken): Provider[] {
         modules: ModulesContainer,
         handlers: InboxHandlers,
       ) => {
-        const supervisor = new ServerSupervisor(failures, health, hold);
+        const supervisor = new ServerSupervisor(SOURCES, failures, health, hold);
         await supervisor.attach(modules, handlers);
         return supervisor;
       },

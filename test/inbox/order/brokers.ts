@@ -25,7 +25,12 @@ import { closedAfterTest, SQS_ACCOUNT } from '../brokers/server-harness.js';
 export interface Queue {
   readonly url: string;
   readonly transport: Transport;
-  consumer(options?: { url?: string; concurrency?: number; activeConsumer?: boolean }): MicroserviceOptions;
+  consumer(options?: {
+    url?: string;
+    concurrency?: number;
+    activeConsumer?: boolean;
+    stalledAfterMs?: number;
+  }): MicroserviceOptions;
 }
 
 export interface Broker {

@@ -17,15 +17,15 @@ export const MESSAGE_ID_HEADER = 'amqp-message-id';
 
 /** Half of the default delivery limit of a RabbitMQ 4 quorum queue. The other half is left for restarts. */
 const MAX_REQUEUES = 10;
-const MAX_DEFERRED_DELIVERIES = 15;
+const MAX_HELD_DELIVERIES = 15;
 
 export function isNearDeliveryLimit({ properties }: AmqpMessage): boolean {
   return Number(properties.headers?.['x-delivery-count']) >= MAX_REQUEUES;
 }
 
 /** A held message is still redelivered after each `consumer_timeout`, so it must be parked before the limit drops it. */
-export function canBeDeferred({ headers }: RawMessage): boolean {
-  return !(Number(headers['x-delivery-count']) >= MAX_DEFERRED_DELIVERIES);
+export function canBeHeld({ headers }: RawMessage): boolean {
+  return !(Number(headers['x-delivery-count']) >= MAX_HELD_DELIVERIES);
 }
 
 export function toRawMessage({ content, fields, properties }: AmqpMessage): RawMessage {

@@ -3,6 +3,7 @@ import { ConfigurationError, describeError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import { turnOf } from '../order/ordered-server.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
@@ -100,6 +101,7 @@ export class BrokerProtocol implements InboundProtocol {
     if (!source.holds?.(message, reason)) return release();
     // During an outage the slot stays taken, because other messages would fail too.
     if (reason === 'outage') return new TryAgain(this.held.wait(delayMs, source.closing?.(message)), release);
+    if (turnOf(message) !== undefined) return release();
     return new TryAgain(this.held.idle(delayMs, source, message), () =>
       this.decide(context, handler, Math.min(delayMs, HANDOVER_MS)),
     );
@@ -112,6 +114,12 @@ export class BrokerProtocol implements InboundProtocol {
     settling.undecided -= 1;
     if (againMs !== undefined) settling.againMs = Math.max(againMs, settling.againMs ?? 0);
     if (settling.undecided > 0) return;
+    const turn = turnOf(message);
+    if (turn !== undefined && settling.againMs !== undefined) {
+      turn.retryInMs = settling.againMs;
+      this.settling.delete(message);
+      return;
+    }
     const source = this.sourceOf(message);
     try {
       if (settling.againMs === undefined) await source.accept?.(message);

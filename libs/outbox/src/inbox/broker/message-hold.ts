@@ -32,8 +32,13 @@ export class MessageHold implements OnModuleDestroy {
   }
 
   /** Repeats the attempt until it returns something other than TryAgain. The time between attempts is not a stall. */
-  async repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
+  async repeat(
+    handler: GuardedHandler,
+    attempt: () => Promise<unknown>,
+    takeTurn?: () => Promise<void>,
+  ): Promise<unknown> {
     for (;;) {
+      if (takeTurn !== undefined) await takeTurn();
       const answer = await this.health.timed(handler.where, attempt);
       if (!(answer instanceof TryAgain)) return answer;
       if (!(await answer.due)) return answer.release();

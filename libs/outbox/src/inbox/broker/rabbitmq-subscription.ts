@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { Logger } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
@@ -43,6 +44,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
     settleOnce(channel);
     const connection = server.server?.connection;
     const closed = new AbortController();
+    setMaxListeners(0, closed.signal);
     CLOSING.set(channel, closed.signal);
     const reconnect = (reason: string): void => {
       problem = reason;

@@ -1,11 +1,13 @@
 import type { ModulesContainer } from '@nestjs/core';
 import { consumerOf } from '../discovery/describe-handler.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
+import { keepOrder } from '../order/ordered-server.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
 import { isKafkaServer } from './kafka-server.js';
 import { superviseKafka } from './kafka-supervision.js';
 import type { MessageHold } from './message-hold.js';
+import type { MessageSource } from './message-source.js';
 import { microserviceServers } from './microservice-servers.js';
 import { keepPacketTexts, type ParsingServer } from './packet-text.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
@@ -20,6 +22,7 @@ interface MicroserviceServer extends ReplyingServer, ParsingServer {
 /** Attaches health reporting and loss prevention to each microservice server that delivers to a guarded handler. */
 export class ServerSupervisor {
   constructor(
+    private readonly sources: readonly MessageSource[],
     private readonly failures: FailedMessages,
     private readonly health: ConsumerHealth,
     private readonly hold: MessageHold,
@@ -38,7 +41,11 @@ export class ServerSupervisor {
       if (consumer === undefined) return;
       superviseReplies(server);
       if (isKafkaServer(server)) superviseKafka(server, handlers.candidates, this.health);
-      else this.supervise(server, consumer);
+      else {
+        const patterns = handlers.candidates.flatMap(({ subscription }) => subscription?.patterns ?? []);
+        keepOrder(server, patterns, this.sources);
+        this.supervise(server, consumer);
+      }
     });
     isReplaying = false;
   }

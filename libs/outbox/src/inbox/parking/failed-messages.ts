@@ -10,7 +10,7 @@ import {
 import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
-import { canBeDeferred } from '../broker/amqp-message.js';
+import { canBeHeld } from '../broker/amqp-message.js';
 import type { ConsumerHealth } from '../broker/consumer-health.js';
 import type { HandlerCall } from '../pipeline/inbound-protocol.js';
 import type { Refusal } from '../pipeline/refusal.js';
@@ -66,8 +66,8 @@ export class FailedMessages {
         : this.again(this.limits.retryAfterSeconds * 1000, 'failure');
     }
     try {
-      const again = await (deferral ? this.defer(failure, message, deferral) : this.count(refusal, failure));
-      if (redelivers && again !== undefined) return again;
+      const again = await (deferral ? this.defer(failure, deferral) : this.count(refusal, failure));
+      if (redelivers && again !== undefined && canBeHeld(message)) return again;
       await this.park(failure, message);
       this.health.databaseResponded(failure.consumer);
       this.telemetry.parked(failure.consumer);
@@ -102,14 +102,10 @@ export class FailedMessages {
   }
 
   /** Undefined when the message has waited too long. */
-  private async defer(
-    failure: MessageFailure,
-    message: RawMessage,
-    { delayMs }: RetryLaterError,
-  ): Promise<Again | undefined> {
+  private async defer(failure: MessageFailure, { delayMs }: RetryLaterError): Promise<Again | undefined> {
     const remainingMs = this.limits.maxDeferAgeMs - (await this.store.defer(failure));
     this.health.databaseResponded(failure.consumer);
-    if (remainingMs <= 0 || !canBeDeferred(message)) return undefined;
+    if (remainingMs <= 0) return undefined;
     return this.again(Math.min(delayMs, remainingMs), 'deferral');
   }
 

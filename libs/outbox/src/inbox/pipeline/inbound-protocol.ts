@@ -35,7 +35,7 @@ export interface InboundProtocol {
   requireDone?(answer: unknown): void;
 
   /** Runs the attempts at a message, for a protocol whose `refuse` can ask for another one. */
-  repeat?(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown>;
+  repeat?(handler: GuardedHandler, attempt: () => Promise<unknown>, event?: ReceivedEvent): Promise<unknown>;
 
   /** Settles an event of a type that the handler does not take. Absent where such an event is refused. */
   ignore?(context: ExecutionContext, handler: GuardedHandler): unknown;

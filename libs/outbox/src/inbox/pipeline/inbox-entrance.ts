@@ -7,7 +7,7 @@ import type { GuardedHandler, GuardedHandlers } from '../discovery/guarded-handl
 import { Delivery, findDelivery, letIn, PassingDelivery, RefusedDelivery } from './delivery.js';
 import type { InboundProtocol } from './inbound-protocol.js';
 import type { InboxService } from './inbox.service.js';
-import type { Refusal } from './refusal.js';
+import { type Refusal, StoppedMessageError } from './refusal.js';
 import { reportRefusal } from './report-refusal.js';
 
 /** Where messages come into one inbox. The guard of every handler finds it here. */
@@ -28,7 +28,7 @@ export class InboxEntrance {
   /** Retries or parks a broker message that a guard or interceptor of the application stopped. */
   async fail(context: ExecutionContext, handler: GuardedHandler, cause: unknown): Promise<unknown> {
     if (findDelivery(context) === undefined) this.admit(context, handler);
-    const error = new Error(
+    const error = new StoppedMessageError(
       `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
       { cause },
     );

@@ -10,3 +10,6 @@ export interface Refusal {
   /** The handler threw this very error. */
   readonly isFromHandler?: boolean;
 }
+
+/** A guard or interceptor of the application stopped the message. Only a new call of the handler runs it again. */
+export class StoppedMessageError extends Error {}

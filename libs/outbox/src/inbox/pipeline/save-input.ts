@@ -4,13 +4,17 @@ import type { ReceivedEvent } from '../../event/index.js';
 /** Saves what a broker handler receives. The returned function undoes the handler's changes to it before a retry. */
 export function saveInput(context: ExecutionContext, event: ReceivedEvent): () => void {
   const args = context.getArgs<unknown[]>();
-  const saved = copy({ data: args[0], event }, new Map());
+  const saved = copyInput({ data: args[0], event });
   return () => {
     overwrite(event, saved.event);
     // Nest's handlers of one pattern share the data. golevelup's have their own, but their arguments are already bound.
     if (context.getType() === 'rpc') args[0] = saved.data;
     else overwrite(args[0], saved.data);
   };
+}
+
+export function copyInput<T>(value: T): T {
+  return copy(value, new Map());
 }
 
 /** Unlike structuredClone, this leaves buffers and the class instances of a custom deserializer as they are. */

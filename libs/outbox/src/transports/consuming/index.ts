@@ -1,3 +1,4 @@
+export { ActiveConsumer, type ConsumerLease, wantsActiveConsumer } from './active-consumer.js';
 export { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
 export { MessageServer, type MessageServerHealth, type ReadMessage } from './message-server.js';
 export { type MessageServerOptions, resolveLimits } from './message-server-options.js';

@@ -7,9 +7,8 @@ import {
   JetStreamApiCodes,
   JetStreamApiError,
   type JetStreamManager,
-  jetstreamManager,
 } from '@nats-io/jetstream';
-import { millis, type NatsConnection, nanos } from '@nats-io/transport-node';
+import { millis, nanos } from '@nats-io/transport-node';
 import type { LoggerService } from '@nestjs/common';
 import { ConfigurationError } from '../../../errors/index.js';
 import { logLine } from '../../../runtime/index.js';
@@ -51,17 +50,16 @@ export class DurableConsumer {
   }
 
   /** A pull request for up to `count` messages, within the consumer's limits. */
-  pullRequest(count: number): { max_messages: number; expires: number } {
+  pullRequest(count: number, waitMs: number = PULL_MS): { max_messages: number; expires: number } {
     const config = this.known?.config;
     return {
       max_messages: Math.min(count, config?.max_batch || count),
-      expires: Math.min(PULL_MS, millis(config?.max_expires ?? 0) || PULL_MS),
+      expires: Math.min(waitMs, millis(config?.max_expires ?? 0) || waitMs),
     };
   }
 
-  async bind(connection: NatsConnection, timeoutMs: number): Promise<Consumer> {
+  async bind(manager: JetStreamManager): Promise<Consumer> {
     const { stream, durable } = this.options;
-    const manager = await jetstreamManager(connection, { timeout: timeoutMs });
     const info = await manager.consumers.info(stream, durable).catch((error: unknown) => {
       if (error instanceof JetStreamApiError && error.code === JetStreamApiCodes.ConsumerNotFound) {
         return this.create(manager);

@@ -1,4 +1,5 @@
 import { type Cluster, Command, type Redis } from 'ioredis';
+import type { ConsumerLease } from '../../consuming/index.js';
 import { Link } from '../../link.js';
 import { withDeadline } from '../../with-deadline.js';
 import { closeClient, openClient } from '../open-client.js';
@@ -10,11 +11,15 @@ const BLOCK_MS = 1000;
 /** The cursor with which a scan of the pending entries starts and ends. */
 export const SCAN_BOUNDARY = '0-0';
 
+/** Gives the lease KEYS[1] to ARGV[1] for ARGV[2] ms, unless another consumer has it. */
+const HOLD_LEASE = `if (redis.call('GET', KEYS[1]) or ARGV[1]) ~= ARGV[1] then return 0 end
+redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+return 1`;
+
 /** Redis 6.2 returns null in place of a deleted entry. */
 type EntryReply = readonly [id: Buffer, fields: Buffer[] | null] | null;
 
-interface TakenOver {
-  readonly cursor: string;
+export interface Claimed {
   readonly entries: readonly StreamEntry[];
   /** Pending entries that are no longer in the stream. */
   readonly deletedIds: readonly string[];
@@ -74,16 +79,36 @@ export class GroupConnection {
   }
 
   /** Claims one page of abandoned entries. Ids are claimed first, because Redis 6.2 otherwise omits those of deleted entries. */
-  takeOver(stream: string, from: string, count: number, signal: AbortSignal): Promise<TakenOver> {
+  takeOver(
+    stream: string,
+    from: string,
+    count: number,
+    signal: AbortSignal,
+  ): Promise<Claimed & { readonly cursor: string }> {
     const { group, consumer, takeOverAfterMs } = this.settings;
     return this.request(async (client) => {
       const page = await client.xautoclaim(stream, group, consumer, takeOverAfterMs, from, 'COUNT', count, 'JUSTID');
       const [cursor, ids, removed = []] = page as [string, string[], string[]?]; // the third came with Redis 7
-      const reply = ids.length === 0 ? [] : await client.callBuffer('xclaim', stream, group, consumer, 0, ...ids);
-      const entries = toEntries(stream, reply as EntryReply[]); // as in read()
-      const found = new Set(entries.map(({ id }) => id));
-      return { cursor, entries, deletedIds: [...removed, ...ids.filter((id) => !found.has(id))] };
+      const { entries, deletedIds } = await this.claim(client, stream, ids);
+      return { cursor, entries, deletedIds: [...removed, ...deletedIds] };
     }, signal);
+  }
+
+  /** Claims the oldest pending entries that are not `known`, whichever consumer has them. */
+  claimOldest(stream: string, known: ReadonlySet<string>, count: number, signal: AbortSignal): Promise<Claimed> {
+    return this.request(async (client) => {
+      const pending = await client.xpending(stream, this.settings.group, '-', '+', known.size + count);
+      const ids = (pending as [string][]).map(([id]) => id).filter((id) => !known.has(id)); // as in read()
+      return this.claim(client, stream, ids.slice(0, count));
+    }, signal);
+  }
+
+  leaseOf(stream: string): ConsumerLease {
+    const { group, consumer, takeOverAfterMs } = this.settings;
+    const holdFor = async (ms: number): Promise<boolean> =>
+      Number(await this.request((client) => client.eval(HOLD_LEASE, 1, `${stream}:active:${group}`, consumer, ms))) ===
+      1;
+    return { hold: () => holdFor(takeOverAfterMs), release: async () => void (await holdFor(1)) };
   }
 
   /** Resets the idle time of entries. With JUSTID, Redis does not count a delivery. */
@@ -98,6 +123,14 @@ export class GroupConnection {
 
   close(): Promise<void> {
     return this.link.close();
+  }
+
+  private async claim(client: Redis | Cluster, stream: string, ids: readonly string[]): Promise<Claimed> {
+    const { group, consumer } = this.settings;
+    const reply = ids.length === 0 ? [] : await client.callBuffer('xclaim', stream, group, consumer, 0, ...ids);
+    const entries = toEntries(stream, reply as EntryReply[]); // as in read()
+    const found = new Set(entries.map(({ id }) => id));
+    return { entries, deletedIds: ids.filter((id) => !found.has(id)) };
   }
 
   private async request<T>(

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
 import { ConfigurationError } from '../../../errors/index.js';
-import type { MessageServerOptions } from '../../consuming/index.js';
+import { type MessageServerOptions, wantsActiveConsumer } from '../../consuming/index.js';
 import { requireWhole } from '../../require-whole.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';
 
@@ -18,10 +18,12 @@ export interface RedisStreamsServerOptions extends MessageServerOptions {
   readonly consumer?: string;
   /** Where a group that is made now begins: `0` (default) with all that is there, `$` with what comes from now on. */
   readonly startAt?: '0' | '$';
-  /** Entries in work at once; default 1, which keeps the order of a stream as long as the group has one consumer. */
+  /** Entries processed at once; default 1. */
   readonly concurrency?: number;
   /** Entries that nobody has accepted for so many ms are taken over from their consumer; default 60,000. */
   readonly takeOverAfterMs?: number;
+  /** Only one process of the group reads each stream, which keeps order across processes and restarts; default false. */
+  readonly activeConsumer?: boolean;
 }
 
 export interface ResolvedRedisStreamsServerOptions {
@@ -31,6 +33,7 @@ export interface ResolvedRedisStreamsServerOptions {
   readonly consumer: string;
   readonly startAt: '0' | '$';
   readonly takeOverAfterMs: number;
+  readonly activeConsumer: boolean;
 }
 
 /** @throws ConfigurationError */
@@ -53,6 +56,7 @@ export function resolveRedisStreamsServerOptions(
     group,
     consumer: options.consumer ?? `${hostname()}-${process.pid}-${randomUUID().slice(0, 8)}`,
     startAt,
+    activeConsumer: wantsActiveConsumer('RedisStreamsServer', options.activeConsumer),
     takeOverAfterMs: requireWhole('RedisStreamsServer', 'takeOverAfterMs', options.takeOverAfterMs ?? 60_000, {
       min: 100,
     }),

@@ -1,7 +1,7 @@
 import { logLine, waitFor } from '../../../runtime/index.js';
-import { type Activity, MessageServer, readParts, resolveLimits } from '../../consuming/index.js';
+import { ActiveConsumer, type Activity, MessageServer, readParts, resolveLimits } from '../../consuming/index.js';
 import { groupBy } from '../../group-by.js';
-import { GroupConnection, SCAN_BOUNDARY } from './group-connection.js';
+import { type Claimed, GroupConnection, SCAN_BOUNDARY } from './group-connection.js';
 import {
   type RedisStreamsServerOptions,
   type ResolvedRedisStreamsServerOptions,
@@ -15,8 +15,7 @@ const SCANS_PER_TAKE_OVER = 3;
  * A NestJS microservice server that reads Redis Streams in a consumer group. An entry is acknowledged after its handlers,
  * and the pending entries of a dead consumer are taken over.
  *
- * A handler is selected by the event type or the stream name. Entries start in stream order while the group has one
- * consumer and `concurrency` is 1; an entry that failed does not block later ones.
+ * A handler is selected by the event type or the stream name.
  */
 export class RedisStreamsServer extends MessageServer {
   private readonly settings: ResolvedRedisStreamsServerOptions;
@@ -24,6 +23,7 @@ export class RedisStreamsServer extends MessageServer {
   private readonly unsettled = new Map<string, StreamEntry>();
   private readonly commands: GroupConnection;
   private readonly readers: GroupConnection[] = [];
+  private readonly elections: ActiveConsumer[] = [];
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
   constructor(options: RedisStreamsServerOptions) {
@@ -40,6 +40,7 @@ export class RedisStreamsServer extends MessageServer {
   protected async open(): Promise<readonly Activity[]> {
     const { streams, startAt, takeOverAfterMs } = this.settings;
     for (const stream of streams) await this.commands.createGroup(stream, startAt, this.closing);
+    if (this.settings.activeConsumer) return streams.map((stream) => this.createActiveReader(stream));
     // In a cluster, one command cannot read keys of different hash slots.
     const reads = this.commands.client?.isCluster ? streams.map((stream) => [stream]) : [streams];
     const takeOvers = streams.map((stream) => ({
@@ -47,7 +48,14 @@ export class RedisStreamsServer extends MessageServer {
       step: () => this.takeOver(stream),
       intervalMs: () => takeOverAfterMs / SCANS_PER_TAKE_OVER,
     }));
-    return [...takeOvers, ...reads.map((names) => this.createReader(names))];
+    return [
+      ...takeOvers,
+      ...reads.map((names) =>
+        this.createReader(names, async (reader) =>
+          this.takeAll(await reader.read(names, await this.capacity(), this.closing)),
+        ),
+      ),
+    ];
   }
 
   protected async renew(): Promise<void> {
@@ -55,7 +63,7 @@ export class RedisStreamsServer extends MessageServer {
       const ids = entries.map(({ id }) => id);
       return this.commands.renew(stream, ids);
     });
-    await Promise.all(renewals);
+    await Promise.all([...renewals, ...this.elections.map((election) => election.renew())]);
   }
 
   protected redeliveryTimeoutMs(): number {
@@ -63,19 +71,39 @@ export class RedisStreamsServer extends MessageServer {
   }
 
   protected async disconnect(): Promise<void> {
+    await Promise.all(this.elections.map((election) => election.resign()));
     await Promise.all([this.commands, ...this.readers].map((connection) => connection.close()));
   }
 
-  private createReader(streams: readonly string[]): Activity {
+  private createReader(streams: readonly string[], receive: (reader: GroupConnection) => Promise<void>): Activity {
     const reader = new GroupConnection(this.settings, this.limits.requestTimeoutMs);
     this.readers.push(reader);
     return {
       name: `reading Redis stream ${streams.join(', ')}`,
       step: async (failures) => {
         if (failures > 0) await this.restoreGroups(reader, streams);
-        this.takeAll(await reader.read(streams, await this.capacity(), this.closing));
+        await receive(reader);
       },
     };
+  }
+
+  /**
+   * Reading only makes entries pending. They are taken from the pending list, oldest first, so that none overtakes an
+   * entry that another process received or whose response was lost.
+   */
+  private createActiveReader(stream: string): Activity {
+    const election = new ActiveConsumer(stream, this.commands.leaseOf(stream), this.logger);
+    this.elections.push(election);
+    return this.createReader([stream], async (reader) => {
+      const count = await this.capacity();
+      if (!(await election.elect(this.closing))) return;
+      const known = new Set(
+        [...this.unsettled.values()].filter((entry) => entry.stream === stream).map(({ id }) => id),
+      );
+      const claimed = await reader.claimOldest(stream, known, count, this.closing);
+      if (claimed.entries.length + claimed.deletedIds.length > 0) await this.takeClaimed(stream, claimed);
+      else await reader.read([stream], count, this.closing);
+    });
   }
 
   /** Ignores `startAt`: `$` would skip the entries that were added while the group was missing. */
@@ -90,14 +118,17 @@ export class RedisStreamsServer extends MessageServer {
     let cursor = SCAN_BOUNDARY;
     do {
       const page = await this.commands.takeOver(stream, cursor, await this.capacity(), this.closing);
-      this.takeAll(page.entries);
-      if (page.deletedIds.length > 0) {
-        const fields = { stream, group: this.settings.group, entries: page.deletedIds.join(' ') };
-        this.logger.error(logLine('pending entries were trimmed or deleted; replay their events', fields));
-        await this.commands.acknowledge(stream, page.deletedIds, this.closing); // Redis 6.2 keeps them pending
-      }
+      await this.takeClaimed(stream, page);
       cursor = page.cursor;
     } while (cursor !== SCAN_BOUNDARY);
+  }
+
+  private async takeClaimed(stream: string, { entries, deletedIds }: Claimed): Promise<void> {
+    this.takeAll(entries);
+    if (deletedIds.length === 0) return;
+    const fields = { stream, group: this.settings.group, entries: deletedIds.join(' ') };
+    this.logger.error(logLine('pending entries were trimmed or deleted; replay their events', fields));
+    await this.commands.acknowledge(stream, deletedIds, this.closing); // Redis 6.2 keeps them pending
   }
 
   private takeAll(entries: readonly StreamEntry[]): void {
