@@ -63,7 +63,7 @@ describe('The table of processed events', () => {
   it.each(NAMES)('in schema $schema as $table comes and goes with migrations: up, down, up', async (names) => {
     const source = await connect(inboxMigrations(names));
     await source.runMigrations();
-    await source.undoLastMigration();
+    for (const _ of inboxMigrations()) await source.undoLastMigration();
     const left = await database.query(
       "select table_schema, table_name from information_schema.tables where table_schema not in ('pg_catalog', 'information_schema') and table_name <> 'migrations'",
     );
@@ -77,10 +77,10 @@ describe('The table of processed events', () => {
     await source.runMigrations();
     const versions = await database.query('select component, version from outbox_schema_version order by 1');
     expect(versions).toEqual([
-      { component: 'inbox', version: 1 },
+      { component: 'inbox', version: inboxMigrations().length },
       { component: 'outbox', version: outboxMigrations().length },
     ]);
-    await source.undoLastMigration();
+    for (const _ of inboxMigrations()) await source.undoLastMigration();
     expect(await database.query('select component from outbox_schema_version')).toEqual([{ component: 'outbox' }]);
   });
 

@@ -194,7 +194,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     await dataSource.initialize();
     await dataSource.runMigrations();
     expect(await dataSource.query('select * from processed_events')).toEqual([]);
-    await dataSource.undoLastMigration();
+    for (const _ of inboxMigrations()) await dataSource.undoLastMigration();
     await expect(dataSource.query('select * from processed_events')).rejects.toThrow('no such table');
     await dataSource.runMigrations();
     expect(await dataSource.query('select * from processed_events')).toEqual([]);

@@ -1,3 +1,4 @@
+import { requireStalePolicy } from './order/stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import { ConfigurationError } from '../errors/index.js';
@@ -12,6 +13,8 @@ export interface InboxConsumerOptions {
   readonly keepResult?: boolean;
   /** How messages are verified and read, for example `stripeSource({ secret })`; default CloudEvents. */
   readonly source?: InboxSource | InboxSourceFactory;
+  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
+  readonly onStale?: 'skip' | 'park';
   /** Types that the handler takes, as event classes or text; default those of `@InboxEvent`, else all. */
   readonly events?: readonly (EventClass | string)[];
   /** Token of the DataSource whose inbox is meant, as given to InboxModule. Needed only beside several inboxes. */
@@ -38,6 +41,7 @@ export function InboxConsumer(consumer: string, options: InboxConsumerOptions = 
         `@InboxConsumer on ${where}: the name is ${JSON.stringify(consumer)}; it has 1 to ${MAX_CONSUMER_CHARACTERS} characters.`,
       );
     }
+    requireStalePolicy(consumer, options.onStale);
     const declaration: ConsumerDeclaration = { ...options, consumer };
     Reflect.defineMetadata(CONSUMER, declaration, (descriptor?.value as object | undefined) ?? target);
   };

@@ -41,6 +41,8 @@ export interface InboxNames {
   readonly processed: string;
   /** Messages that failed, parked ones among them. */
   readonly failed: string;
+  /** The highest applied sequence of each aggregate, for `onStale`. */
+  readonly sequence: string;
   readonly version: string;
   index(suffix: string): string;
 }
@@ -75,6 +77,7 @@ export function inboxNames(schema: string, processed: string): InboxNames {
     schema: quoteIdentifier(schema),
     processed: qualified(processed),
     failed: qualified(`${processed}_failed`),
+    sequence: qualified(`${processed}_sequence`),
     version: qualified(VERSION_TABLE),
     index: (suffix) => quoteIdentifier(`${processed}_${suffix}`),
   };
@@ -86,6 +89,7 @@ export function sqliteInboxNames(processed: string): InboxNames {
     schema: quoteIdentifier('main'),
     processed: quoteIdentifier(processed),
     failed: quoteIdentifier(`${processed}_failed`),
+    sequence: quoteIdentifier(`${processed}_sequence`),
     version: quoteIdentifier(VERSION_TABLE),
     index: (suffix) => quoteIdentifier(`${processed}_${suffix}`),
   };

@@ -35,6 +35,7 @@ export function describeHandler(
   return {
     where: handler.where,
     consumer: declaration.consumer,
+    onStale: declaration.onStale,
     keepResult: declaration.keepResult ?? false,
     answersRequests: handler.isRoute || handler.isInProcess || (handler.subscription?.answersRequests ?? false),
     takersOfItsPattern,

@@ -7,6 +7,7 @@ export interface GuardedHandler {
   readonly where: string;
   readonly consumer: string;
   readonly keepResult: boolean;
+  readonly onStale?: 'skip' | 'park' | undefined;
   /** Somebody waits for its answer, and hears of its failure: a route, or a `@MessagePattern`. */
   readonly answersRequests: boolean;
   /** How many guarded handlers get each message that this one gets; 1 for a route. */

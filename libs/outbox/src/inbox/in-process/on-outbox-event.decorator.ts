@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { applyDecorators } from '@nestjs/common';
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
-import { Inbox } from '../consumer.decorator.js';
+import { Inbox, type InboxConsumerOptions } from '../consumer.decorator.js';
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
 
@@ -11,15 +11,22 @@ const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
  * event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in Nest.
  *
  * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
- * @param events Which types the method takes.
+ * @param parts Which types the method takes, optionally followed by `{ onStale }`.
  * @throws ConfigurationError while the class is defined, when no event is named.
  */
-export function OnOutboxEvent(consumer: string, ...events: readonly [EventClass, ...EventClass[]]): MethodDecorator {
+export function OnOutboxEvent(
+  consumer: string,
+  ...parts:
+    | readonly [EventClass, ...EventClass[]]
+    | readonly [EventClass, ...EventClass[], Pick<InboxConsumerOptions, 'onStale'>]
+): MethodDecorator {
+  const events = [...parts].filter((part): part is EventClass => typeof part !== 'object');
+  const options = parts.find((part) => typeof part === 'object');
   if (events.length === 0) {
     throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Give it at least one event class.`);
   }
   return applyDecorators(
-    Inbox(consumer, { events }),
+    Inbox(consumer, { ...options, events }),
     (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
       Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
     },

@@ -2,7 +2,7 @@ import type { ReceivedEvent } from '../../event/index.js';
 
 /** The place of an ordered event among the events of its aggregate. */
 export interface Position {
-  /** Includes the producer, because each one numbers its own aggregates. */
+  /** Includes the producer, because each one numbers its own aggregates. Its digest is stored: keep the format. */
   readonly aggregate: string;
   readonly sequence: bigint;
 }

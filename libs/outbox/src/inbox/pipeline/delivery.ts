@@ -76,11 +76,11 @@ export class Delivery implements Admitted {
   }
 
   private async attempt(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {
-    const { consumer, keepResult } = this.handler;
+    const { consumer, keepResult, onStale } = this.handler;
     let result: InboxResult<unknown>;
     try {
       this.restoreInput?.();
-      result = await this.service.process({ consumer, event: this.event, keepResult }, (manager) => {
+      result = await this.service.process({ consumer, event: this.event, keepResult, onStale }, (manager) => {
         if (this.protocol.repeat !== undefined) this.restoreInput = saveInput(context, this.event);
         return this.run(manager, callHandler);
       });

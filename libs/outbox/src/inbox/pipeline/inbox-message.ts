@@ -9,13 +9,20 @@ export interface InboxMessage {
    * processing in the trace of the event; see docs/operations/telemetry.md.
    */
   readonly event: Pick<ReceivedEvent, 'id' | 'type' | 'payload'> &
-    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt' | 'stableContent'>>;
+    Partial<
+      Pick<
+        ReceivedEvent,
+        'source' | 'aggregateType' | 'aggregateId' | 'sequence' | 'headers' | 'createdAt' | 'stableContent'
+      >
+    >;
   /** Store what the handler gives back and return it to duplicates; it must be JSON of at most 1 MiB. Default false. */
   readonly keepResult?: boolean;
+  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
+  readonly onStale?: 'skip' | 'park' | undefined;
 }
 
 /** `processed`: this call did the work. `duplicate`: an earlier one did, and nothing was done now. */
 export type InboxResult<T> =
   | { readonly outcome: 'processed'; readonly result: T }
-  /** `result` is the JSON form of the first one's result, or undefined when none was kept. */
-  | { readonly outcome: 'duplicate'; readonly result: unknown };
+  /** `result` is the JSON form of the first one's result, or undefined when none was kept. `isStale`: skipped by `onStale`. */
+  | { readonly outcome: 'duplicate'; readonly result: unknown; readonly isStale?: true };

@@ -12,6 +12,7 @@ import { isCanceled } from '../../store/db/index.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
+import { skipsAsStale } from '../order/stale-events.js';
 import type { ResolvedInboxOptions } from '../resolve-inbox-options.js';
 import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
@@ -119,6 +120,9 @@ export class InboxService {
       throw isCanceled(error) ? this.unavailable(message, error) : error;
     });
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
+    if (message.onStale !== undefined && (await skipsAsStale(this.store, manager, message))) {
+      return { outcome: 'duplicate', result: undefined, isStale: true };
+    }
     const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));
     if (message.keepResult && result !== undefined) {
       const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');

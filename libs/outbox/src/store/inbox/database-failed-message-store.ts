@@ -62,7 +62,7 @@ const SQLITE: Dialect = {
 };
 
 /** For statements that name each parameter once and in order. */
-function withQuestionMarks(sql: string): string {
+export function withQuestionMarks(sql: string): string {
   return sql.replaceAll(/\$\d+/g, '?');
 }
 

@@ -45,6 +45,9 @@ export interface InboxStore {
   /** Adds the handler's result, as JSON text, to the record that this transaction has made. */
   keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void>;
 
+  /** Raises the applied sequence of an aggregate, after any transaction that does the same. False if it is already higher. */
+  advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean>;
+
   /** True for an error after which the same transaction may succeed as a whole: a conflict, a timeout, a lost server. */
   isTransient(error: unknown): boolean;
 }

@@ -3,6 +3,7 @@ import { ticketOf } from '../../transaction/index.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import { isTransientError } from '../db/transient-error.js';
 import type { InboxNames } from '../table-names.js';
+import { advanceSequenceSql } from './advance-sequence.sql.js';
 import { findProcessedEventSql } from './find-processed-event.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 import { keepProcessedResultSql } from './keep-processed-result.sql.js';
@@ -26,12 +27,14 @@ type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly 
 /** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
 export class PostgresInboxStore implements InboxStore {
   private readonly recordStatement: Statement;
+  private readonly advanceSql: string;
   private readonly findSql: string;
   private readonly keepResultSql: string;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
   constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
     this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
+    this.advanceSql = advanceSequenceSql(names);
     this.findSql = findProcessedEventSql(names);
     this.keepResultSql = keepProcessedResultSql(names);
   }
@@ -53,6 +56,12 @@ export class PostgresInboxStore implements InboxStore {
 
   async keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void> {
     await manager.query(this.keepResultSql, [consumer, eventId, resultJson]);
+  }
+
+  async advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
+    const values = [consumer, aggregateDigest, String(sequence)];
+    const { rows } = await ticketOf(manager).query(() => ({ text: this.advanceSql, values }));
+    return rows.length === 1;
   }
 
   isTransient(error: unknown): boolean {

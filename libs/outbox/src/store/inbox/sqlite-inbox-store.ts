@@ -1,6 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { isTransientError } from '../db/transient-error.js';
 import type { InboxNames } from '../table-names.js';
+import { advanceSequenceSql } from './advance-sequence.sql.js';
+import { withQuestionMarks } from './database-failed-message-store.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 
 /** Another connection held the write lock beyond the busy timeout, or the file cannot be written at present. */
@@ -42,6 +44,12 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
       consumer,
       eventId,
     ]);
+  }
+
+  async advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
+    const sql = withQuestionMarks(advanceSequenceSql(this.names));
+    const rows: unknown[] = await manager.query(sql, [consumer, aggregateDigest, String(sequence)]);
+    return rows.length === 1;
   }
 
   isTransient(error: unknown): boolean {

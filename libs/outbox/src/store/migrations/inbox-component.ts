@@ -2,6 +2,7 @@ import type { InboxNames } from '../table-names.js';
 import { componentKey } from './component-key.js';
 import { processedEvents } from './inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './inbox-0001-processed-events-sqlite.js';
+import { appliedSequences } from './inbox-0002-applied-sequences.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect, sqliteDialect } from './schema-dialect.js';
 
@@ -13,7 +14,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEvents(names)],
+    steps: [processedEvents(names), appliedSequences(names, 'postgres')],
   };
 }
 
@@ -25,6 +26,6 @@ export function sqliteInboxComponent(names: InboxNames): SchemaComponent {
     dialect: sqliteDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEventsOnSqlite(names)],
+    steps: [processedEventsOnSqlite(names), appliedSequences(names, 'sqlite')],
   };
 }

@@ -4,6 +4,7 @@ import type { MemoryTransactions } from './memory-transactions.js';
 /** The processed events of a unit test. */
 export class MemoryInboxStore implements InboxStore {
   private readonly records = new Map<string, ProcessedEvent>();
+  private readonly sequences = new Map<string, bigint>();
 
   constructor(private readonly transactions: MemoryTransactions) {}
 
@@ -28,6 +29,13 @@ export class MemoryInboxStore implements InboxStore {
       const record = this.records.get(key);
       if (record !== undefined) this.records.set(key, { ...record, result: JSON.parse(resultJson) });
     });
+  }
+
+  async advance(_manager: unknown, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
+    const key = keyOf(consumer, aggregateDigest.toString('hex'));
+    const isNewest = (): boolean => (this.sequences.get(key) ?? sequence) <= sequence;
+    this.transactions.onCommit(() => isNewest() && this.sequences.set(key, sequence));
+    return isNewest();
   }
 
   isTransient(): boolean {
