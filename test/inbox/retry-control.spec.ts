@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { applyDecorators, Controller, Post, type Type } from '@nestjs/common';
-import { ClientProxyFactory, MessagePattern, Transport as NestTransport } from '@nestjs/microservices';
+import { ClientProxyFactory, EventPattern, MessagePattern, Transport as NestTransport } from '@nestjs/microservices';
 import { findFreePort } from 'embedded-postgres-server';
 import {
   type HandlerAttempt,
@@ -145,6 +145,23 @@ describe('RetryLaterError', () => {
     });
     await publish(queue, 'a');
     await expect.poll(() => service.get(ParkedMessageService).list(), PATIENT).toMatchObject([{ attempts: 0 }]);
+  });
+
+  it.skipIf(REDIS.mayLack)('keeps the slot free while one of two handlers of a message still waits', async () => {
+    const queue = await REDIS.open();
+    const delays = [300, 3_600_000];
+    let succeeded = 0;
+    work = () => {
+      const delayMs = delays.shift();
+      if (delayMs !== undefined) throw new RetryLaterError('not yet', delayMs);
+      succeeded += 1;
+    };
+    const controllers = ['one', 'two'].map((name) => controllerWith(EventPattern<string>('order.placed'), Inbox(name)));
+    closedAfterTest(await startInboxMicroservice(queue.consumer(), {}, controllers));
+    await publish(queue, 'a');
+    await expect.poll(() => succeeded, PATIENT).toBe(1);
+    await publish(queue, 'b');
+    await expect.poll(() => succeeded, PATIENT).toBe(3);
   });
 
   it('bounds its delay, and rejects one that is not a number', () => {

@@ -1,5 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { NonRetryableError, ParkedMessageService, RetryLaterError } from 'nestjs-transactional-outbox';
+import {
+  type InboxSource,
+  NonRetryableError,
+  ParkedMessageService,
+  RetryLaterError,
+} from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { PATIENT } from '../brokers/server-harness.js';
 import { JETSTREAM, RABBITMQ, REDIS } from './brokers.js';
@@ -37,6 +42,32 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
         expect((await ledger.effects()).slice(2)).toEqual(['a:1', 'a:2', 'a:3']);
       },
     );
+
+    it('keep the order that a custom source reports', async () => {
+      const [queue, ledger] = [await broker.open(), await openLedger()];
+      await publish(queue, 'a1', 'a2', 'a3', 'b1');
+      const source: InboxSource = {
+        read({ json: payload }) {
+          const [aggregateId, sequence] = payload.step;
+          return {
+            id: payload.step,
+            type: 'order.placed',
+            payload,
+            aggregateType: 'order',
+            aggregateId,
+            sequence: BigInt(sequence),
+          };
+        },
+      };
+      await ledger.start(queue.consumer(), {
+        consumer: { source },
+        async work(step) {
+          if (step === 'a1' && !(await ledger.effects()).includes('b1')) throw new Error('failed');
+        },
+      });
+      await expect.poll(ledger.effects, PATIENT).toHaveLength(4);
+      expect(await ledger.effects()).toEqual(['b1', 'a1', 'a2', 'a3']);
+    });
 
     it('let an older event pass one that is waiting for it', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];

@@ -4,15 +4,16 @@ import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import { turnOf } from '../order/ordered-server.js';
+import { positionOf } from '../order/position.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
-import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { Arrival, HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
-import type { Refusal } from '../pipeline/refusal.js';
+import { keepsPlace, type Refusal } from '../pipeline/refusal.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readWithSource } from '../sources/read-with-source.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import { type MessageHold, TryAgain } from './message-hold.js';
-import type { MessageSource } from './message-source.js';
+import { type MessageSource, reservationOf } from './message-source.js';
 import { readMessage } from './read-message.js';
 import { closeRequest, noteRequestError } from './request-replies.js';
 
@@ -61,8 +62,18 @@ export class BrokerProtocol implements InboundProtocol {
     return { number, signal: this.held.signalOf(source, message) };
   }
 
-  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
-    return this.held.repeat(handler, attempt);
+  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
+    const position = handler.answersRequests ? undefined : positionOf(arrival?.event);
+    if (arrival === undefined || position === undefined) return this.held.repeat(handler, attempt);
+    const message = arrival.context.switchToRpc().getContext<object>();
+    const source = this.sourceOf(message);
+    if (!needsQueue(source, message)) return this.held.repeat(handler, attempt);
+    return this.held.repeatInOrder(handler, attempt, {
+      position,
+      signal: this.held.signalOf(source, message),
+      idle: (wait) => source.idle?.(message, wait),
+      release: () => this.decide(arrival.context, handler, HANDOVER_MS),
+    });
   }
 
   async ignore(context: ExecutionContext, handler: GuardedHandler): Promise<void> {
@@ -98,7 +109,7 @@ export class BrokerProtocol implements InboundProtocol {
     if (verdict.kind === 'parked') return this.decide(context, handler, undefined);
     const { reason, delayMs } = verdict;
     const release = (): Promise<void> => this.decide(context, handler, delayMs);
-    if (!source.holds?.(message, reason)) return release();
+    if (!source.holds?.(message, reason) && !(keepsPlace(refusal) && needsQueue(source, message))) return release();
     // During an outage the slot stays taken, because other messages would fail too.
     if (reason === 'outage') return new TryAgain(this.held.wait(delayMs, source.closing?.(message)), release);
     if (turnOf(message) !== undefined) return release();
@@ -148,4 +159,9 @@ export class BrokerProtocol implements InboundProtocol {
       `InboxGuard knows no broker with a ${context.constructor.name}. It takes messages of ${this.sources.map(({ name }) => name).join(', ')}.`,
     );
   }
+}
+
+/** Whether an ordered message can wait in this process, and its server has not queued it already. */
+function needsQueue(source: MessageSource, message: object): boolean {
+  return turnOf(message) === undefined && reservationOf(source, message) !== undefined;
 }

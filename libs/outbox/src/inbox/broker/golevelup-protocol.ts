@@ -2,12 +2,11 @@ import { type ExecutionContext, Logger } from '@nestjs/common';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine, pause } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
-import { AggregateQueues } from '../order/aggregate-queues.js';
 import { positionOf } from '../order/position.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
-import type { HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
+import type { Arrival, HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
-import { type Refusal, StoppedMessageError } from '../pipeline/refusal.js';
+import { keepsPlace, type Refusal } from '../pipeline/refusal.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readWithSource } from '../sources/read-with-source.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from './amqp-message.js';
@@ -39,7 +38,6 @@ class HandedBack extends Error {
 export class GolevelupProtocol implements InboundProtocol {
   readonly refusesAtTheDoor = false;
   private readonly logger = new Logger('Inbox');
-  private readonly queues = new AggregateQueues();
 
   constructor(
     private readonly failures: FailedMessages,
@@ -60,19 +58,14 @@ export class GolevelupProtocol implements InboundProtocol {
     if (isNack(answer)) throw new HandedBack(answer);
   }
 
-  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>, event?: ReceivedEvent): Promise<unknown> {
-    const position = positionOf(event);
+  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
+    const position = positionOf(arrival?.event);
     if (position === undefined) return this.held.repeat(handler, attempt);
-    const place = this.queues.join({ ...position, aggregate: `${position.aggregate}${handler.consumer}` });
-    const takeTurn = async (): Promise<void> => {
-      await place.takeTurn();
-      if (!this.held.signal().aborted) return;
-      // An earlier event may have gone back to the queue.
-      place.leave();
+    const release = async (): Promise<never> => {
       await pause(HOLD_WHILE_STOPPING_MS);
       throw new Error('The application is closing, so the message returns to its queue.');
     };
-    return this.held.repeat(handler, () => attempt().finally(place.pause), takeTurn).finally(place.leave);
+    return this.held.repeatInOrder(handler, attempt, { position, signal: this.held.signal(), release });
   }
 
   ignore(): void {
@@ -99,8 +92,7 @@ export class GolevelupProtocol implements InboundProtocol {
       throw error;
     };
     const due = this.held.wait(verdict.delayMs);
-    const keepsPlace = positionOf(event) !== undefined && !(error instanceof StoppedMessageError);
-    if (keepsPlace || verdict.reason !== 'failure' || isNearDeliveryLimit(messageOf(context)))
+    if (keepsPlace(refusal) || verdict.reason !== 'failure' || isNearDeliveryLimit(messageOf(context)))
       return new TryAgain(due, release);
     if (await due) throw error;
     return release();

@@ -2,8 +2,10 @@ import { setMaxListeners } from 'node:events';
 import type { OnModuleDestroy } from '@nestjs/common';
 import { waitFor } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import { AggregateQueues } from '../order/aggregate-queues.js';
+import type { Position } from '../order/position.js';
 import type { ConsumerHealth } from './consumer-health.js';
-import type { MessageSource } from './message-source.js';
+import { type MessageSource, reservationOf } from './message-source.js';
 
 /** Returned by an attempt that left its message unsettled in order to be repeated. */
 export class TryAgain {
@@ -15,12 +17,21 @@ export class TryAgain {
   ) {}
 }
 
+interface Waiting {
+  readonly position: Position;
+  readonly signal: AbortSignal;
+  idle?(wait: Promise<void>): Promise<void> | undefined;
+  /** Returns the message to its broker after the signal has aborted. */
+  release(): Promise<unknown>;
+}
+
 /**
  * Retries a message inside this process. Brokers count every redelivery and drop or dead-letter a message at a limit,
  * so a message that is not at fault stays unacknowledged here instead. After a crash the broker delivers it again.
  */
 export class MessageHold implements OnModuleDestroy {
   private readonly stopping = new AbortController();
+  private readonly queues = new AggregateQueues();
   private readonly combined = new WeakMap<AbortSignal, AbortSignal>();
 
   constructor(private readonly health: ConsumerHealth) {
@@ -32,17 +43,35 @@ export class MessageHold implements OnModuleDestroy {
   }
 
   /** Repeats the attempt until it returns something other than TryAgain. The time between attempts is not a stall. */
-  async repeat(
-    handler: GuardedHandler,
-    attempt: () => Promise<unknown>,
-    takeTurn?: () => Promise<void>,
-  ): Promise<unknown> {
+  async repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
     for (;;) {
-      if (takeTurn !== undefined) await takeTurn();
       const answer = await this.health.timed(handler.where, attempt);
       if (!(answer instanceof TryAgain)) return answer;
       if (!(await answer.due)) return answer.release();
     }
+  }
+
+  /** Like `repeat`, for an ordered event that its server could not queue: one of golevelup, or of a custom source. */
+  async repeatInOrder(
+    handler: GuardedHandler,
+    attempt: () => Promise<unknown>,
+    { position, signal, idle, release }: Waiting,
+  ): Promise<unknown> {
+    const place = this.queues.join({ ...position, aggregate: `${position.aggregate}${handler.consumer}` });
+    try {
+      for (;;) {
+        const turn = place.takeTurn();
+        if (turn !== undefined) await (idle?.(turn) ?? turn);
+        if (signal.aborted) break;
+        const answer = await this.health.timed(handler.where, attempt);
+        if (!(answer instanceof TryAgain)) return answer;
+        place.pause();
+        await answer.due;
+      }
+    } finally {
+      place.leave();
+    }
+    return release();
   }
 
   /** Resolves with true after the delay, or with false as soon as the application or the server closes. */
@@ -62,7 +91,7 @@ export class MessageHold implements OnModuleDestroy {
 
   /** Aborts when this process should stop working on the message. */
   signalOf(source: MessageSource, message: object): AbortSignal {
-    return this.signal(source.revoked?.(message) ?? source.closing?.(message));
+    return this.signal(reservationOf(source, message));
   }
 
   /** Aborts with `closing`, or when the application closes. */

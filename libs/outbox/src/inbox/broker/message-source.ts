@@ -33,3 +33,8 @@ export interface MessageSource {
   accept?(context: object): void | Promise<void>;
   deliverAgain?(context: object, delayMs: number): void | Promise<void>;
 }
+
+/** Aborts when the message is no longer reserved for this process. Undefined if its server does not keep it reserved. */
+export function reservationOf(source: MessageSource, message: object): AbortSignal | undefined {
+  return source.revoked?.(message) ?? source.closing?.(message);
+}

@@ -44,7 +44,6 @@ export class AggregateQueues {
       },
       pause,
       leave: () => {
-        if (!entries.includes(entry)) return;
         entries.splice(entries.indexOf(entry), 1);
         if (entries.length === 0) this.queues.delete(aggregate);
         pause();

@@ -1,7 +1,7 @@
 import { from, isObservable, lastValueFrom } from 'rxjs';
 import { waitFor } from '../../runtime/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
-import type { MessageSource } from '../broker/message-source.js';
+import { type MessageSource, reservationOf } from '../broker/message-source.js';
 import { readMessage } from '../broker/read-message.js';
 import type { ReplyingServer } from '../broker/request-replies.js';
 import { copyInput } from '../pipeline/save-input.js';
@@ -42,7 +42,10 @@ export function keepOrder(
     const source = args.length > 2 || TURNS.has(message) ? undefined : sources.find((one) => one.isSourceOf(message));
     const position = source && canWait(source, message) && readPosition(() => source.raw(message, data));
     if (!source || !position) return handler(...args);
-    const done = runInOrder(queues.join(position), source, message, () => handler(copyInput(data), message));
+    // Each try gets a copy. A server that never retries finds the text of its message by the identity of the data.
+    const done = runInOrder(queues.join(position), source, message, () =>
+      handler(source.redelivers ? copyInput(data) : data, message),
+    );
     // Nest's servers expect errors in an Observable.
     return Promise.allSettled([done]).then(() => from(done));
   };
@@ -60,7 +63,7 @@ async function runInOrder(
   message: object,
   call: () => Promise<unknown>,
 ): Promise<void> {
-  const signal = signalOf(source, message) ?? new AbortController().signal;
+  const signal = reservationOf(source, message) ?? new AbortController().signal;
   const idle = (wait: Promise<void> | undefined): unknown => wait && (source.idle?.(message, wait) ?? wait);
   try {
     for (;;) {
@@ -86,11 +89,7 @@ async function runInOrder(
 
 /** A custom server without a signal does not keep a waiting message reserved. */
 function canWait(source: MessageSource, message: object): boolean {
-  return !source.redelivers || signalOf(source, message) !== undefined;
-}
-
-function signalOf(source: MessageSource, message: object): AbortSignal | undefined {
-  return source.revoked?.(message) ?? source.closing?.(message);
+  return !source.redelivers || reservationOf(source, message) !== undefined;
 }
 
 function readPosition(read: () => RawMessage): Position | undefined {

@@ -72,7 +72,7 @@ export class Delivery implements Admitted {
   /** Records the event and calls the handler in one transaction; after an error nothing is recorded. */
   apply(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {
     const attempt = (): Promise<unknown> => this.attempt(context, callHandler);
-    return this.protocol.repeat?.(this.handler, attempt, this.event) ?? attempt();
+    return this.protocol.repeat?.(this.handler, attempt, { context, event: this.event }) ?? attempt();
   }
 
   private async attempt(context: ExecutionContext, callHandler: () => Promise<unknown>): Promise<unknown> {

@@ -6,6 +6,12 @@ import type { InboxSource } from '../sources/inbox-source.js';
 import type { InboxResult } from './inbox-message.js';
 import type { Refusal } from './refusal.js';
 
+/** A message that has been read. */
+export interface Arrival {
+  readonly context: ExecutionContext;
+  readonly event: ReceivedEvent;
+}
+
 /** A handler that is about to run in its transaction. */
 export interface HandlerCall {
   readonly handler: GuardedHandler;
@@ -35,7 +41,7 @@ export interface InboundProtocol {
   requireDone?(answer: unknown): void;
 
   /** Runs the attempts at a message, for a protocol whose `refuse` can ask for another one. */
-  repeat?(handler: GuardedHandler, attempt: () => Promise<unknown>, event?: ReceivedEvent): Promise<unknown>;
+  repeat?(handler: GuardedHandler, attempt: () => Promise<unknown>, arrival?: Arrival): Promise<unknown>;
 
   /** Settles an event of a type that the handler does not take. Absent where such an event is refused. */
   ignore?(context: ExecutionContext, handler: GuardedHandler): unknown;

@@ -1,5 +1,6 @@
 import type { ReceivedEvent } from '../../event/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import { positionOf } from '../order/position.js';
 
 /** A message that was not processed, and why. */
 export interface Refusal {
@@ -13,3 +14,8 @@ export interface Refusal {
 
 /** A guard or interceptor of the application stopped the message. Only a new call of the handler runs it again. */
 export class StoppedMessageError extends Error {}
+
+/** Whether it is an ordered event that the inbox's interceptor can retry. */
+export function keepsPlace({ event, error }: Refusal): boolean {
+  return positionOf(event) !== undefined && !(error instanceof StoppedMessageError);
+}

@@ -54,23 +54,23 @@ export class Workload {
       this.behindPredecessor -= 1;
     }
     await this.acquire();
-    let hasSlot = true;
     let resumed: Promise<void> | undefined;
-    try {
-      return await work(async (wait) => {
-        // The handlers of one message share its slot.
-        if (hasSlot) {
-          hasSlot = false;
-          resumed = this.idleDuring(wait).then(() => {
-            hasSlot = true;
-          });
-          await resumed;
-        }
-        await wait;
+    let isFinished = false;
+    // The handlers of one message share its slot, which stays free while any of them waits.
+    const idle: Idle = async (wait) => {
+      const waited = Promise.allSettled([wait]).then(() => true);
+      while (resumed !== undefined) if (await Promise.race([waited, resumed])) return;
+      if (isFinished) return void (await waited);
+      resumed = this.idleDuring(waited).then(() => {
+        resumed = undefined;
       });
+      await resumed;
+    };
+    try {
+      return await work(idle);
     } finally {
-      while (!hasSlot) await resumed;
-      hasSlot = false;
+      isFinished = true;
+      if (resumed !== undefined) await resumed;
       this.release();
     }
   }
@@ -79,7 +79,7 @@ export class Workload {
     this.idle += 1;
     this.release();
     this.announceCapacity();
-    await Promise.allSettled([wait]);
+    await wait;
     this.idle -= 1;
     await this.acquire();
   }
