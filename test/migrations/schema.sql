@@ -221,3 +221,10 @@ create table processed_events_failed (
   PRIMARY KEY (id)
 );
 CREATE INDEX processed_events_failed_at ON processed_events_failed USING btree (failed_at);
+
+create table processed_events_sequence (
+  consumer_name text collate "C" not null,
+  aggregate_digest bytea not null,
+  sequence text collate "C" not null,
+  PRIMARY KEY (consumer_name, aggregate_digest)
+);
