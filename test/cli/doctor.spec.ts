@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
-import { type OutboxModuleOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { inboxMigrations, type OutboxModuleOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
@@ -106,7 +106,7 @@ describe('the doctor', () => {
       'may come again after 7 days, and is recognised for 6 days',
       () =>
         database.query(
-          `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', 1, 1)`,
+          `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,
         ),
     ],
     ['dedupe window', {}, 'warning', 'a dead letter has waited for 20 days', () => queued(1, 'memory', '20 days')],
@@ -180,7 +180,7 @@ describe('the doctor', () => {
 
   it('nothing is found where all is right', async () => {
     await database.query(
-      `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', 1, 1)`,
+      `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,
     );
     const right = {
       inbox: { dedupeWindowMs: 30 * DAY_MS, longestRedeliveryMs: 14 * DAY_MS },

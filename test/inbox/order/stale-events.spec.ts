@@ -4,6 +4,7 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import Database from 'libsql';
 import {
   Inbox,
+  type InboxMessage,
   InboxModule,
   InboxService,
   OnOutboxEvent,
@@ -41,7 +42,7 @@ describe('onStale', () => {
     async (_, imports) => {
       const app = closedAfterTest(await Test.createTestingModule({ imports: await imports() }).compile());
       await app.init();
-      const apply = (event: ReceivedEvent, consumer = 'ledger', work = async () => undefined) =>
+      const apply = (event: InboxMessage['event'], consumer = 'ledger', work = async () => undefined) =>
         app.get(InboxService).process({ consumer, event, onStale: 'skip' }, work);
       await expect(apply(received('a:50'), 'ledger', () => Promise.reject(new Error('failed')))).rejects.toThrow(
         'failed',
@@ -51,6 +52,8 @@ describe('onStale', () => {
         if ('isStale' in (await apply(received(step)))) skipped.push(step);
       }
       expect(skipped).toEqual(['a:8', 'a:9', 'a:11']);
+      expect(await apply({ ...received('b'), sequence: '000' })).toMatchObject({ isStale: true });
+      await expect(apply({ ...received('b'), sequence: 1.5 })).rejects.toThrow('not a non-negative integer');
       expect(await apply(received('a:1'), 'audit')).toMatchObject({ outcome: 'processed' });
       expect(await apply(received('a:1', '/returns'))).toMatchObject({ outcome: 'processed' });
       await apply(received('a:2', 'Kafka topic "orders", partition 0, offset 7'));

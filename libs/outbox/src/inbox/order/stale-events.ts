@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError, NonRetryableError } from '../../errors/index.js';
+import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { InboxStore } from '../../store/inbox/index.js';
 import type { InboxMessage } from '../pipeline/inbox-message.js';
-import { positionOf } from './position.js';
+import { type Position, positionOf } from './position.js';
 
 /** @throws ConfigurationError */
 export function requireStalePolicy(consumer: string, onStale: unknown): void {
@@ -26,7 +26,7 @@ export async function skipsAsStale(
   { consumer, event, onStale }: InboxMessage,
 ): Promise<boolean> {
   requireStalePolicy(consumer, onStale);
-  const position = positionOf(event);
+  const position = requirePosition(event);
   if (position === undefined) return false;
   const { aggregate, sequence } = position;
   if (await store.advance(manager, consumer, createHash('sha256').update(aggregate).digest(), sequence)) return false;
@@ -39,4 +39,17 @@ export async function skipsAsStale(
     logLine('stale event skipped', { consumer, id: event.id, type: event.type, sequence: String(sequence) }),
   );
   return true;
+}
+
+/** Callers of `process()` pass their own objects, whose ids and sequences may be numbers or text. */
+function requirePosition(event: InboxMessage['event']): Position | undefined {
+  const [source, aggregateType, aggregateId, sequence] = [
+    event.source,
+    event.aggregateType,
+    event.aggregateId,
+    event.sequence,
+  ].map((value) => value?.toString());
+  if (sequence === undefined) return undefined;
+  if (!/^\d+$/.test(sequence)) throw new InboxRefusedError('the sequence is not a non-negative integer.', 400);
+  return positionOf({ source: source ?? '', aggregateType, aggregateId, sequence: BigInt(sequence) });
 }

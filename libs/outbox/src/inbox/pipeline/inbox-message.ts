@@ -6,15 +6,11 @@ export interface InboxMessage {
   readonly consumer: string;
   /**
    * The id has at most 255 characters and is the same for every delivery of the fact. Headers and time place the
-   * processing in the trace of the event; see docs/operations/telemetry.md.
+   * processing in the trace of the event; see docs/operations/telemetry.md. `onStale` reads source, aggregate and sequence.
    */
   readonly event: Pick<ReceivedEvent, 'id' | 'type' | 'payload'> &
-    Partial<
-      Pick<
-        ReceivedEvent,
-        'source' | 'aggregateType' | 'aggregateId' | 'sequence' | 'headers' | 'createdAt' | 'stableContent'
-      >
-    >;
+    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt' | 'stableContent'>> &
+    Partial<Record<'source' | 'aggregateType' | 'aggregateId' | 'sequence', unknown>>;
   /** Store what the handler gives back and return it to duplicates; it must be JSON of at most 1 MiB. Default false. */
   readonly keepResult?: boolean;
   /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
