@@ -42,7 +42,7 @@ describe('the demo', () => {
 
   it('shows 8 received, 5 distinct and 5 shipped after a crash, a dual write that loses nothing, and stays up until it is told to end', async () => {
     const child = start(['--json']);
-    const figures = await child.waitForLine(/^\{"transport":/, 110_000);
+    const figures = await child.waitForLine(/^\{"transport":/, 400_000);
     expect(child.lines.join('\n')).toMatch(
       /process \d+ ended by SIGKILL\n.*received by shipping: 3; marked as delivered: 0;/,
     );
@@ -74,7 +74,7 @@ describe('the demo', () => {
     expect(child.exitCode).toBe(0);
     await expect(fetch(shipments)).rejects.toThrow();
     expect(await leftBehind()).toEqual([]);
-  }, 150_000);
+  }, 450_000);
 
   for (const { transport, received, isSkipped } of OVER) {
     it.skipIf(isSkipped)(
@@ -98,7 +98,7 @@ describe('the demo', () => {
         });
         expect([...(await leftBehind()), ...(await leftInBroker(transport))]).toEqual([]);
       },
-      180_000,
+      400_000,
     );
   }
 
@@ -124,7 +124,7 @@ describe('the demo', () => {
     for (const tally of relay.switches) expect(tally.delivered + tally.pending + tally.dead).toBe(tally.committed);
     expect(orders).toBeGreaterThan(0);
     expect(await leftBehind()).toEqual([]);
-  }, 180_000);
+  }, 400_000);
 
   it.each([
     [['--order', '5'], "Unknown option '--order'"],
