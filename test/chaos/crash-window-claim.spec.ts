@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
 import type { ChildProgram } from '../support/child-process.js';
 import { environmentOf } from '../support/dispatcher-process.js';
+import { DESTINATION, tableNames } from '../support/outbox-queue.js';
 import { diedAt, dieInside, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
@@ -16,7 +18,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
   const start = (dieAt?: string): ChildProgram =>
     startDoomed(scene.queue.database, 'dispatcher', {
       dieAt,
-      env: environmentOf(scene.queue.database, scene.receiver, { LEASE_MS: 60_000 }),
+      env: environmentOf(scene.queue.database, scene.receiver, { TAKES_BATCHES: true, LEASE_MS: 60_000 }),
     });
   const dieAfterClaim = (): Promise<void> => diedAt(scene.queue.database, start('after claim'), 'after claim');
   const dieInClaim = (ending: 'abandon' | 'complete'): Promise<void> =>
@@ -61,6 +63,8 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
   it('with an aggregate in its hands: nothing of it overtakes, and it goes on in order when the lease ends', async () => {
     const aggregate = randomUUID();
     const claimed = await scene.queue.emitOrdered(aggregate, 2);
+    // Otherwise the first claim would only find that the lanes must be shared.
+    await scene.queue.database.query(shareLanesSql(tableNames), [DESTINATION, 600_000]);
     await dieAfterClaim();
     const ids = [...claimed, ...(await scene.queue.emitOrdered(aggregate, 2))];
     await scene.deliver();

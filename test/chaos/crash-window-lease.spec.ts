@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { DeadLetterService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { byHand } from '../support/by-hand.js';
@@ -82,7 +83,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
         return scene.handOn(request);
       });
       const before = scene.receiver.requests.length;
-      const doomed = start(point);
+      const doomed = start(point, { CONCURRENCY: 3 });
       await eventually(() => expect(scene.receiver.requests).toHaveLength(before + 1), { timeoutMs: 30_000 });
       await doomed.waitForLine(/^ready$/); // before that, it knows no shutdown
       process.kill(doomed.pid, 'SIGTERM');
@@ -93,7 +94,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     };
 
     it('before it recorded and gave back: all it had claimed waits for the lease, one attempt spent', async () => {
-      const ids = await scene.place(3);
+      const ids = await scene.queue.emitOrdered(randomUUID(), 3);
       await dieAt('before finalize');
       const undone = await scene.undone(ids);
       expect(undone).toHaveLength(3);
@@ -108,7 +109,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     });
 
     it('after it recorded and gave back: the rest is delivered at once, no attempt spent', async () => {
-      const ids = await scene.place(3);
+      const ids = await scene.queue.emitOrdered(randomUUID(), 3);
       await dieAt('after finalize');
       const undone = await scene.undone(ids);
       expect(undone).toHaveLength(2);
@@ -121,9 +122,10 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
 
   it('in the last attempt leaves a dead letter although it was shipped; redriven, it is recognised as a duplicate', async () => {
     const ids = await scene.place(1);
-    await scene.queue.database.query('update outbox_delivery set attempts = 11 where event_id = any ($1::uuid[])', [
-      ids,
-    ]);
+    await scene.queue.database.query(
+      'update outbox_delivery set attempts = 11, lease_until = now() where event_id = any ($1::uuid[])',
+      [ids],
+    );
     await diedAt(scene.queue.database, start('before finalize'), 'before finalize');
     await scene.passTime();
     await scene.deliver();

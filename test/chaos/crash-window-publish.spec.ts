@@ -18,11 +18,11 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
   const start = (dieAt?: string): ChildProgram =>
     startDoomed(scene.queue.database, 'dispatcher', {
       dieAt,
-      env: environmentOf(scene.queue.database, scene.receiver, { LEASE_MS: 60_000 }),
+      env: environmentOf(scene.queue.database, scene.receiver, { TAKES_BATCHES: true, LEASE_MS: 60_000 }),
     });
   const dieAt = (point: string): Promise<void> => diedAt(scene.queue.database, start(point), point);
   const dieInFinalize = (ending: 'abandon' | 'complete'): Promise<void> =>
-    dieInside(scene.queue.database, { operation: 'DELETE', afterRows: 3 + 1, ending }, start);
+    dieInside(scene.queue.database, { operation: 'DELETE', afterRows: 1, ending }, start);
 
   const expectSentAgainAndShippedOnce = async (ids: readonly string[]): Promise<void> => {
     const undone = await scene.undone(ids);

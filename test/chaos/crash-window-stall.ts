@@ -22,13 +22,13 @@ export interface Stall {
 export async function prepareStalls(database: TestDatabase): Promise<void> {
   await database.query('create table stall_setting as select 0 as rows_to_pass');
   await database.query(`create function stall() returns trigger language plpgsql as $$
-declare passed int := coalesce(nullif(current_setting('stall.passed', true), ''), '0');
+declare passed int := coalesce(nullif(current_setting('stall.passed_' || tg_op, true), ''), '0');
 begin
   if current_setting('application_name') !~ '^(doomed|dispatcher)' then return coalesce(new, old); end if;
   if passed >= (select rows_to_pass from stall_setting) then
     perform pg_advisory_xact_lock_shared(${LOCK}, ascii(tg_op));
   end if;
-  perform set_config('stall.passed', (passed + 1)::text, false);
+  perform set_config('stall.passed_' || tg_op, (passed + 1)::text, false);
   return coalesce(new, old);
 end $$`);
   const pass = 'for each row execute function stall()';

@@ -19,7 +19,11 @@ describe('a dispatcher process that is killed with SIGKILL', () => {
 
   /** Its lease ends two seconds later. */
   const killBeforePublish = async (nth: number): Promise<void> => {
-    const doomed = await startDispatcherProcess(queue.database, receiver, { PAUSE_BEFORE: nth, LEASE_MS: 2000 });
+    const doomed = await startDispatcherProcess(queue.database, receiver, {
+      TAKES_BATCHES: true,
+      PAUSE_BEFORE: nth,
+      LEASE_MS: 2000,
+    });
     await doomed.waitForLine(/^pausing$/);
     await doomed.kill('SIGKILL');
   };

@@ -23,7 +23,11 @@ describe('a dispatcher with the instanceName of one that was killed', { timeout:
   it('takes nothing that is leased under its name, and rescues all of it when the lease ends', async () => {
     const ids = await queue.emitUnordered(2);
     ids.push(...(await queue.emitOrdered('an-order', 2)));
-    const killed = await startDispatcherProcess(queue.database, receiver, { LEASE_MS: 60_000, PAUSE_BEFORE: 1 });
+    const killed = await startDispatcherProcess(queue.database, receiver, {
+      TAKES_BATCHES: true,
+      LEASE_MS: 60_000,
+      PAUSE_BEFORE: 1,
+    });
     await killed.waitForLine(/^pausing$/);
     await killed.kill('SIGKILL');
     const owners = await queue.database.query<{ owner: string }>('select lease_owner as owner from outbox_delivery');

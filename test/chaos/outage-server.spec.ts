@@ -117,14 +117,14 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
   };
 
   it('in a batch, before the lease ends: its outcomes are recorded late, and nothing is sent twice', async () => {
-    await start({ LEASE_MS: 3_600_000 });
+    await start({ LEASE_MS: 3_600_000, TAKES_BATCHES: true });
     const ids = await crashInBatch();
     await expectCalm();
     expect(receivedIds(receiver).toSorted()).toEqual(ids.toSorted());
   });
 
   it('in a batch, for longer than the lease: it is sent again under the same ids, unless its outcomes are first', async () => {
-    await start({ LEASE_MS: 1000 });
+    await start({ LEASE_MS: 1000, TAKES_BATCHES: true });
     const ids = await crashInBatch();
     await eventually(async () => expect(await queue.deliveries()).toEqual([]), PATIENT);
     expect(new Set(receivedIds(receiver))).toEqual(new Set(ids));

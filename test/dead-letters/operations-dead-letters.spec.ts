@@ -19,7 +19,12 @@ describe('a receiver that fails', () => {
       outbox: {
         destinations: {
           receiver: {
-            transport: new HttpTransport({ url: receiver.url }),
+            transport: new HttpTransport({
+              url: receiver.url,
+              // By default, several events that all get a 500 are an outage.
+              classify: ({ status }) =>
+                status === 500 ? { kind: 'retry', error: `${receiver.url} answered 500.` } : undefined,
+            }),
             maxAttempts: 4,
             retryBaseMs: 1,
             retryCapMs: 5,

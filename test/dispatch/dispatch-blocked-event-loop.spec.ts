@@ -29,7 +29,7 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
 
   /** Blocks this process until another one has claimed everything, and has died in the middle of its first publish. */
   const blockUntilTakenOver = (): void => {
-    const settings = environmentOf(queue.database, receiver, { LEASE_MS: 3_600_000, DIE_BEFORE: 1 });
+    const settings = environmentOf(queue.database, receiver, { LEASE_MS: 3_600_000, CONCURRENCY: 4, DIE_BEFORE: 1 });
     const { signal, stderr } = spawnSync(process.execPath, [fileURLToPath(dispatcherProgram)], {
       env: { ...process.env, ...settings },
       encoding: 'utf8',

@@ -32,7 +32,10 @@ describe('a dispatcher whose database does not answer', () => {
       claim: failing((request) => real.claim(request)),
       renew: failing((claim, ids, leaseMs) => real.renew(claim, ids, leaseMs)),
       finalize: failing((claim, outcomes) => real.finalize(claim, outcomes)),
-      finalizeAndClaim: failing((claim, outcomes, request) => real.finalizeAndClaim(claim, outcomes, request)),
+      finalizeMany: failing((groups, request) => real.finalizeMany(groups, request)),
+      refund: failing((refund) => real.refund(refund)),
+      refundFollowers: failing((destination, keys) => real.refundFollowers(destination, keys)),
+      findUntried: failing((destination, position) => real.findUntried(destination, position)),
       unblock: failing((ids) => real.unblock(ids)),
     };
     transport = new MemoryTransport();

@@ -1,20 +1,20 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { DeliveryStore } from '../../libs/outbox/src/store/queue/index.js';
 import { eventually } from '../support/eventually.js';
 import {
   finalization,
   idsOf,
   mustClaim,
   type OutboxQueue,
+  type QueueStore,
   startOutboxQueue,
   tryClaim,
 } from '../support/outbox-queue.js';
 
 describe('a dispatcher that crashed after its claim', () => {
   let queue: OutboxQueue;
-  let crashed: DeliveryStore;
-  let successor: DeliveryStore;
+  let crashed: QueueStore;
+  let successor: QueueStore;
   beforeEach(async () => {
     queue = await startOutboxQueue();
     [crashed, successor] = [queue.openStore(), queue.openStore()];
@@ -45,15 +45,14 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('is succeeded in its lane too, and its late outcomes move nothing of that lane', async () => {
+  it('is succeeded in its aggregate too, and its late outcomes move nothing of it', async () => {
     await queue.emitOrdered(randomUUID(), 3);
     const stale = await mustClaim(crashed);
     expect(await tryClaim(successor)).toBeUndefined();
     await queue.expireLeases();
-    const current = await mustClaim(successor, { batchSize: 1 });
-    expect(current.lane).toBe(stale.lane);
+    const current = await mustClaim(successor);
     const [first = '', second = '', third = ''] = idsOf(stale);
-    expect(idsOf(current)).toEqual([first]);
+    expect(idsOf(current)).toEqual([first, second, third]);
 
     const before = await queue.database.query('select * from outbox_delivery order by id');
     const lanes = await queue.database.query('select * from outbox_lane order by lane');
@@ -75,7 +74,6 @@ describe('a dispatcher that crashed after its claim', () => {
     await queue.expireLeases();
     expect(await crashed.finalize(claim, finalization({ delivered: idsOf(claim) }))).toBe(0);
     expect(await queue.deliveries()).toEqual([]);
-    expect(await queue.database.query('select lane from outbox_lane where lease_until is not null')).toEqual([]);
   });
 
   it('three times leaves a dead letter after three attempts, which is never claimed again', async () => {
@@ -109,7 +107,7 @@ describe('a dispatcher that crashed after its claim', () => {
 
 describe('a finalize or a renewal that comes once more', () => {
   let queue: OutboxQueue;
-  let store: DeliveryStore;
+  let store: QueueStore;
   beforeEach(async () => {
     queue = await startOutboxQueue();
     store = queue.openStore();

@@ -36,7 +36,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
   /** Claims like a dispatcher that dies before every outcome, until the attempts are spent. */
   const crashTwice = async (): Promise<void> => {
     for (let attempt = 1; attempt <= 2; attempt += 1) {
-      await mustClaim(store, { maxAttempts: 2, batchSize: 1 });
+      await mustClaim(store, { maxAttempts: 2, mayIsolate: true, batchSize: 1 });
       await queue.expireLeases();
     }
   };

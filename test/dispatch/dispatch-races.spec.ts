@@ -20,7 +20,7 @@ const SEEDS = (process.env.RACE_SEEDS ?? '1,2').split(',').map(Number);
 /** Answers at random, also too late, also without listening to the signal, as the worst of all destinations. */
 class WildTransport implements Transport {
   readonly capabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
-  token = '';
+  readonly tokens = new WeakMap<object, string>();
 
   constructor(
     private readonly random: SeededRandom,
@@ -29,7 +29,8 @@ class WildTransport implements Transport {
 
   async publish([event]: readonly OutgoingEvent[]): Promise<readonly PublishOutcome[]> {
     if (event === undefined) return [];
-    const { token, record } = this;
+    const { record } = this;
+    const token = this.tokens.get(event.envelope) ?? '';
     const end = record.publishing(token, event);
     try {
       const outcome = await this.answer(event);
@@ -80,7 +81,7 @@ describe.each(SEEDS)('dispatchers with leases that end all the time, seed %i', (
     const transport = new WildTransport(random, record);
     const store = unreliable(queue.openStore(), random, LEASE_MS, {
       claimed: (claim) => {
-        transport.token = claim.token;
+        for (const { envelope = {} } of claim.deliveries) transport.tokens.set(envelope, claim.token);
         record.claimed(claim);
       },
       finalizing: (claim, outcomes) => record.finalizing(claim, outcomes),

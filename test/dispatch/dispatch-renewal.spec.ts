@@ -13,16 +13,7 @@ const ONE_BY_ONE = { batch: false, keepsOrderPerKey: false, deduplicates: false 
 
 /** The same store, with some of its methods replaced. */
 function replacing(store: QueueStore, methods: Partial<QueueStore>): QueueStore {
-  return {
-    breakers: store.breakers,
-    prepare: (destination) => store.prepare(destination),
-    claim: (request) => store.claim(request),
-    renew: (claim, ids, leaseMs) => store.renew(claim, ids, leaseMs),
-    finalize: (claim, outcomes) => store.finalize(claim, outcomes),
-    finalizeAndClaim: (claim, outcomes, request) => store.finalizeAndClaim(claim, outcomes, request),
-    unblock: (ids) => store.unblock(ids),
-    ...methods,
-  };
+  return Object.assign(Object.create(store), methods);
 }
 
 describe('while a publish runs,', () => {
@@ -88,9 +79,9 @@ describe('while a publish runs,', () => {
         renewing -= 1;
         return renewed;
       },
-      finalize: (...args) => {
+      finalizeMany: (...args) => {
         renewingAtFinalize.push(renewing);
-        return store.finalize(...args);
+        return store.finalizeMany(...args);
       },
     });
     const transport = new MemoryTransport({ respond: () => isRenewing.then(() => delivered) });

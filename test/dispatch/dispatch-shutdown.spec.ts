@@ -57,7 +57,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
 
   it('finishes and records what it is publishing, and leaves the rest claimable at once, no attempt spent', async () => {
     const emitted = await queue.emitUnordered(10);
-    await start(60_000, { batchesInFlight: 2 });
+    await start(60_000, { concurrency: 1, batchesInFlight: 2 });
     const { ended } = await beginToClose();
     await queue.emitUnordered(1);
     transport.answer();

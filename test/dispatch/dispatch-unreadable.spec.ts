@@ -25,7 +25,7 @@ describe('an event that cannot be read', () => {
 
   it('does not stop the claim that makes a dead letter of it after its last attempt', async () => {
     const [gone] = await queue.emitUnordered(1);
-    await queue.database.query('update outbox_delivery set attempts = 12, lease_until = now()');
+    await queue.database.query('update outbox_delivery set attempts = 12, is_isolated = true, lease_until = now()');
     await queue.database.query('delete from outbox_event where id = $1', [gone]);
     const dispatcher = new BareDispatcher({ store: queue.openStore(), transport: new MemoryTransport() });
     expect(await dispatcher.drain()).toMatchObject({ claimed: 1, dead: 1 });

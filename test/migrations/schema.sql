@@ -26,6 +26,10 @@ create table outbox_delivery (
   created_at timestamp with time zone not null default clock_timestamp(),
   done_at timestamp with time zone,
   history jsonb,
+  is_waiting boolean not null default false,
+  has_waiters boolean not null default false,
+  expiries smallint not null default 0,
+  is_isolated boolean not null default false,
   CHECK ((ordering_key IS NULL) = (lane IS NULL)),
   PRIMARY KEY (id),
   CHECK (status = ANY (ARRAY[0, 1, 2]))
@@ -35,6 +39,8 @@ CREATE INDEX outbox_delivery_unordered ON outbox_delivery USING btree (destinati
 CREATE INDEX outbox_delivery_lane ON outbox_delivery USING btree (destination, lane, id) WHERE status = 0 AND lane IS NOT NULL;
 CREATE INDEX outbox_delivery_holding ON outbox_delivery USING btree (destination, lane, ordering_key) WHERE holds_key;
 CREATE INDEX outbox_delivery_dead ON outbox_delivery USING btree (destination, id) WHERE status = 1;
+CREATE INDEX outbox_delivery_ready ON outbox_delivery USING btree (destination, available_at, id) WHERE status = 0 AND ordering_key IS NOT NULL AND NOT is_waiting;
+CREATE INDEX outbox_delivery_key ON outbox_delivery USING btree (destination, ordering_key, id) WHERE lane IS NOT NULL AND (status = 0 OR holds_key);
 
 create table outbox_delivery_archive (
   id bigint not null,

@@ -13,10 +13,9 @@ const STATEMENTS: Readonly<Record<string, RegExp>> = {
   event: /insert into "public"\."outbox_event"/,
   commit: /^COMMIT$/,
   'wake-up': /pg_notify/,
-  claim: /free_lane as/,
-  renewal: /renewed as/,
-  finalize:
-    /^(update "public"\."outbox_lane" set lease_owner = null|delete from "public"\."outbox_delivery" where)|lane_is_ours/,
+  claim: /^with token as/,
+  renewal: /"outbox_delivery" d set lease_until/,
+  finalize: /^delete from "public"\."outbox_delivery" where|^with rescheduled as/,
   record: /insert into "public"\."processed_events"/,
   shipment: /^INSERT INTO "shipments"/,
   redrive: /, 'redrive', /,
@@ -48,7 +47,7 @@ export function aboutToAnswer(): void {
 const inSteps = new WeakSet<pg.Connection>();
 
 function aboutToSend(connection: pg.Connection, text: string): void {
-  if (text === 'begin isolation level read committed') inSteps.add(connection);
+  if (text.startsWith('begin isolation level read committed')) inSteps.add(connection);
   if (text === 'commit') inSteps.delete(connection);
   if (statement?.test(text) !== true) return;
   if (moment === 'before') die();

@@ -9,7 +9,7 @@ import {
   startOutboxQueue,
 } from '../support/outbox-queue.js';
 
-describe('a probe that meets another dispatcher at the only lane with work', () => {
+describe('a probe that meets another dispatcher at the only due delivery', () => {
   let queue: OutboxQueue;
   let store: QueueStore;
   beforeEach(async () => {
@@ -25,7 +25,7 @@ describe('a probe that meets another dispatcher at the only lane with work', () 
     const request = claimRequest({ destination: DESTINATION, leaseMs: 600_000 });
 
     await queue.dataSource.transaction(async (manager) => {
-      await manager.query('update outbox_lane set revision = revision + 1');
+      await manager.query('select from outbox_delivery for update');
       expect(await store.claim(request)).toEqual({ kind: 'nothing', isProbe: true });
     });
 

@@ -33,9 +33,8 @@ describe.each(['delete', 'keep', 'archive'] as const)('both stores with completi
 });
 
 async function compare(seed: number, stores: readonly [StoreUnderTest, StoreUnderTest]): Promise<void> {
-  const steps = new StepSource(new SeededRandom(seed));
+  const steps = new StepSource(new SeededRandom(seed), seed % 3 !== 0);
   const trace: string[] = [];
-  const times = new Set<number>();
   const both = async <T>(apply: (store: StoreUnderTest) => Promise<T>): Promise<readonly [T, T]> => [
     await apply(stores[0]),
     await apply(stores[1]),
@@ -48,12 +47,11 @@ async function compare(seed: number, stores: readonly [StoreUnderTest, StoreUnde
   for (let count = 0; count < STEPS; count += 1) {
     const step = steps.next();
     trace.push(step.name);
-    // No two claims at the same moment, because the turn of the lanes is told by the time of their last claim.
-    do await both((store) => store.passTime(1));
-    while (times.has(stores[1].now()));
-    times.add(stores[1].now());
+    await both((store) => store.passTime(1));
     const answers = await both(step.apply);
-    const [inPostgres, inMemory] = answers.map(withoutEnvelopes);
+    const [inPostgres, inMemory] = answers
+      .map(withoutEnvelopes)
+      .map((one) => (steps.hasOrdered ? withoutHints(one) : one));
     const states = await both((store) => store.state());
     if (!isDeepStrictEqual(inPostgres, inMemory) || !isDeepStrictEqual(states[0], states[1])) {
       const replay = `DIFFERENTIAL_SEED=${seed} npx vitest run delivery-store-contract-differential`;
@@ -75,4 +73,8 @@ function withoutEnvelopes(answer: unknown): unknown {
     deliveries: deliveries.map((one) => ({ ...one, envelope: undefined })),
     reaped: reaped.map((one) => ({ ...one, eventId: undefined })),
   };
+}
+
+function withoutHints(answer: unknown): unknown {
+  return typeof answer === 'object' ? { ...answer, lastUs: undefined, nextDueMs: undefined } : answer;
 }

@@ -67,7 +67,7 @@ function stateOf(queue: InMemoryQueue): QueueState {
   return {
     deliveries: [...queue.deliveries.values()].map(toState),
     lanes: queue.lanes
-      .filter(({ token }) => token !== 0)
+      .filter(({ token }) => token > 0)
       .map(({ destination, lane, leaseUntil, token }) => ({ destination, lane, leaseUntil, token: String(token) })),
     breakers: [...queue.destinations]
       .map(([destination, { failures, resumeAt }]) => ({ destination, failures, resumeAt }))

@@ -41,11 +41,6 @@ create function clock.clock_timestamp() returns timestamptz language sql volatil
 create function clock.random() returns float8 language sql volatile as 'select 0.0::float8'`;
 
 const names = outboxNames('public', resolveTables());
-/** Lanes that were never claimed have no order among themselves; a comparison with another store needs one. */
-const NUMBER_LANES_SQL = `update ${names.lane} set claimed_at = to_timestamp(lane) where claimed_at = 'epoch'`;
-
-/** Lower bits of a token, without which it is the number of the claim, as in the other store. */
-const RANDOM_BITS = 20n;
 
 const MS = (column: string): string => `(extract(epoch from ${column}) * 1000)::float8`;
 
@@ -79,11 +74,14 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
     now = ms;
     await rows('update clock.reading set value = to_timestamp($1 / 1000.0)', [now]);
   };
-  class StoreWithNumberedLanesAndClaims extends PostgresDeliveryStore {
-    override async prepare(destination: string): Promise<void> {
-      await super.prepare(destination);
-      await rows(NUMBER_LANES_SQL);
-    }
+  // The other store numbers the claims that took something.
+  let tokens = ['0'];
+  const numbered = (answer: ClaimAnswer): ClaimAnswer =>
+    answer.kind === 'claimed'
+      ? { ...answer, claim: { ...answer.claim, token: String(tokens.push(answer.claim.token) - 1) } }
+      : answer;
+  const withToken = (claim: Claim): Claim => ({ ...claim, token: tokens[Number(claim.token)] ?? '-2' });
+  class StoreWithNumberedClaims extends PostgresDeliveryStore {
     override async claim(request: ClaimRequest): Promise<ClaimAnswer> {
       return numbered(await super.claim(request));
     }
@@ -95,11 +93,11 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
     }
     override async finalizeAndClaim(claim: Claim, outcomes: Finalization, request: ClaimRequest) {
       const { missed, answer } = await super.finalizeAndClaim(withToken(claim), outcomes, request);
-      return { missed, answer: numbered(answer) };
+      return { missed, answer: answer.kind === 'contended' ? await this.claim(request) : numbered(answer) };
     }
   }
   return {
-    deliveries: new StoreWithNumberedLanesAndClaims(client, names, completion),
+    deliveries: new StoreWithNumberedClaims(client, names, completion),
     breakers: new PostgresBreakerStore(client, names),
     deadLetters: new PostgresDeadLetterStore(client, names),
     async emit(...events) {
@@ -112,7 +110,7 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
     passTime: (ms) => setClock(now + ms),
     async state() {
       const [row] = await rows<{ state: QueueState }>(STATE_SQL);
-      return withUndefined(row?.state);
+      return withUndefined(row?.state, tokens);
     },
     async reset() {
       const tables = [
@@ -126,6 +124,7 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
       ];
       await rows(`truncate ${tables.join(', ')} restart identity`);
       await rows(`alter sequence ${names.token} restart`);
+      tokens = ['0'];
       await setClock(START_MS);
     },
     async close() {
@@ -133,15 +132,6 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
       await database.drop();
     },
   };
-}
-
-function numbered(answer: ClaimAnswer): ClaimAnswer {
-  if (answer.kind !== 'claimed') return answer;
-  return { ...answer, claim: { ...answer.claim, token: String(BigInt(answer.claim.token) >> RANDOM_BITS) } };
-}
-
-function withToken(claim: Claim): Claim {
-  return { ...claim, token: String(BigInt(claim.token) << RANDOM_BITS) };
 }
 
 function toStorable({ aggregate, bytes = 10, destination = DESTINATION }: Emitted): StorableEvent {
@@ -164,22 +154,27 @@ const STATE_SQL = `select jsonb_build_object(
   'deliveries', (select coalesce(jsonb_agg(jsonb_build_object('id', d.id::text,
       'status', case d.status when 0 then 'pending' when 1 then 'dead' else 'done' end, 'holdsKey', d.holds_key,
       'attempts', d.attempts, 'availableAt', ${MS('d.available_at')}, 'leaseUntil', ${MS('d.lease_until')},
-      'token', (d.lease_version >> ${RANDOM_BITS})::text, 'error', d.last_error) order by d.id), '[]') from ${names.delivery} d),
+      'token', d.lease_version::text, 'error', d.last_error) order by d.id), '[]') from ${names.delivery} d),
   'lanes', (select coalesce(jsonb_agg(jsonb_build_object('destination', l.destination, 'lane', l.lane,
-      'leaseUntil', ${MS('l.lease_until')}, 'token', (l.lease_version >> ${RANDOM_BITS})::text) order by l.destination, l.lane), '[]')
-    from ${names.lane} l where l.lease_version <> 0),
+      'leaseUntil', ${MS('l.lease_until')}, 'token', l.lease_version::text) order by l.destination, l.lane), '[]')
+    from ${names.lane} l where l.lease_version > 0),
   'breakers', (select coalesce(jsonb_agg(jsonb_build_object('destination', t.destination, 'failures', t.failures,
       'resumeAt', ${MS('t.resume_at')}) order by t.destination), '[]')
     from ${names.destination} t),
   'archive', (select coalesce(jsonb_agg(a.id::text order by a.id), '[]') from ${names.archive} a)) as state`;
 
 /** SQL says null where the stores say undefined. */
-function withUndefined(state: QueueState | undefined): QueueState {
+function withUndefined(state: QueueState | undefined, tokens: string[]): QueueState {
   if (state === undefined) throw new Error('the state was not answered');
   const blank = <T>(value: T | null | undefined): T | undefined => value ?? undefined;
   return {
     deliveries: state.deliveries.map(
-      (one): DeliveryState => ({ ...one, leaseUntil: blank(one.leaseUntil), error: blank(one.error) }),
+      (one): DeliveryState => ({
+        ...one,
+        token: String(tokens.indexOf(one.token)),
+        leaseUntil: blank(one.leaseUntil),
+        error: blank(one.error),
+      }),
     ),
     lanes: state.lanes.map((one) => ({ ...one, leaseUntil: blank(one.leaseUntil) })),
     breakers: state.breakers,

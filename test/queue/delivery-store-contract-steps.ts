@@ -1,4 +1,4 @@
-import type { Claim, ClaimRequest, Finalization } from '../../libs/outbox/src/store/queue/index.js';
+import type { Claim, Finalization, WindowRequest } from '../../libs/outbox/src/store/queue/index.js';
 import {
   claimRequest,
   DESTINATION,
@@ -25,7 +25,14 @@ export class StepSource {
   private emitted = 0;
   private lastUs: number | undefined;
 
-  constructor(private readonly random: SeededRandom) {}
+  /**
+   * Which ordered deliveries fit into a small claim depends on what PostgreSQL has set aside, and the other store sets
+   * nothing aside. Small claims, hints and a clock that goes back are therefore compared with unordered deliveries.
+   */
+  constructor(
+    private readonly random: SeededRandom,
+    readonly hasOrdered: boolean,
+  ) {}
 
   /** A claim that both stores answered; later steps refer to it. */
   note(claim: Claim): void {
@@ -57,7 +64,7 @@ export class StepSource {
       { length: this.random.between(1, 4) },
       (): Emitted => ({
         destination: this.destination(),
-        aggregate: this.random.chance(0.65) ? this.random.pick(AGGREGATES) : undefined,
+        aggregate: this.hasOrdered && this.random.chance(0.65) ? this.random.pick(AGGREGATES) : undefined,
         bytes: this.random.between(1, 60),
       }),
     );
@@ -80,15 +87,16 @@ export class StepSource {
     };
   }
 
-  private request(): ClaimRequest {
-    return claimRequest({
+  private request(): WindowRequest {
+    const request = claimRequest({
       destination: this.destination(),
-      batchSize: this.random.between(1, 5),
+      batchSize: this.hasOrdered ? 1000 : this.random.between(1, 5),
       batchBytes: this.random.pick([1, 80, 10_000]),
       leaseMs: this.random.pick([200, 1000]),
       maxAttempts: this.random.between(1, 3),
-      fromUs: this.random.chance(0.2) ? this.lastUs : undefined,
+      fromUs: !this.hasOrdered && this.random.chance(0.2) ? this.lastUs : undefined,
     });
+    return { ...request, mayIsolate: this.random.chance(0.7), maxFollowers: this.random.pick([0, 1000, 1000]) };
   }
 
   private finalize(): Step {
@@ -109,7 +117,7 @@ export class StepSource {
   }
 
   private pass(): Step {
-    const ms = this.random.pick([1, 5, 20, 199, 200, 201, 1000, 1001, -30, -500]);
+    const ms = this.random.pick([1, 5, 20, 199, 200, 201, 1000, 1001, ...(this.hasOrdered ? [] : [-30, -500])]);
     return { name: `pass ${ms} ms`, apply: (store) => store.passTime(ms) };
   }
 

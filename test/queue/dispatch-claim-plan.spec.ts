@@ -2,7 +2,8 @@ import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SESSION_SETTINGS } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
-import { type OutboxQueue, startOutboxQueue, tableNames } from '../support/outbox-queue.js';
+import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
+import { type OutboxQueue, startOutboxQueue, tableNames, tryClaim } from '../support/outbox-queue.js';
 import { partitionOf } from '../support/partitioned-log.js';
 import { explain } from '../support/query-plan.js';
 
@@ -31,8 +32,6 @@ interface Scenario {
   readonly backlog: string;
   /** A queue of one or two pages is read as a whole, and rightly so. */
   readonly isQueueTiny?: boolean;
-  /** Every page of the queue may be touched that often: what is held back has to be passed. */
-  readonly walks?: number;
 }
 
 const SCENARIOS: readonly Scenario[] = [
@@ -40,40 +39,41 @@ const SCENARIOS: readonly Scenario[] = [
   { what: '200,000 delivered events that are kept in the queue', backlog: fill(200_000, KEPT) },
   { what: 'a backlog of 100,000 unordered events', backlog: fill(100_000, UNORDERED) },
   { what: 'a backlog of 100,000 events of 1,000 aggregates', backlog: fill(100_000, ordered(1000, 'false'), 1000) },
-  { what: '20,000 events held back by one of theirs', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1), walks: 2 },
+  { what: '20,000 events held back by one of theirs', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1) },
+  {
+    what: '20,000 retrying aggregates with a follower each',
+    backlog: fill(40_000, ordered(20_000, 'sequence <= 20000'), 20_000),
+  },
 ];
 
-describe.each(SCENARIOS)(
-  'a claim beside $what, with 50 more waiting',
-  ({ backlog, isQueueTiny = false, walks = 0 }) => {
-    let queue: OutboxQueue;
-    beforeAll(async () => {
-      queue = await startOutboxQueue();
-      await queue.database.query('vacuum (analyze)');
-      await queue.database.query(backlog);
-      await queue.emitUnordered(25);
-      for (const aggregate of ['a', 'b', 'c', 'd', 'e']) await queue.emitOrdered(aggregate, 5);
-    });
-    afterAll(() => queue.close());
+describe.each(SCENARIOS)('a claim beside $what, with 50 more waiting', ({ backlog, isQueueTiny = false }) => {
+  let queue: OutboxQueue;
+  beforeAll(async () => {
+    queue = await startOutboxQueue();
+    await queue.database.query('vacuum (analyze)');
+    await queue.database.query(backlog);
+    // Sets aside what is held back. Later claims skip the index entries that this one leaves dead.
+    await tryClaim(queue.openStore(), { leaseMs: 600_000 });
+    await queue.emitUnordered(25);
+    for (const aggregate of ['a', 'b', 'c', 'd', 'e']) await queue.emitOrdered(aggregate, 5);
+    await queue.database.query(shareLanesSql(tableNames), ['memory', 600_000]);
+  });
+  afterAll(() => queue.close());
 
-    it.each([
-      ['with the statistics of an empty queue', 'select 1'],
-      ['with fresh statistics', 'vacuum (analyze)'],
-    ])('reads through indexes and touches few pages, %s', async (_, before) => {
-      await queue.database.query(before);
-      const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true];
-      const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), values);
+  it.each([
+    ['with the statistics of an empty queue', 'select 1'],
+    ['with fresh statistics', 'vacuum (analyze)'],
+  ])('reads through indexes and touches few pages, %s', async (_, before) => {
+    await queue.database.query(before);
+    const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, null, null, true, null, null];
+    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), values);
 
-      const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
-      expect(whole).not.toContain('Seq Scan outbox_event');
-      if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
-      const [size] = await queue.database.query<{ pages: number }>(
-        `select (pg_relation_size('outbox_delivery') / current_setting('block_size')::int)::int as pages`,
-      );
-      expect(plan.buffers).toBeLessThan(FEW_PAGES + walks * (size?.pages ?? 0));
-    });
-  },
-);
+    const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
+    expect(whole).not.toContain('Seq Scan outbox_event');
+    if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
+    expect(plan.buffers).toBeLessThan(FEW_PAGES);
+  });
+});
 
 describe('a claim from a log in daily partitions', () => {
   let queue: OutboxQueue;
@@ -86,7 +86,7 @@ describe('a claim from a log in daily partitions', () => {
   afterAll(() => queue.close());
 
   it('looks for its events in the partition of their day only, by its primary key', async () => {
-    const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true];
+    const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, null, null, true, null, null];
     const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), values, SESSION_SETTINGS);
     const today = partitionOf(0);
     expect(plan.reads.filter((read) => read.includes(' outbox_event'))).toEqual([`Index Scan ${today} ${today}_pkey`]);

@@ -1,8 +1,10 @@
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
+import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
 import { eventually } from '../support/eventually.js';
 import {
+  eventIdsOf,
   finalization,
   idsOf,
   mustClaim,
@@ -12,13 +14,13 @@ import {
 } from '../support/outbox-queue.js';
 
 const LOCK = 77;
-const DUE_LANE = 'select l.lane, l.revision from';
+const GATE = 'as allowance\n  from';
 
 /** The very claim, which stops between its snapshot and its first lock until the advisory lock is free. */
 function stoppingClaim(): string {
   const text = claimDeliveriesSql(tableNames);
-  if (!text.includes(DUE_LANE)) throw new Error('the claim reads the lanes in another way');
-  return text.replace(DUE_LANE, `${DUE_LANE} (select pg_advisory_lock_shared(${LOCK})) as stop,`);
+  if (!text.includes(GATE)) throw new Error('the claim reads its gate in another way');
+  return text.replace(GATE, `${GATE} (select pg_advisory_lock_shared(${LOCK})) as stop,`);
 }
 
 describe('a claim that sees the queue as it was before', () => {
@@ -37,8 +39,23 @@ describe('a claim that sees the queue as it was before', () => {
 
   /** @returns ids that the claim took, although `meanwhile` was committed after its snapshot. */
   const claimAcross = async (meanwhile: () => Promise<unknown>): Promise<string[]> => {
+    await gate.query(shareLanesSql(tableNames), ['memory', 600_000]);
     await gate.query('select pg_advisory_lock($1)', [LOCK]);
-    const claiming = slow.query(stoppingClaim(), ['memory', 'slow', 60_000, 100, 3, 1_000_000, null, true]);
+    const claiming = slow.query(stoppingClaim(), [
+      'memory',
+      'slow',
+      60_000,
+      100,
+      3,
+      1_000_000,
+      null,
+      true,
+      null,
+      null,
+      true,
+      null,
+      null,
+    ]);
     await eventually(async () => {
       const stopped = await queue.database.query(`select 1 from pg_locks where locktype = 'advisory' and not granted
         and database = (select oid from pg_database where datname = current_database())`);
@@ -50,7 +67,7 @@ describe('a claim that sees the queue as it was before', () => {
     return rows.flatMap(({ id }: { id: string | null }) => id ?? []);
   };
 
-  it('takes nothing of a lane that was claimed and given back with a held-back event meanwhile', async () => {
+  it('takes nothing of an aggregate that was claimed and given back with a held-back event meanwhile', async () => {
     await queue.emitOrdered('o', 3);
     const [, ...unordered] = await queue.emitUnordered(2);
     const store = queue.openStore();
@@ -78,19 +95,13 @@ describe('a claim that sees the queue as it was before', () => {
     expect((await queue.deliveries()).every((row) => row.token === token && row.attempts === 1)).toBe(true);
   });
 
-  it('goes on with the followers of an event whose late success was recorded meanwhile', async () => {
+  it('leaves the followers of an event that was delivered meanwhile to the next claim', async () => {
     const [, ...followers] = await queue.emitOrdered('o', 3);
     const store = queue.openStore();
     const late = await mustClaim(store, { batchSize: 1 });
     await queue.expireLeases();
-    const lane = await queue.database.query('select * from outbox_lane where lease_version <> 0');
-    const taken = await claimAcross(() =>
-      // The lane is not its own any more: it reports the delivery and nothing else.
-      store.finalize({ ...late, lane: undefined }, finalization({ delivered: idsOf(late) })),
-    );
-    expect(lane).toHaveLength(1);
-    const rows = await queue.deliveries();
-    expect(rows.filter(({ id }) => taken.includes(id)).map(({ eventId }) => eventId)).toEqual(followers);
+    expect(await claimAcross(() => store.finalize(late, finalization({ delivered: idsOf(late) })))).toEqual([]);
+    expect(eventIdsOf(await mustClaim(store))).toEqual(followers);
   });
 
   it('takes what was renewed meanwhile from nobody', async () => {

@@ -5,7 +5,7 @@ import type {
   ReapedDelivery,
 } from '../../libs/outbox/src/store/queue/index.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
-import { changedLanes, changedRows, type QueueSnapshot } from './queue-snapshot.js';
+import { changedRows, isLaneTaken, type QueueSnapshot } from './queue-snapshot.js';
 
 /** A store operation, as it took effect. */
 export interface Effect {
@@ -22,9 +22,6 @@ export function checkClaim(ledger: Ledger, request: ClaimRequest, answer: ClaimA
   const taken = claim === undefined ? [] : [...claim.deliveries, ...claim.reaped].map(({ id }) => id);
   for (const id of changedRows(before, after)) {
     if (!taken.includes(id)) complain(`a claim changed delivery ${id}, which it did not take`);
-  }
-  for (const lane of changedLanes(before, after)) {
-    if (lane !== claim?.lane) complain(`a claim changed lane ${lane}, which it did not take`);
   }
   if (claim === undefined) return;
 
@@ -46,20 +43,19 @@ export function checkClaim(ledger: Ledger, request: ClaimRequest, answer: ClaimA
       { token, maxAttempts: request.maxAttempts, until: before.now + request.leaseMs },
       effect,
     );
-    if (entry.lane !== claim.lane && entry.lane !== undefined) complain(`delivery ${entry.id} is of another lane`);
+    if (delivery.isIsolated) ledger.counts.isolations += 1;
   }
   for (const delivery of claim.reaped) checkReaped(ledger, delivery, request.maxAttempts, effect);
-  if (claim.lane !== undefined) leaseLane(ledger, claim.lane, token, effect);
 }
 
-/** Nobody else may hold it: its last lease has ended, or its lane was taken from under it. */
+/** Nobody else may hold it: its last lease has ended, and no released dispatcher has its lane. */
 function checkTaken(ledger: Ledger, entry: LedgerEntry, { before, complain }: Effect): void {
   const row = before.rows.get(entry.id);
   if (row?.status !== 'pending') complain(`delivery ${entry.id} was claimed although it is ${row?.status ?? 'gone'}`);
   const hasEnded = row?.leaseUntil === undefined || row.leaseUntil < before.now;
-  const hasLostLane = entry.lane !== undefined && ledger.lanes.get(entry.lane)?.token !== entry.token;
-  if (!hasEnded && !hasLostLane)
-    complain(`delivery ${entry.id} was claimed under the valid lease of token ${entry.token}`);
+  if (isLaneTaken(before, entry.lane))
+    complain(`lane ${entry.lane} was claimed under the valid lease of a released dispatcher`);
+  if (!hasEnded) complain(`delivery ${entry.id} was claimed under the valid lease of token ${entry.token}`);
   if (entry.isOpen) ledger.counts.takeovers += 1;
 }
 
@@ -69,6 +65,8 @@ function spendAttempt(
   lease: { readonly token: number; readonly maxAttempts: number; readonly until: number },
   { after, complain }: Effect,
 ): void {
+  entry.expiries = entry.isOpen ? Math.min(entry.expiries + 1, entry.attempts) : 0;
+  entry.isIsolated = claimed.isIsolated === true;
   entry.attempts += 1;
   entry.token = lease.token;
   entry.isOpen = true;
@@ -77,7 +75,7 @@ function spendAttempt(
     const told = `${claimed.attempts} told, ${row?.attempts} stored`;
     complain(`delivery ${entry.id} has spent ${entry.attempts} attempts: ${told}`);
   }
-  if (entry.attempts > lease.maxAttempts)
+  if (entry.attempts > lease.maxAttempts + (entry.isIsolated ? 1 : 0))
     complain(`delivery ${entry.id} is in attempt ${entry.attempts} of ${lease.maxAttempts}`);
   if (row?.token !== lease.token || row.leaseUntil !== lease.until)
     complain(`delivery ${entry.id} is not leased to its claim`);
@@ -93,17 +91,10 @@ function checkReaped(ledger: Ledger, { id }: ReapedDelivery, maxAttempts: number
   if (row?.status !== 'dead' || row.attempts !== entry.attempts || row.holdsKey !== (entry.lane !== undefined)) {
     effect.complain(`delivery ${id} was reaped, but is not as a dead letter must be`);
   }
+  if (!entry.isIsolated) effect.complain(`delivery ${id} was reaped although it was never isolated`);
   ledger.counts.reaped += 1;
   entry.state = 'dead';
   entry.isOpen = false;
-}
-
-function leaseLane(ledger: Ledger, lane: number, token: number, { before, complain }: Effect): void {
-  const row = before.lanes.get(lane);
-  if (row?.leaseUntil !== undefined && row.leaseUntil >= before.now) {
-    complain(`lane ${lane} was claimed under the valid lease of token ${row.token}`);
-  }
-  ledger.lanes.set(lane, { token, isOpen: true });
 }
 
 /** While a destination is left alone, one claim at a time gets one delivery, and only when the pause is over. */

@@ -37,7 +37,6 @@ export function checkPublicationBegins(ledger: Ledger, { record, entry, startedA
 
 function isCurrent(ledger: Ledger, { claim }: ClaimRecord, entry: LedgerEntry): boolean {
   const token = Number(claim.token);
-  if (entry.lane === undefined) return entry.token === token && entry.isOpen;
-  const lane = ledger.lanes.get(entry.lane);
-  return lane?.token === token && lane.isOpen;
+  const isOvertaken = ledger.aheadOf(entry).some((ahead) => ahead.token > token);
+  return entry.token === token && entry.isOpen && !isOvertaken;
 }

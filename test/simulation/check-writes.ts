@@ -2,7 +2,7 @@ import type { TripRequest } from '../../libs/outbox/src/store/destinations/index
 import type { Claim, Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { Effect } from './check-claim.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
-import { changedLanes, changedRows } from './queue-snapshot.js';
+import { changedRows, isLaneTaken } from './queue-snapshot.js';
 
 interface Expected {
   readonly status: 'pending' | 'dead' | 'gone';
@@ -21,8 +21,9 @@ export function checkFinalize(
   effect: Effect,
 ): void {
   const { before, after, complain } = effect;
+  if (outcomes.delivered.length > 0 && expectedChanges(outcomes, 0).size < claim.deliveries.length)
+    ledger.counts.partialFinalizes += 1;
   checkOutcomes(ledger, claim, outcomes, complain);
-  const hasLane = ledger.hasLane(claim);
   const expected = expectedChanges(outcomes, before.now);
   const applied = [...expected.keys()].filter((id) =>
     isCurrent(ledger, claim, id, expected.get(id)?.status === 'gone'),
@@ -38,15 +39,13 @@ export function checkFinalize(
     const change = expected.get(id);
     if (change !== undefined) applyChange(ledger, ledger.entry(id), change, effect);
   }
-  for (const lane of changedLanes(before, after)) {
-    if (lane !== claim.lane || !hasLane) complain(`token ${claim.token} changed lane ${lane}, which it does not hold`);
+  for (const id of outcomes.delivered.filter((one) => applied.includes(one))) {
+    const ahead = ledger.aheadOf(ledger.entry(id)).find(({ token, isOpen }) => isOpen && token === Number(claim.token));
+    if (ahead !== undefined) complain(`delivery ${id} was finalized before ${ahead.id} of its key`);
   }
-  if (claim.lane === undefined || !hasLane) return;
-  if (after.lanes.get(claim.lane)?.leaseUntil !== undefined) complain(`lane ${claim.lane} was not given back`);
-  ledger.lanes.set(claim.lane, { token: Number(claim.token), isOpen: false });
 }
 
-/** Every delivery of the claim has one outcome, a success was acknowledged, and only a publication costs an attempt. */
+/** A delivery has at most one outcome, a success was acknowledged, and only a publication costs an attempt. */
 function checkOutcomes(ledger: Ledger, claim: Claim, outcomes: Finalization, complain: Effect['complain']): void {
   const { published, acknowledged } = ledger.claim(claim.token);
   const { delivered, rescheduled, dead, released } = outcomes;
@@ -60,7 +59,8 @@ function checkOutcomes(ledger: Ledger, claim: Claim, outcomes: Finalization, com
   }
   const told = [...delivered, ...released, ...[...rescheduled, ...dead].map(({ id }) => id)].toSorted();
   const held = claim.deliveries.map(({ id }) => id).toSorted();
-  if (told.join() !== held.join()) complain(`token ${claim.token} holds ${held} and tells the outcomes of ${told}`);
+  if (told.join() !== held.filter((id) => told.includes(id)).join())
+    complain(`token ${claim.token} holds ${held} and tells the outcomes of ${told}`);
 }
 
 function expectedChanges(outcomes: Finalization, now: number): Map<string, Expected> {
@@ -75,18 +75,18 @@ function expectedChanges(outcomes: Finalization, now: number): Map<string, Expec
   ]);
 }
 
-/** A success counts while nobody has taken over; everything else needs the lease and the lane as well. */
+/** A success counts while nobody has taken over; everything else needs the lease as well. */
 function isCurrent(ledger: Ledger, claim: Claim, id: string, isSuccess: boolean): boolean {
   const entry = ledger.entry(id);
   if (entry.token !== Number(claim.token) || entry.state === 'gone') return false;
   if (isSuccess) return true;
-  return entry.isOpen && entry.state === 'pending' && (entry.lane === undefined || ledger.hasLane(claim));
+  return entry.isOpen && entry.state === 'pending';
 }
 
 function applyChange(ledger: Ledger, entry: LedgerEntry, change: Expected, { after, complain }: Effect): void {
   if (change.status === 'gone' && entry.arrivals === 0) complain(`delivery ${entry.id} is done, but never arrived`);
   if (change.status === 'gone' && entry.state === 'dead') ledger.counts.lateSuccesses += 1;
-  entry.attempts -= change.refund;
+  entry.attempts -= change.refund + (change.status === 'pending' ? entry.expiries : 0);
   entry.state = change.status;
   entry.isOpen = false;
   const row = after.rows.get(entry.id);
@@ -104,7 +104,7 @@ function applyChange(ledger: Ledger, entry: LedgerEntry, change: Expected, { aft
   if (change.status === 'dead' && change.holdsKey === false) entry.isPassed = true;
 }
 
-/** Only what is still held is extended; a lane that was given back stays free. */
+/** Only what is still held is extended. */
 export function checkRenew(
   ledger: Ledger,
   claim: Claim,
@@ -114,17 +114,12 @@ export function checkRenew(
 ): void {
   const { before, after, complain } = effect;
   const token = Number(claim.token);
-  const lane = claim.lane === undefined ? undefined : ledger.lanes.get(claim.lane);
-  const isLaneHeld = lane?.token === token && lane.isOpen;
   const held = ids.filter((id) => {
     const entry = ledger.entry(id);
-    return entry.token === token && entry.isOpen && (entry.lane === undefined || isLaneHeld);
+    return entry.token === token && entry.isOpen && !isLaneTaken(before, entry.lane);
   });
   for (const id of changedRows(before, after)) {
     if (!held.includes(id)) complain(`token ${token} renewed delivery ${id}, which it does not hold`);
-  }
-  for (const number of changedLanes(before, after)) {
-    if (number !== claim.lane || !isLaneHeld) complain(`token ${token} renewed lane ${number}, which it does not hold`);
   }
   if (renewed !== held.length) complain(`the renewal told ${renewed} held, ${held.length} were`);
   ledger.counts.renewals += 1;

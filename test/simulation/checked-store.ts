@@ -2,17 +2,20 @@ import type { BreakerStore, TripRequest } from '../../libs/outbox/src/store/dest
 import type {
   Claim,
   ClaimAnswer,
-  ClaimRequest,
+  ClaimOutcomes,
   DeliveryStore,
-  Finalization,
+  DispatchStore,
+  Finalized,
+  Refund,
+  WindowRequest,
 } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';
 import type { Ledger } from './ledger.js';
-import { changedLanes, changedRows, snapshotOf } from './queue-snapshot.js';
+import { changedRows, snapshotOf } from './queue-snapshot.js';
 
-export type Store = DeliveryStore & BreakerStore;
+export type Store = Omit<DispatchStore, 'finalizeMany'> & Pick<DeliveryStore, 'finalize'> & BreakerStore;
 
 interface Watched<T> {
   readonly answer: T;
@@ -20,7 +23,7 @@ interface Watched<T> {
 }
 
 /** The database: every operation takes effect at once, and is compared with the ledger. */
-export class CheckedStore implements Store {
+export class CheckedStore implements DispatchStore, BreakerStore {
   constructor(
     private readonly queue: InMemoryQueue,
     private readonly store: Store,
@@ -32,7 +35,7 @@ export class CheckedStore implements Store {
     await this.unchanged(() => this.store.prepare(destination));
   }
 
-  async claim(request: ClaimRequest): Promise<ClaimAnswer> {
+  async claim(request: WindowRequest): Promise<ClaimAnswer> {
     return this.checkedClaim(request, await this.watch(() => this.store.claim(request)));
   }
 
@@ -42,23 +45,43 @@ export class CheckedStore implements Store {
     return answer;
   }
 
-  async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-    const { answer, effect } = await this.watch(() => this.store.finalize(claim, outcomes));
-    checkFinalize(this.ledger, claim, outcomes, answer, effect);
-    return answer;
+  /** Through the single operations, so that a mistake planted in one of them is in here too. */
+  async finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
+    const finalizing = groups.map((group) => ({
+      ...group,
+      watched: this.watch(() => this.store.finalize(group.claim, group.outcomes)),
+    }));
+    const claiming = request && this.watch(() => this.store.claim(request));
+    const missed: number[] = [];
+    for (const { claim, outcomes, watched } of finalizing) {
+      const { answer, effect } = await watched;
+      checkFinalize(this.ledger, claim, outcomes, answer, effect);
+      missed.push(answer);
+    }
+    return { missed, answer: request && claiming && this.checkedClaim(request, await claiming) };
   }
 
-  /** Through the two operations, so that a mistake planted in one of them is in here too. */
-  async finalizeAndClaim(
-    claim: Claim,
-    outcomes: Finalization,
-    request: ClaimRequest,
-  ): Promise<{ missed: number; answer: ClaimAnswer }> {
-    const finalizing = this.watch(() => this.store.finalize(claim, outcomes));
-    const claiming = this.watch(() => this.store.claim(request));
-    const { answer: missed, effect } = await finalizing;
-    checkFinalize(this.ledger, claim, outcomes, missed, effect);
-    return { missed, answer: this.checkedClaim(request, await claiming) };
+  async refund(refund: Refund): Promise<void> {
+    const entry = this.ledger.entry(refund.id);
+    if (entry.token === Number(refund.token) && entry.state === 'pending') {
+      entry.attempts = Math.max(0, entry.attempts - refund.attempts);
+      this.ledger.counts.refunds += 1;
+    }
+    await this.store.refund(refund);
+  }
+
+  async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
+    const { before, after } = (await this.watch(() => this.store.refundFollowers(destination, keys))).effect;
+    for (const id of changedRows(before, after)) {
+      const entry = this.ledger.entry(id);
+      if ((before.rows.get(id)?.leaseUntil ?? before.now) >= before.now)
+        this.complain(`delivery ${id} was refunded without an expired lease`);
+      Object.assign(entry, { attempts: Math.max(0, entry.attempts - entry.expiries - 1), isOpen: false });
+    }
+  }
+
+  findUntried(destination: string, position: number): Promise<number | undefined> {
+    return this.store.findUntried(destination, position);
   }
 
   /** Only followers of an event whose type says so are let past it without a person. */
@@ -97,7 +120,7 @@ export class CheckedStore implements Store {
     if (breaker.failures > 0) breaker.resumeAt = this.queue.clock();
   }
 
-  private checkedClaim(request: ClaimRequest, { answer, effect }: Watched<ClaimAnswer>): ClaimAnswer {
+  private checkedClaim(request: WindowRequest, { answer, effect }: Watched<ClaimAnswer>): ClaimAnswer {
     checkClaim(this.ledger, request, answer, effect);
     if (answer.kind === 'claimed') {
       const record = {
@@ -114,7 +137,7 @@ export class CheckedStore implements Store {
   private async unchanged(operation: () => Promise<void>): Promise<void> {
     const { effect } = await this.watch(operation);
     const { before, after } = effect;
-    if (changedRows(before, after).length + changedLanes(before, after).length > 0) {
+    if (changedRows(before, after).length > 0) {
       this.complain('deliveries changed without a reason');
     }
   }

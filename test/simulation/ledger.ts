@@ -11,6 +11,9 @@ export interface LedgerEntry {
   state: 'pending' | 'dead' | 'gone';
   /** Claims that took it, less the refunds, since it was emitted or redriven. */
   attempts: number;
+  /** Leases in a row that expired before its last claim. */
+  expiries: number;
+  isIsolated: boolean;
   /** Of its last claim. */
   token: number;
   /** That claim has not told its outcome. */
@@ -47,6 +50,10 @@ export interface Counts {
   repeatedArrivals: number;
   stalePublications: number;
   probes: number;
+  isolations: number;
+  partialFinalizes: number;
+  refunds: number;
+  releasedClaims: number;
   crashes: number;
   redriven: number;
   skipped: number;
@@ -60,8 +67,6 @@ export class Ledger {
   /** Oldest first. */
   readonly entries = new Map<string, LedgerEntry>();
   readonly claims = new Map<number, ClaimRecord>();
-  /** Who has each lane, and whether it was given back. */
-  readonly lanes = new Map<number, { token: number; isOpen: boolean }>();
   readonly breaker: BreakerRecord = { failures: 0, resumeAt: 0 };
   readonly counts: Counts = {
     claims: 0,
@@ -73,6 +78,10 @@ export class Ledger {
     repeatedArrivals: 0,
     stalePublications: 0,
     probes: 0,
+    isolations: 0,
+    partialFinalizes: 0,
+    refunds: 0,
+    releasedClaims: 0,
     crashes: 0,
     redriven: 0,
     skipped: 0,
@@ -88,6 +97,8 @@ export class Ledger {
       lane,
       state: 'pending',
       attempts: 0,
+      expiries: 0,
+      isIsolated: false,
       token: 0,
       isOpen: false,
       isPassed: false,
@@ -118,9 +129,5 @@ export class Ledger {
         other.state !== 'gone' &&
         !other.isPassed,
     );
-  }
-
-  hasLane(claim: Claim): boolean {
-    return claim.lane === undefined || this.lanes.get(claim.lane)?.token === Number(claim.token);
   }
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.js';
 import { findViolation, isReplay } from './runs.js';
@@ -17,9 +16,4 @@ describe.skipIf(isReplay)('planted bugs', () => {
       await annotate(`seed ${found.seed}: ${found.violations[0]}`);
     },
   );
-
-  it('are all named in the documentation', () => {
-    const page = readFileSync(new URL('../../docs/concepts/protocol-model.md', import.meta.url), 'utf8');
-    expect(PLANTED_BUGS.filter(({ name }) => !page.includes(`| ${name} `))).toEqual([]);
-  });
 });

@@ -1,6 +1,8 @@
 import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { LeaseKeeper } from '../../libs/outbox/src/dispatch/lease-keeper.js';
 import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
+import { OutcomeWriter } from '../../libs/outbox/src/dispatch/outcome-writer.js';
+import { PublishWindow } from '../../libs/outbox/src/dispatch/publish-window.js';
 import type { Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import type { Store } from './checked-store.js';
@@ -62,13 +64,13 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     inStore: (queue, store) => ({
       ...store,
       async claim(request) {
-        for (const lane of queue.lanes) lane.leaseUntil = undefined;
+        for (const lane of queue.lanes) if (lane.token > 0) lane.leaseUntil = undefined;
         return store.claim(request);
       },
     }),
   },
   {
-    name: 'a claim reads the deliveries of a lane as they were just before it got the lane (no revision)',
+    name: 'a claim takes followers without the head that was rescheduled a moment ago',
     violates: /was claimed before \d+ of its key/,
     inStore: (queue, store) => {
       const heldSince = new Map<string, number>();
@@ -114,16 +116,90 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a dispatcher that lost its lane may still reschedule and release in it',
+    name: 'a dispatcher that lost its lane may still renew in it',
+    knownSeed: 812,
     violates: /which it does not hold/,
     inStore: (queue, store) => ({
       ...store,
-      async finalize(claim, outcomes) {
-        const lane = queue.laneOf(claim.destination, claim.lane);
-        if (lane !== undefined) lane.token = Number(claim.token);
-        return store.finalize(claim, outcomes);
+      async renew(claim, ids, leaseMs) {
+        for (const lane of queue.lanes) if (lane.token > 0) lane.leaseUntil = undefined;
+        return store.renew(claim, ids, leaseMs);
       },
     }),
+  },
+  {
+    name: 'a renewal does not extend the shared lanes',
+    violates: /a released dispatcher took delivery/,
+    inStore: (queue, store) => ({
+      ...store,
+      async renew(claim, ids, leaseMs) {
+        const before = queue.lanes.map((lane) => ({ ...lane }));
+        const answer = store.renew(claim, ids, leaseMs);
+        queue.lanes.splice(0, before.length, ...before);
+        return answer;
+      },
+    }),
+  },
+  {
+    name: 'a claim takes followers of a head that is in flight',
+    violates: /was claimed before \d+ of its key/,
+    inStore: (queue, store) => ({
+      ...store,
+      async claim(request) {
+        const leased = [...queue.deliveries.values()].filter(({ leaseUntil = 0 }) => leaseUntil >= queue.clock());
+        return whileHidden(leased, () => store.claim(request));
+      },
+    }),
+  },
+  {
+    name: 'a delivery is reaped without having been isolated',
+    violates: /never isolated/,
+    inStore: (_, store) => ({
+      ...store,
+      claim: (request) => store.claim(request.maxAttempts === 1 ? { ...request, mayIsolate: undefined } : request),
+    }),
+  },
+  {
+    name: 'every claim may take an isolated delivery',
+    violates: /two isolated deliveries/,
+    inStore: (_, store) => ({ ...store, claim: (request) => store.claim({ ...request, mayIsolate: true }) }),
+  },
+  {
+    name: 'the window starts what it claimed ahead without a free slot',
+    violates: /calls run in a window of/,
+    inDispatcher: () => {
+      const real = PublishWindow.prototype.start;
+      return replace(PublishWindow.prototype, 'start', function (this: PublishWindow) {
+        Reflect.get(this, 'running').clear();
+        return real.call(this);
+      });
+    },
+  },
+  {
+    name: 'the window gives each delivery of an aggregate its own slot',
+    violates: /is published although/,
+    inDispatcher: () => {
+      const real = PublishWindow.prototype.add;
+      return replace(PublishWindow.prototype, 'add', function (this: PublishWindow, claim, chains) {
+        real.call(
+          this,
+          claim,
+          chains.flat().map((delivery) => [delivery]),
+        );
+      });
+    },
+  },
+  {
+    name: 'two finalizes of one claim run at once',
+    violates: /was finalized before/,
+    inDispatcher: () => {
+      const real = OutcomeWriter.prototype.collect;
+      return replace(OutcomeWriter.prototype, 'collect', function (this: OutcomeWriter) {
+        const groups = real.call(this);
+        for (const { held } of groups) held.state = 'open';
+        return groups;
+      });
+    },
   },
   {
     name: 'a release forgets the refund',
@@ -152,14 +228,13 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a renewal runs beside the finalize, comes after it, and leases the lane again',
-    violates: /renewed lane \d+, which it does not hold/,
-    inDispatcher: () => replace(LeaseKeeper.prototype, 'endRenewals', async () => undefined),
+    name: 'a renewal runs beside the finalize, comes after it, and leases the deliveries again',
+    violates: /renewed delivery \d+, which it does not hold/,
+    inDispatcher: () => replace(LeaseKeeper.prototype, 'suspend', () => true),
     inStore: (queue, store) => ({
       ...store,
       async renew(claim, ids, leaseMs) {
-        const lane = queue.laneOf(claim.destination, claim.lane);
-        if (lane?.token === Number(claim.token)) lane.leaseUntil ??= queue.clock();
+        for (const row of rowsOf(queue, ids)) if (row.token === Number(claim.token)) row.leaseUntil ??= queue.clock();
         return store.renew(claim, ids, leaseMs);
       },
     }),
@@ -181,7 +256,6 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'a batch that was under way waits for the lease of the probe instead of the pause',
     violates: /the pause is/,
-    knownSeed: 677,
     inStore: (queue, store) => ({
       ...store,
       async trip(request) {
@@ -194,10 +268,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'a dispatcher that cannot connect trips the breaker of all',
     violates: /still pending although nothing goes wrong/,
-    knownSeed: 88,
     inDispatcher: () =>
       replace(Breaker.prototype, 'noteUnconnected', function (this: Breaker, error: string) {
-        void this.trip(error, true);
+        void this.trip(error, { isProbe: true, isInferred: false });
       }),
   },
   {

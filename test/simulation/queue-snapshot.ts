@@ -12,7 +12,7 @@ export function snapshotOf(queue: InMemoryQueue): QueueSnapshot {
   return {
     now: queue.clock(),
     rows: new Map([...queue.deliveries].map(([id, row]) => [id, { ...row }])),
-    // Lanes that were never claimed are all alike.
+    // Only lanes that a released dispatcher has claimed.
     lanes: new Map(queue.lanes.filter(({ token }) => token > 0).map((lane) => [lane.lane, { ...lane }])),
   };
 }
@@ -22,8 +22,9 @@ export function changedRows(before: QueueSnapshot, after: QueueSnapshot): string
   return [...before.rows].filter(([id, row]) => !isSame(row, after.rows.get(id))).map(([id]) => id);
 }
 
-export function changedLanes(before: QueueSnapshot, after: QueueSnapshot): number[] {
-  return [...after.lanes].filter(([lane, row]) => !isSame(row, before.lanes.get(lane))).map(([lane]) => lane);
+/** Whether a released dispatcher holds the lane under a valid lease. */
+export function isLaneTaken({ lanes, now }: QueueSnapshot, lane: number | undefined): boolean {
+  return lane !== undefined && (lanes.get(lane)?.leaseUntil ?? 0) >= now;
 }
 
 function isSame<Row extends object>(one: Row, other: Row | undefined): boolean {

@@ -1,17 +1,22 @@
 import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
-import type { TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
+import type { BreakerStore, TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
-  ClaimRequest,
+  ClaimOutcomes,
+  DispatchStore,
   Finalization,
+  Finalized,
+  Refund,
+  WindowRequest,
 } from '../../libs/outbox/src/store/queue/index.js';
-import type { Store } from './checked-store.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
 import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';
 import type { Trace } from './trace.js';
+
+type Store = DispatchStore & BreakerStore;
 
 /** Tells under which claim an event was handed over: each claim gives out its own copy of the envelope. */
 export type Handouts = WeakMap<EventEnvelope, { readonly record: ClaimRecord; readonly entry: LedgerEntry }>;
@@ -35,7 +40,7 @@ export class RemoteStore implements Store {
     return this.call('prepare', (store) => store.prepare(destination));
   }
 
-  async claim(request: ClaimRequest): Promise<ClaimAnswer> {
+  async claim(request: WindowRequest): Promise<ClaimAnswer> {
     const { network, contention, now } = this.parts;
     const sentAt = now();
     const answer = await this.call(
@@ -54,27 +59,29 @@ export class RemoteStore implements Store {
     return renewed;
   }
 
-  finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-    return this.call(`finalize ${claim.token} ${describeOutcomes(outcomes)}`, (store) =>
-      store.finalize(claim, outcomes),
-    );
-  }
-
-  async finalizeAndClaim(
-    claim: Claim,
-    outcomes: Finalization,
-    request: ClaimRequest,
-  ): Promise<{ missed: number; answer: ClaimAnswer }> {
+  async finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
     const { network, contention, now } = this.parts;
     const sentAt = now();
     const { missed, answer } = await this.call(
-      `finalize ${claim.token} ${describeOutcomes(outcomes)} and claim`,
-      async (store): Promise<{ missed: number; answer: ClaimAnswer }> =>
-        network.happens(contention)
-          ? { missed: await store.finalize(claim, outcomes), answer: { kind: 'contended' } }
-          : store.finalizeAndClaim(claim, outcomes, request),
+      `finalize ${groups.map(({ claim, outcomes }) => `${claim.token} ${describeOutcomes(outcomes)}`).join('; ')}`,
+      async (store): Promise<Finalized> =>
+        request !== undefined && network.happens(contention)
+          ? { ...(await store.finalizeMany(groups, undefined)), answer: { kind: 'contended' } }
+          : store.finalizeMany(groups, request),
     );
-    return { missed, answer: this.received(answer, sentAt + request.leaseMs) };
+    return { missed, answer: request && answer && this.received(answer, sentAt + request.leaseMs) };
+  }
+
+  refund(refund: Refund): Promise<void> {
+    return this.call(`refund ${refund.id}`, (store) => store.refund(refund));
+  }
+
+  refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
+    return this.call('refund followers', (store) => store.refundFollowers(destination, keys));
+  }
+
+  findUntried(destination: string, position: number): Promise<number | undefined> {
+    return this.call('find untried', (store) => store.findUntried(destination, position));
   }
 
   unblock(ids: readonly string[]): Promise<void> {
@@ -145,14 +152,14 @@ function describeOutcomes({ delivered, rescheduled, dead, released }: Finalizati
 /** Undefined for what happens all the time and says nothing: an empty claim. */
 function describeAnswer(answer: unknown): string | undefined {
   if (typeof answer !== 'object' || answer === null) return answer === undefined ? 'written' : String(answer);
+  if ('answer' in answer) return describeAnswer(answer.answer) ?? 'written';
   const claimed = answer as ClaimAnswer;
   if (claimed.kind === 'paused') return `paused for ${claimed.resumeMs.toFixed(1)} ms`;
   if (claimed.kind === 'nothing') return claimed.isProbe ? 'nothing, is the probe' : undefined;
   if (claimed.kind !== 'claimed') return claimed.kind;
-  const { token, lane, isProbe, deliveries, reaped } = claimed.claim;
+  const { token, isProbe, deliveries, reaped } = claimed.claim;
   const parts = [
     `token ${token}`,
-    lane === undefined ? '' : `lane ${lane}`,
     isProbe ? 'probe' : '',
     deliveries.map(({ id, attempts }) => `${id} (attempt ${attempts})`).join(', '),
     reaped.length > 0 ? `reaped ${reaped.map(({ id }) => id)}` : '',

@@ -16,6 +16,10 @@ export interface Faults {
   readonly outages: readonly Span[];
   /** Times between which the destination cannot be reached. */
   readonly downtimes: readonly Span[];
+  /** Whether a destination that is down responds with errors instead of refusing connections. */
+  readonly isBehindProxy: boolean;
+  /** Times between which a dispatcher of the released version holds the lanes that were free. */
+  readonly releasedClaims: readonly Span[];
   readonly crashes: readonly Incident[];
   readonly shutdowns: readonly Incident[];
   /** A dispatcher stands still: a blocked event loop, a paused machine. */
@@ -167,6 +171,8 @@ function drawFaults(random: SeededRandom, { calmAfterMs, leaseMs, dispatchers }:
     contention: rate(0.2),
     outages: spans(2, leaseMs),
     downtimes: spans(2, 1500),
+    isBehindProxy: isOn(),
+    releasedClaims: spans(20, leaseMs),
     crashes: incidents(6, leaseMs),
     shutdowns: incidents(3, leaseMs),
     stalls: incidents(8, 2 * leaseMs),

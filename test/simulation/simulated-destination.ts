@@ -69,6 +69,7 @@ export class SimulatedDestination {
       case 'dead':
         return { kind: 'dead', error: 'refused for good' };
       case 'unreachable':
+        if (scenario.faults.isBehindProxy) return { kind: 'retry', error: 'bad gateway', mayBeOutage: true };
         return { kind: 'unreachable', error: 'no route' };
       default:
         return delivered;

@@ -2,12 +2,12 @@ import { Logger } from '@nestjs/common';
 import type { ResolvedDestination } from '../../libs/outbox/src/config/index.js';
 import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
-import { DestinationLoop } from '../../libs/outbox/src/dispatch/destination-loop.js';
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
+import type { DispatchRun } from '../../libs/outbox/src/dispatch/dispatch-run.js';
 import type { OnDead } from '../../libs/outbox/src/event/index.js';
 import type { Random } from '../../libs/outbox/src/runtime/index.js';
 import type { BreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
-import type { DeliveryStore } from '../../libs/outbox/src/store/queue/index.js';
+import type { DispatchStore } from '../../libs/outbox/src/store/queue/index.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/index.js';
 import type { Trace } from './trace.js';
 import type { Owner, VirtualTime } from './virtual-time.js';
@@ -15,7 +15,7 @@ import type { Owner, VirtualTime } from './virtual-time.js';
 /** The destination and the stores as one process reaches them. */
 export interface Connection {
   readonly destination: ResolvedDestination;
-  readonly store: DeliveryStore;
+  readonly store: DispatchStore;
   readonly breakers: BreakerStore;
 }
 
@@ -36,7 +36,7 @@ export class SimulatedDispatcher implements Owner {
   stalledUntil = 0;
   private readonly draining = new AbortController();
   private readonly cutOff = new AbortController();
-  private loop: DestinationLoop | undefined;
+  private loop: DispatchRun | undefined;
 
   constructor(private readonly parts: SimulatedDispatcherParts) {}
 
@@ -100,7 +100,7 @@ export class SimulatedDispatcher implements Owner {
       owner: this.name,
       onDelivered: () => undefined,
     };
-    const loop = new DestinationLoop(new DestinationDispatch(parts), this.draining.signal, this.cutOff.signal, onFault);
+    const loop = new DestinationDispatch(parts).loop(this.draining.signal, this.cutOff.signal, onFault);
     this.loop = loop;
     const poll = setInterval(() => loop.wake(), pollMs);
     await loop.run();

@@ -16,6 +16,8 @@ import type { Trace } from './trace.js';
 import type { VirtualTime } from './virtual-time.js';
 
 export interface SimulatedTransportParts {
+  /** The most calls at once. */
+  readonly slots: number;
   readonly process: SimulatedDispatcher;
   readonly destination: SimulatedDestination;
   /** This process never can connect. */
@@ -30,12 +32,15 @@ export interface SimulatedTransportParts {
 interface Call {
   readonly startedAt: number;
   readonly signal: AbortSignal;
+  readonly isolated: number;
   /** It was rejected; a transport starts nothing more then. */
   isRejected: boolean;
 }
 
 /** The client of the destination in one process: keeps what its capabilities promise, and nothing more. */
 export class SimulatedTransport implements Transport {
+  private readonly calls = new Set<Call>();
+
   constructor(
     readonly capabilities: TransportCapabilities,
     private readonly parts: SimulatedTransportParts,
@@ -48,7 +53,15 @@ export class SimulatedTransport implements Transport {
   }
 
   async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    const call: Call = { startedAt: this.parts.time.now, signal, isRejected: false };
+    const { time, slots, handouts, complain } = this.parts;
+    const isolated = batch.filter(({ envelope }) => {
+      const handout = handouts.get(envelope);
+      return handout?.record.claim.deliveries.find(({ id }) => id === handout.entry.id)?.isIsolated;
+    }).length;
+    const call: Call = { startedAt: time.now, signal, isolated, isRejected: false };
+    const running = [...this.calls.add(call)].filter((one) => !one.signal.aborted);
+    if (running.length > slots) complain(`${running.length} calls run in a window of ${slots}`);
+    if (running.reduce((sum, one) => sum + one.isolated, 0) > 1) complain('two isolated deliveries run at once');
     const outcomes = this.capabilities.keepsOrderPerKey
       ? this.startInOrder(batch, call)
       : batch.map((event) => this.publishOne(event, call));
@@ -57,6 +70,8 @@ export class SimulatedTransport implements Transport {
     } catch (error) {
       call.isRejected = true;
       throw error;
+    } finally {
+      this.calls.delete(call);
     }
   }
 

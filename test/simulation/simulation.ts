@@ -48,6 +48,7 @@ function plan(world: World): void {
   time.after(calmAfterMs, () => world.calm());
   for (const event of events) time.after(event.at, () => world.emit(event));
   for (const { at, byMs } of faults.clockSteps) time.after(at, () => world.stepClock(byMs));
+  for (const { from, until } of faults.releasedClaims) time.after(from, () => world.claimAsReleased(until - from));
   for (const at of faults.decisions) time.after(at, () => world.decide());
   for (const { at, dispatcher, lastsMs } of faults.stalls) {
     time.after(at, () => world.dispatcher(dispatcher)?.stall(lastsMs));

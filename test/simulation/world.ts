@@ -118,6 +118,23 @@ export class World {
     if (this.random.chance(0.5)) for (const dispatcher of this.dispatchers) dispatcher.wake();
   }
 
+  /** A released dispatcher leases every free lane, and would publish whatever is in it. */
+  claimAsReleased(forMs: number): void {
+    const now = this.queue.clock();
+    this.trace.note('released', `leases the free lanes for ${forMs} ms`);
+    for (const lane of this.queue.lanes.filter(({ leaseUntil = 0 }) => leaseUntil < now)) {
+      Object.assign(lane, { token: 1, leaseUntil: now + forMs });
+      this.ledger.counts.releasedClaims += 1;
+      const leased = this.queue
+        .deliveriesOf(DESTINATION)
+        .find((row) => row.lane === lane.lane && (row.leaseUntil ?? 0) >= now);
+      // After the clock went back, an expired lease looks valid again.
+      if (leased !== undefined && this.scenario.faults.clockSteps.length === 0) {
+        this.complain(`a released dispatcher took delivery ${leased.id}, which is leased`);
+      }
+    }
+  }
+
   stepClock(byMs: number): void {
     this.trace.note('', `the clock of the database steps by ${byMs} ms`);
     this.clockOffsetMs += byMs;
@@ -147,7 +164,9 @@ export class World {
     const now = (): number => time.now;
     const store = new RemoteStore({ process, store: this.database, network, ledger, handouts, trace, now, contention });
     const isCutOff = scenario.faults.cutOffDispatcher === index;
-    const parts = { process, destination, isCutOff, time, ledger, handouts, trace, complain };
+    const { batchesInFlight, concurrency } = scenario.destination;
+    const slots = batchesInFlight * (scenario.capabilities.batch ? 1 : concurrency);
+    const parts = { slots, process, destination, isCutOff, time, ledger, handouts, trace, complain };
     const transport = new SimulatedTransport(scenario.capabilities, parts);
     const resolved = resolveOptions({
       destinations: { [DESTINATION]: { ...scenario.destination, transport } },
@@ -167,7 +186,9 @@ function inMemoryStore(queue: InMemoryQueue, { completion }: Scenario): Store {
     claim: (request) => deliveries.claim(request),
     renew: (claim, ids, leaseMs) => deliveries.renew(claim, ids, leaseMs),
     finalize: (claim, outcomes) => deliveries.finalize(claim, outcomes),
-    finalizeAndClaim: (claim, outcomes, request) => deliveries.finalizeAndClaim(claim, outcomes, request),
+    refund: (refund) => deliveries.refund(refund),
+    refundFollowers: (destination, keys) => deliveries.refundFollowers(destination, keys),
+    findUntried: (destination, position) => deliveries.findUntried(destination, position),
     unblock: (ids) => deliveries.unblock(ids),
     trip: (request) => breakers.trip(request),
     close: (destination) => breakers.close(destination),

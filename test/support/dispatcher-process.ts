@@ -11,6 +11,7 @@ export interface DispatcherSettings {
   readonly BATCH_SIZE?: number;
   readonly BATCHES_IN_FLIGHT?: number;
   readonly CONCURRENCY?: number;
+  readonly TAKES_BATCHES?: boolean;
   readonly PAUSE_BEFORE?: number;
   readonly DIE_BEFORE?: number;
   readonly RELAY?: 'wal' | 'wal-only';

@@ -4,10 +4,11 @@ import { DispatcherPool, outboxNames } from '../../libs/outbox/src/store/db/inde
 import { type BreakerStore, PostgresBreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
 import {
   type Claim,
-  type ClaimRequest,
   type DeliveryStore,
+  type DispatchStore,
   type Finalization,
   PostgresDeliveryStore,
+  type WindowRequest,
 } from '../../libs/outbox/src/store/queue/index.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
 
@@ -30,7 +31,7 @@ export interface QueuedDelivery {
   readonly error: string | null;
 }
 
-export interface QueueStore extends DeliveryStore {
+export interface QueueStore extends DispatchStore, Pick<DeliveryStore, 'finalize'> {
   readonly breakers: BreakerStore;
 }
 
@@ -97,7 +98,7 @@ export async function startOutboxQueue(options: OutboxAppOptions = {}): Promise<
   };
 }
 
-function claimRequest(overrides: Partial<ClaimRequest> = {}): ClaimRequest {
+export function claimRequest(overrides: Partial<WindowRequest> = {}): WindowRequest {
   return {
     destination: DESTINATION,
     owner: 'test',
@@ -111,8 +112,8 @@ function claimRequest(overrides: Partial<ClaimRequest> = {}): ClaimRequest {
 
 /** Undefined when nothing is due; asks again when it met another dispatcher. */
 export async function tryClaim(
-  store: DeliveryStore,
-  overrides: Partial<ClaimRequest> = {},
+  store: DispatchStore,
+  overrides: Partial<WindowRequest> = {},
 ): Promise<Claim | undefined> {
   for (;;) {
     const answer = await store.claim(claimRequest(overrides));
@@ -121,7 +122,7 @@ export async function tryClaim(
 }
 
 /** @throws when nothing is due: for tests in which something must be. */
-export async function mustClaim(store: DeliveryStore, overrides: Partial<ClaimRequest> = {}): Promise<Claim> {
+export async function mustClaim(store: DispatchStore, overrides: Partial<WindowRequest> = {}): Promise<Claim> {
   const claim = await tryClaim(store, overrides);
   if (claim === undefined) throw new Error('nothing was claimed');
   return claim;

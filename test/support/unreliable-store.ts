@@ -35,19 +35,16 @@ export function unreliable(
       if (withoutRenewals.has(claim.token)) throw new Error('the renewal did not get through');
       return store.renew(claim, ids, forMs);
     },
-    async finalize(claim, outcomes) {
+    finalize: (claim, outcomes) => store.finalize(claim, outcomes),
+    refund: (refund) => store.refund(refund),
+    refundFollowers: (destination, keys) => store.refundFollowers(destination, keys),
+    findUntried: (destination, position) => store.findUntried(destination, position),
+    async finalizeMany(groups, request) {
       if (random.chance(0.03)) await wait(leaseMs * 1.5);
-      witness.finalizing(claim, outcomes);
-      const missed = await store.finalize(claim, outcomes);
+      for (const { claim, outcomes } of groups) witness.finalizing(claim, outcomes);
+      const both = await store.finalizeMany(groups, request);
       if (random.chance(0.03)) throw new Error('the answer to the finalize was lost');
-      return missed;
-    },
-    async finalizeAndClaim(claim, outcomes, request) {
-      if (random.chance(0.03)) await wait(leaseMs * 1.5);
-      witness.finalizing(claim, outcomes);
-      const both = await store.finalizeAndClaim(claim, outcomes, request);
-      if (random.chance(0.03)) throw new Error('the answer to the finalize and the claim was lost');
-      if (both.answer.kind === 'claimed') witness.claimed(both.answer.claim);
+      if (both.answer?.kind === 'claimed') witness.claimed(both.answer.claim);
       return both;
     },
     async unblock(ids) {

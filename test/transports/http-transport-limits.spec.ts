@@ -114,6 +114,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     expect(outcome).toEqual({
       kind: 'retry',
       error: `${url} answered 200, but not to its end: the body is longer than maxResponseBytes.`,
+      mayBeOutage: false,
     });
     // What the server got rid of is what the kernel buffers of both sides hold, not what was read for 20 seconds.
     expect(writtenBytes).toBeLessThan(16 * 1024 * 1024);

@@ -79,7 +79,7 @@ describe('HttpTransport', () => {
     });
 
     it('outcomes have the length and the order of the batch', async () => {
-      const statusByType: Record<string, number> = { first: 404, second: 204, third: 500 };
+      const statusByType: Record<string, number> = { first: 410, second: 204, third: 500 };
       server.answerWith(({ body }) => ({ status: statusByType[JSON.parse(String(body)).type] ?? 500 }));
       const batch = ['first', 'second', 'third'].map((type) => outgoingEvent({ type }));
       const outcomes = await createTransport().publish(batch, new AbortController().signal);
@@ -98,15 +98,16 @@ describe('HttpTransport', () => {
       expect(await publishOne(createTransport())).toEqual({ kind: 'delivered' });
     });
 
-    it.each([408, 425, 429, 500, 501, 502, 503, 504, 599])('%i is retried', async (status) => {
+    it.each([401, 403, 404, 408, 425, 429, 500, 501, 502, 503, 504, 599])('%i is retried', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'retry',
         error: `${server.url} answered ${status}.`,
+        mayBeOutage: status !== 425,
       });
     });
 
-    it.each([400, 401, 403, 404, 409, 410, 413, 422, 451])('%i is dead', async (status) => {
+    it.each([400, 409, 410, 413, 422, 451])('%i is dead', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({ kind: 'dead', error: `${server.url} answered ${status}.` });
     });
@@ -139,7 +140,7 @@ describe('HttpTransport', () => {
     });
 
     it('classify leaves a response to the default with undefined', async () => {
-      answer(404);
+      answer(410);
       expect(await publishOne(createTransport({ classify: () => undefined }))).toMatchObject({ kind: 'dead' });
     });
   });
@@ -202,7 +203,7 @@ describe('HttpTransport', () => {
       expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
     });
 
-    it.each([400, 404, 410, 301])('%i stays dead whatever Retry-After says', async (status) => {
+    it.each([400, 410, 301])('%i stays dead whatever Retry-After says', async (status) => {
       answer(status, { 'retry-after': '2' });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     });

@@ -10,6 +10,7 @@ export type {
   OutboxModuleOptions,
   OutboxRetentionOptions,
   OutboxTableOptions,
+  RateLimitOptions,
   Relay,
   RouteOptions,
   StartUpChecks,

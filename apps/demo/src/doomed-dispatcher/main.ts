@@ -13,7 +13,7 @@ const shipping = {
   // Its successor has to wait for the lease to end; the default of 30 s is a long time to watch.
   leaseMs: 4000,
   publishTimeoutMs: 3500,
-  // Orders share no lane, so this many are taken at once, and all those that are let through are on their way.
+  // All orders are claimed at once, and all those that are let through are on their way.
   batchesInFlight: 16,
 };
 

@@ -12,6 +12,7 @@ export type {
   OutboxModuleOptions,
   OutboxRetentionOptions,
   OutboxTableOptions,
+  RateLimitOptions,
   Relay,
   RouteOptions,
   StartUpChecks,

@@ -53,6 +53,14 @@ export interface OutboxTableOptions {
   readonly destination?: string;
 }
 
+/** A rate limit. Events are spread evenly over the interval, and retries count. */
+export interface RateLimitOptions {
+  /** Events per interval; 1 to 1,000,000. */
+  readonly limit: number;
+  /** The length of the interval; 1 ms to one day, default 1,000 ms. */
+  readonly intervalMs?: number;
+}
+
 /** One named place that events must reach, with its own delivery state and its own pace. */
 export interface DestinationOptions {
   /** What hands the events over: `new HttpTransport({ url })`, for example. */
@@ -61,10 +69,12 @@ export interface DestinationOptions {
   readonly batchSize?: number;
   /** Most payload bytes taken by one claim, of ordered and of unordered events each (one always is); default 16 MiB. */
   readonly batchBytes?: number;
-  /** Batches being published at once; 1 to 16, default 2. */
+  /** Claims at once, and calls at once of a transport that takes batches; 1 to 16, default 2. */
   readonly batchesInFlight?: number;
-  /** Publishes at once within a batch, for transports that take one event at a time; 1 to 256, default 16. */
+  /** A transport that takes single events gets up to `concurrency` × `batchesInFlight` at once; 1 to 256, default 16. */
   readonly concurrency?: number;
+  /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
+  readonly rateLimit?: RateLimitOptions;
   /** How long a claim is valid unless renewed; default 30,000 ms. Renewed every third of it while a publish runs. */
   readonly leaseMs?: number;
   /** Time for one call of the transport; default 10,000 ms; must be shorter than `leaseMs`. */

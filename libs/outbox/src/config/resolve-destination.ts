@@ -21,12 +21,8 @@ export function resolveDestination(
   if (typeof options?.transport?.publish !== 'function') {
     throw new ConfigurationError(`${where}.transport is no transport. Give it for example new HttpTransport({ url }).`);
   }
-  const number = (
-    key: Exclude<keyof DestinationOptions, 'transport'>,
-    fallback: number,
-    min: number,
-    max: number,
-  ): number => wholeNumber(`${where}.${key}`, options[key], fallback, min, max);
+  const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
+    wholeNumber(`${where}.${key}`, options[key], fallback, min, max);
   const resolved: ResolvedDestination = {
     name,
     transport: options.transport,
@@ -34,6 +30,7 @@ export function resolveDestination(
     batchBytes: number('batchBytes', 16 * MIB, 1024, 1024 * MIB),
     batchesInFlight: number('batchesInFlight', 2, 1, 16),
     concurrency: number('concurrency', 16, 1, 256),
+    rateLimit: resolveRateLimit(`${where}.rateLimit`, options.rateLimit),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
@@ -49,7 +46,20 @@ export function resolveDestination(
   return resolved;
 }
 
-type NumberKey = Exclude<keyof DestinationOptions, 'transport'>;
+type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit'>;
+
+function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
+  if (options === undefined) return undefined;
+  if (options?.limit === undefined || Object.keys(options).some((key) => key !== 'limit' && key !== 'intervalMs')) {
+    throw new ConfigurationError(
+      `${where} is ${JSON.stringify(options)}. Use the form { limit: 100, intervalMs: 1000 }.`,
+    );
+  }
+  return {
+    limit: wholeNumber(`${where}.limit`, options.limit, 0, 1, 1_000_000),
+    intervalMs: wholeNumber(`${where}.intervalMs`, options.intervalMs, 1000, 1, DAY_MS),
+  };
+}
 
 function requireLess(where: string, options: ResolvedDestination, low: NumberKey, high: NumberKey, why: string): void {
   if (options[low] < options[high]) return;

@@ -10,11 +10,13 @@ import type {
   OutboxModuleOptions,
   OutboxRetentionOptions,
   OutboxTableOptions,
+  RateLimitOptions,
   Relay,
   StartUpChecks,
 } from './module-options.js';
 
-export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'transport'>> {
+export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'transport' | 'rateLimit'>> {
+  readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   readonly transport: Transport;
 }

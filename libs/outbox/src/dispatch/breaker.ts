@@ -3,16 +3,30 @@ import { storableText } from '../errors/index.js';
 import { monotonicMs, type Random } from '../runtime/index.js';
 import type { BreakerStore } from '../store/destinations/index.js';
 import type { DispatchLog } from './dispatch-log.js';
+import { rateOf } from './rate-limit.js';
 
 /** A pause is looked at again this often at least: another dispatcher may have reached the destination meanwhile. */
 const LONGEST_WAIT_MS = 1000;
+
+export interface TripCause {
+  readonly isProbe: boolean;
+  /** The failures may be those of bad events. The pause then stays short, because good events wait for it. */
+  readonly isInferred: boolean;
+}
 
 /**
  * Leaves a destination alone while it cannot be reached. The state is shared by all dispatchers (BreakerStore); here is
  * only what this one remembers, so as not to ask at every wake-up.
  */
 export class Breaker {
-  private isOpen = false;
+  /** As far as this dispatcher knows. */
+  isOpen = false;
+  /** How often this dispatcher has opened it. */
+  trips = 0;
+  /** Failures that arrive together share one statement. */
+  private tripping: Promise<number> | undefined;
+  /** Monotonic time at which it was last known to be open. */
+  private openAt = 0;
   private askAgainAt = 0;
   /** Monotonic time at which a probe of this dispatcher got through last. */
   private reachedAt = Number.NEGATIVE_INFINITY;
@@ -28,6 +42,7 @@ export class Breaker {
 
   /** Milliseconds for which there is no point in claiming. */
   remainingMs(): number {
+    if (this.tripping !== undefined) return LONGEST_WAIT_MS;
     return Math.max(0, this.askAgainAt - monotonicMs());
   }
 
@@ -42,7 +57,15 @@ export class Breaker {
   /** The destination is paused. */
   noteResume(resumeMs: number): void {
     this.isOpen = true;
+    this.openAt = monotonicMs();
     this.askAgainAt = monotonicMs() + Math.min(resumeMs, LONGEST_WAIT_MS);
+  }
+
+  /** A claim that was sent at `askedAt` found it closed. Returns whether that is news. */
+  noteClosed(askedAt: number): boolean {
+    if (!this.isOpen || askedAt <= this.openAt || this.tripping !== undefined) return false;
+    this.isOpen = false;
+    return true;
   }
 
   /** Whether the last claim found that somebody has paused the destination; it is looked at again in a moment. */
@@ -59,8 +82,22 @@ export class Breaker {
    *
    * @returns for how long it is left alone, in ms.
    */
-  async trip(error: string, isProbe: boolean): Promise<number> {
-    const { name, pauseBaseMs, pauseCapMs } = this.destination;
+  trip(error: string, cause: TripCause): Promise<number> {
+    if (this.tripping !== undefined && !cause.isProbe) return this.tripping;
+    this.trips += 1;
+    this.tripping = this.open(error, cause).finally(() => {
+      this.tripping = undefined;
+    });
+    return this.tripping;
+  }
+
+  private async open(error: string, { isProbe, isInferred }: TripCause): Promise<number> {
+    const { destination } = this;
+    const { name } = destination;
+    // Probes respect the rate limit, and the jitter can halve a pause.
+    const pauseBaseMs = Math.max(destination.pauseBaseMs, 2 * (rateOf(destination)?.spacingMs ?? 0));
+    const longestMs = Math.max(destination.pauseCapMs, pauseBaseMs);
+    const pauseCapMs = isInferred ? Math.min(longestMs, 2 * pauseBaseMs) : longestMs;
     const jitter = this.jitter();
     const pauseMs = await this.written(pauseBaseMs * jitter, () =>
       this.store.trip({
@@ -72,7 +109,7 @@ export class Breaker {
         error: storableText(error),
       }),
     );
-    if (!this.isOpen || isProbe) this.log.unreachable(error, pauseMs);
+    if (!this.isOpen || (isProbe && !isInferred)) this.log.unreachable(error, pauseMs);
     this.noteResume(pauseMs);
     return pauseMs;
   }
@@ -91,6 +128,7 @@ export class Breaker {
 
   /** A probe got through. */
   async close(): Promise<void> {
+    await this.tripping;
     await this.written(undefined, () => this.store.close(this.destination.name));
     this.isOpen = false;
     this.askAgainAt = 0;

@@ -33,7 +33,7 @@ export class DispatchLog {
   }
 
   leaseLost(claim: Claim, count: number): void {
-    this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, lane: claim.lane, count }));
+    this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
   }
 
   unclassified(eventId: string, attempt: number, error: string): void {

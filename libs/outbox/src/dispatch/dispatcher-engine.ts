@@ -10,8 +10,8 @@ import { PostgresDeliveryStore } from '../store/queue/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { Breaker } from './breaker.js';
 import { DestinationDispatch } from './destination-dispatch.js';
-import { DestinationLoop } from './destination-loop.js';
 import { DispatchLog } from './dispatch-log.js';
+import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { ProgressMeter } from './progress-meter.js';
 
@@ -27,7 +27,7 @@ export class DispatcherEngine {
   readonly pool: DispatcherPool;
   private readonly meters: ProgressMeter[] = [];
   private readonly dispatches: readonly DestinationDispatch[];
-  private loops: readonly DestinationLoop[] = [];
+  private readonly loops = new Map<string, DispatchRun>();
 
   constructor(
     dataSource: DataSource,
@@ -69,18 +69,18 @@ export class DispatcherEngine {
   }
 
   startLoops(): void {
-    this.loops = this.dispatches.map(
-      (dispatch) =>
-        new DestinationLoop(dispatch, this.draining.signal, this.cutOff.signal, (error) =>
-          this.reportFault(dispatch.name, error),
-        ),
-    );
-    for (const loop of this.loops) this.track(loop.run());
+    for (const dispatch of this.dispatches) {
+      const loop = dispatch.loop(this.draining.signal, this.cutOff.signal, (error) =>
+        this.reportFault(dispatch.name, error),
+      );
+      this.loops.set(dispatch.name, loop);
+      this.track(loop.run());
+    }
   }
 
   /** Wakes the loop of one destination, or all of them. */
   wake(destination?: string): void {
-    for (const loop of this.loops) if (destination === undefined || loop.name === destination) loop.wake();
+    for (const [name, loop] of this.loops) if (destination === undefined || name === destination) loop.wake();
   }
 
   /** One batch of each destination. */
@@ -95,7 +95,7 @@ export class DispatcherEngine {
 
   /** Batches of each destination until nothing is due. */
   async drain(): Promise<DispatchSummary> {
-    return this.sum(this.dispatches.map((dispatch) => this.drainSideBySide(dispatch)));
+    return this.sum(this.dispatches.map((dispatch) => dispatch.drain(this.draining.signal, this.cutOff.signal)));
   }
 
   /**
@@ -113,20 +113,6 @@ export class DispatcherEngine {
     await this.closeTransports();
     await Promise.all(this.meters.map((meter) => meter.close()));
     await this.pool.close();
-  }
-
-  /** As many batches in flight as the loop would have: a runner that leaves work behind starts the next. */
-  private async drainSideBySide(dispatch: DestinationDispatch): Promise<DispatchSummary> {
-    const runners: Promise<DispatchSummary>[] = [];
-    const start = (): void => {
-      if (runners.length < dispatch.batchesInFlight)
-        runners.push(dispatch.drain(this.draining.signal, this.cutOff.signal, start));
-    };
-    start();
-    let total = nothingDispatched;
-    // The list grows while it is walked.
-    for (const runner of runners) total = addSummaries(total, await runner);
-    return total;
   }
 
   private async sum(each: readonly Promise<DispatchSummary>[]): Promise<DispatchSummary> {

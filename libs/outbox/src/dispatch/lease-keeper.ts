@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { monotonicMs, waitFor } from '../runtime/index.js';
-import type { Claim, DeliveryStore } from '../store/queue/index.js';
+import { monotonicMs } from '../runtime/index.js';
+import type { Claim, ClaimedDelivery, DispatchStore } from '../store/queue/index.js';
 
 /** Why the publishes of a claim are interrupted. */
 export class LeaseLost extends Error {}
@@ -14,14 +14,16 @@ export class LeaseKeeper {
   private readonly interruption = new AbortController();
   private readonly onCutOff = (): void => this.interruption.abort(this.cutOff.reason);
   private readonly timer: NodeJS.Timeout;
-  private readonly ids: readonly string[];
-  private readonly renewals = new Set<Promise<void>>();
+  private renewals = 0;
+  private isSuspended = false;
+  private isRenewalDue = false;
   private deadline: number;
 
   /** @param claimedAt monotonic time from before the claim was sent, so that our deadline is never later than PostgreSQL's. */
   constructor(
-    private readonly store: DeliveryStore,
-    private readonly claim: Claim,
+    private readonly store: DispatchStore,
+    /** With the deliveries whose outcome is not written yet. */
+    public claim: Claim,
     private readonly leaseMs: number,
     claimedAt: number,
     /** Interrupts too: the process is about to end. */
@@ -31,7 +33,6 @@ export class LeaseKeeper {
     setMaxListeners(0, this.interruption.signal);
     cutOff.addEventListener('abort', this.onCutOff, { once: true });
     if (cutOff.aborted) this.onCutOff();
-    this.ids = claim.deliveries.map(({ id }) => id);
     this.deadline = claimedAt + leaseMs;
     this.timer = setInterval(() => this.startRenewal(), leaseMs / 3);
   }
@@ -48,37 +49,48 @@ export class LeaseKeeper {
   }
 
   /**
-   * No renewal may run beside the finalize: each would lock what the other one waits for. Waits for one that runs, but
-   * not longer than the lease.
+   * Starts no renewal until `resumeWithout`. A renewal beside a finalize could deadlock with it, and would take the finalized
+   * deliveries for lost. Returns false while one still runs, but not for longer than the lease.
    */
-  async endRenewals(): Promise<void> {
-    clearInterval(this.timer);
-    if (this.renewals.size === 0) return;
-    const ended = new AbortController();
-    const leftMs = Math.max(0, this.deadline - monotonicMs());
-    await Promise.race([Promise.all(this.renewals), waitFor(leftMs, ended.signal)]);
-    ended.abort();
+  suspend(): boolean {
+    this.isSuspended = true;
+    return this.renewals === 0 || !this.isHeld();
   }
 
-  stop(): void {
+  /** @param missed how many of the finalized deliveries were no longer held. */
+  resumeWithout(finalized: readonly ClaimedDelivery[], missed: number): void {
+    const gone = new Set(finalized);
+    this.claim = { ...this.claim, deliveries: this.claim.deliveries.filter((delivery) => !gone.has(delivery)) };
+    this.isSuspended = false;
+    if (this.claim.deliveries.length === 0) this.stop();
+    else if (missed > 0) this.lose('another dispatcher took the deliveries over');
+    else if (this.isRenewalDue) this.startRenewal();
+  }
+
+  private stop(): void {
     clearInterval(this.timer);
     this.cutOff.removeEventListener('abort', this.onCutOff);
   }
 
   private startRenewal(): void {
-    const renewal: Promise<void> = this.renew().finally(() => this.renewals.delete(renewal));
-    this.renewals.add(renewal);
+    this.isRenewalDue = this.isSuspended;
+    if (this.isSuspended) this.isHeld();
+    else if (!this.signal.aborted) void this.renew();
   }
 
   private async renew(): Promise<void> {
     const askedAt = monotonicMs();
+    const ids = this.claim.deliveries.map(({ id }) => id);
+    this.renewals += 1;
     try {
-      const renewed = await this.store.renew(this.claim, this.ids, this.leaseMs);
-      if (renewed < this.ids.length) this.lose('another dispatcher took the deliveries over');
+      const renewed = await this.store.renew(this.claim, ids, this.leaseMs);
+      if (renewed < ids.length) this.lose('another dispatcher took the deliveries over');
       else this.deadline = askedAt + this.leaseMs;
     } catch {
       // PostgreSQL did not answer. The deadline decides: a later renewal may still come in time.
       this.isHeld();
+    } finally {
+      this.renewals -= 1;
     }
   }
 

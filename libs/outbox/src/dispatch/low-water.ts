@@ -29,6 +29,12 @@ export class LowWater {
     return { fromUs: undefined, sweep: this.sweep };
   }
 
+  /** The next claim looks at everything. */
+  reset(): void {
+    this.markUs = undefined;
+    this.sweep += 1;
+  }
+
   /**
    * @param lastUs of a claim that took as much as it might, so that what is left lies behind; undefined for any other.
    */

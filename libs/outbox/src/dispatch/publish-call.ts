@@ -43,7 +43,7 @@ export async function callTransport(
   if (signal.aborted) onAbort();
   try {
     const answer = await Promise.race([publish(transport, events, call.signal), givenUp]);
-    const answers = typeof answer === 'string' ? sameForAll(events, { kind: 'retry', error: answer }, false) : answer;
+    const answers = typeof answer === 'string' ? sameForAll(events, interrupted(call.signal), false) : answer;
     return signal.aborted && !(signal.reason instanceof LeaseLost) ? answers.map(withoutAttempt) : answers;
   } finally {
     clearTimeout(timer);
@@ -64,9 +64,13 @@ async function publish(
     return sameForAll(events, { kind: 'retry', error }, true);
   } catch (error) {
     // An interrupted call may well reject; that says nothing about the event, and nothing new about the transport.
-    if (signal.aborted) return sameForAll(events, { kind: 'retry', error: describeReason(signal.reason) }, false);
+    if (signal.aborted) return sameForAll(events, interrupted(signal), false);
     return sameForAll(events, { kind: 'retry', error: describeError(error) }, true);
   }
+}
+
+function interrupted({ reason }: AbortSignal): PublishOutcome {
+  return { kind: 'retry', error: describeReason(reason), mayBeOutage: reason?.name === 'TimeoutError' };
 }
 
 /** That this process ends is no failure of the event. (After a lost lease the attempt counts: it may have cost the lease.) */

@@ -3,23 +3,29 @@ import { storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { fullJitterMs, type Random } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
-import type { PublishOutcome } from '../transports/index.js';
+import type { CallOutcome } from './publish-call.js';
+
+/** A delivery with its outcome. */
+export interface Published extends CallOutcome {
+  readonly delivery: ClaimedDelivery;
+  /** Set if the failure is the destination's: the delivery waits this long and spends no attempt. */
+  pauseMs?: number;
+}
+
+/** The attempts that count towards `maxAttempts`, including the current one. */
+export function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
+  return attempts - expiries;
+}
 
 /** What the decision needs to know beside the outcome. */
 export interface SettlementRules {
   readonly destination: ResolvedDestination;
   readonly onDead: (type: string | undefined) => OnDead;
-  /** How long the destination will be left alone after an `unreachable`. */
-  readonly pauseMs: number;
   readonly random: Random;
 }
 
 /** Turns the outcomes of a batch into what is written: the one place where attempts, ages and policies decide. */
-export function settleOutcomes(
-  deliveries: readonly ClaimedDelivery[],
-  outcomeOf: (delivery: ClaimedDelivery) => PublishOutcome,
-  rules: SettlementRules,
-): Finalization {
+export function settleOutcomes(results: readonly Published[], rules: SettlementRules): Finalization {
   const delivered: string[] = [];
   const rescheduled: Rescheduled[] = [];
   const dead: DeadLettered[] = [];
@@ -32,23 +38,17 @@ export function settleOutcomes(
     rescheduled.push({ id: delivery.id, delayMs, refundAttempt, error: storableText(error) });
   };
 
-  for (const delivery of deliveries) {
-    const outcome = outcomeOf(delivery);
+  for (const { delivery, outcome, pauseMs } of results) {
+    const attempts = attemptsSpent(delivery);
     const { maxAttempts, maxDeferAgeMs, retryBaseMs, retryCapMs } = rules.destination;
     switch (outcome.kind) {
       case 'delivered':
         delivered.push(delivery.id);
         break;
       case 'retry':
-        if (delivery.attempts >= maxAttempts)
-          bury(delivery, `retries exhausted after ${delivery.attempts}: ${outcome.error}`);
-        else
-          reschedule(
-            delivery,
-            fullJitterMs(delivery.attempts, retryBaseMs, retryCapMs, rules.random),
-            false,
-            outcome.error,
-          );
+        if (pauseMs !== undefined) reschedule(delivery, pauseMs, true, `destination unreachable: ${outcome.error}`);
+        else if (attempts >= maxAttempts) bury(delivery, `retries exhausted after ${attempts}: ${outcome.error}`);
+        else reschedule(delivery, fullJitterMs(attempts, retryBaseMs, retryCapMs, rules.random), false, outcome.error);
         break;
       case 'defer':
         if (delivery.ageMs >= maxDeferAgeMs)
@@ -65,14 +65,14 @@ export function settleOutcomes(
         bury(delivery, outcome.error);
         break;
       case 'unreachable':
-        reschedule(delivery, rules.pauseMs, true, `destination unreachable: ${outcome.error}`);
+        reschedule(delivery, pauseMs ?? retryBaseMs, true, `destination unreachable: ${outcome.error}`);
         break;
       case 'held':
         released.push(delivery.id);
         break;
     }
   }
-  return holdBackFollowers(deliveries, { delivered, rescheduled, dead, released });
+  return { delivered, rescheduled, dead, released };
 }
 
 /**
@@ -81,27 +81,4 @@ export function settleOutcomes(
  */
 function boundedDelay(delayMs: number, fallbackMs: number, maxMs: number): number {
   return delayMs > 0 ? Math.min(delayMs, maxMs) : fallbackMs;
-}
-
-/**
- * Only the first undelivered event of a key may hold it: what failed behind it (a transport that broke its promise of
- * order) is released, so that it comes again after it.
- */
-function holdBackFollowers(deliveries: readonly ClaimedDelivery[], outcomes: Finalization): Finalization {
-  const undelivered = new Set([...outcomes.rescheduled, ...outcomes.dead].map(({ id }) => id));
-  const heldKeys = new Set<string>();
-  const followers: string[] = [];
-  for (const { id, orderingKey } of deliveries) {
-    if (orderingKey === undefined || !undelivered.has(id)) continue;
-    if (heldKeys.has(orderingKey)) followers.push(id);
-    heldKeys.add(orderingKey);
-  }
-  if (followers.length === 0) return outcomes;
-  const isFollower = ({ id }: { id: string }): boolean => followers.includes(id);
-  return {
-    delivered: outcomes.delivered,
-    rescheduled: outcomes.rescheduled.filter((one) => !isFollower(one)),
-    dead: outcomes.dead.filter((one) => !isFollower(one)),
-    released: [...outcomes.released, ...followers],
-  };
 }

@@ -1,3 +1,4 @@
+export { type Blame, FailureStreak } from './failure-streak.js';
 export {
   type Dead,
   type Defer,

@@ -9,6 +9,11 @@ export interface Delivered {
 export interface Retry {
   readonly kind: 'retry';
   readonly error: string;
+  /**
+   * Set it for a failure that an outage could also cause, such as a timeout or a 502. When different events fail this way
+   * in a row, their attempts are refunded and the circuit breaker opens.
+   */
+  readonly mayBeOutage?: boolean;
 }
 
 /** Not possible yet: try again after `delayMs` of database time. Costs no attempt, but has an age limit. */

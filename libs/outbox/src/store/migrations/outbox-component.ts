@@ -5,6 +5,7 @@ import { eventLogAndDeliveryQueue } from './outbox-0001-event-log-and-delivery-q
 import { operations } from './outbox-0002-operations.js';
 import { relay } from './outbox-0003-relay.js';
 import { scheduledEventsAndDedupeKeys } from './outbox-0004-scheduled-events-and-dedupe-keys.js';
+import { streamingDispatch } from './outbox-0005-streaming-dispatch.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
@@ -22,6 +23,12 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [eventLogAndDeliveryQueue(names), operations(names), relay(names), scheduledEventsAndDedupeKeys(names)],
+    steps: [
+      eventLogAndDeliveryQueue(names),
+      operations(names),
+      relay(names),
+      scheduledEventsAndDedupeKeys(names),
+      streamingDispatch(names),
+    ],
   };
 }

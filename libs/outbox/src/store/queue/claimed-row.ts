@@ -4,23 +4,6 @@ import { DEAD } from '../db/delivery-state.js';
 import type { TextRow } from '../db/sql-client.js';
 import type { ClaimedDelivery, ReapedDelivery } from './delivery-store.js';
 
-/** What the claim says once, beside the deliveries; JSON in the last column of one of its rows. */
-export interface ClaimFacts {
-  readonly token: string;
-  readonly lane: number | null;
-  readonly contended: boolean;
-  /** Null for a destination that was never prepared, as are the next three. */
-  readonly probe: boolean | null;
-  readonly open: boolean | null;
-  /** Somebody has paused it by hand. */
-  readonly isPaused: boolean | null;
-  readonly resumeMs: number | null;
-  /** When the last unordered delivery taken became available, in µs since 1970; null unless some had to be left. */
-  readonly lastUs: number | null;
-  /** Only when nothing was taken: time until something that waits is due; null when nothing waits. */
-  readonly nextDueMs: number | null;
-}
-
 /** Columns of the claim statement, in its order. */
 export const CLAIM_COLUMNS = {
   id: 0,
@@ -39,7 +22,10 @@ export const CLAIM_COLUMNS = {
   version: 13,
   sequence: 14,
   createdMs: 15,
-  facts: 16,
+  payloadBytes: 16,
+  expiries: 17,
+  isIsolated: 18,
+  facts: 19,
 } as const;
 
 const NO_HEADERS = '{}';
@@ -74,6 +60,9 @@ export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     redrives: Number(text(row, 'redrives')),
     orderingKey: row[CLAIM_COLUMNS.orderingKey] ?? undefined,
     ageMs: Math.round(Number(text(row, 'ageMs'))),
+    payloadBytes: Number(text(row, 'payloadBytes')),
+    expiries: Number(text(row, 'expiries')),
+    isIsolated: row[CLAIM_COLUMNS.isIsolated] === 't',
     envelope,
     problem,
   };

@@ -12,7 +12,7 @@ export interface ClaimRequest {
   readonly batchBytes: number;
   readonly maxAttempts: number;
   /**
-   * A hint: nothing that is due is expected among the unordered deliveries that became available before this time, in
+   * A hint: nothing that is due is expected among the deliveries that became available before this time, in
    * µs since 1970. Undefined to look at all of them.
    */
   readonly fromUs?: number | undefined;
@@ -29,6 +29,12 @@ export interface ClaimedDelivery {
   readonly orderingKey: string | undefined;
   /** Milliseconds since the delivery was written, by the database's clock. */
   readonly ageMs: number;
+  /** The size of the payload. */
+  readonly payloadBytes?: number;
+  /** Leases in a row that expired before this claim. Writing an outcome refunds their attempts. */
+  readonly expiries?: number;
+  /** It may be what stopped a process. A dispatcher holds one such delivery at a time. */
+  readonly isIsolated?: boolean;
   /** Undefined when the row in the log is missing or cannot be read; `problem` says why. */
   readonly envelope: EventEnvelope | undefined;
   readonly problem: string | undefined;
@@ -48,14 +54,14 @@ export interface Claim {
   /** Fencing token; every later write names it. */
   readonly token: string;
   readonly destination: string;
-  /** The lane leased with this claim; undefined when it holds no ordered deliveries. */
+  /** The lane leased with this claim; undefined without ordered deliveries, and in a store that leases single aggregates. */
   readonly lane: number | undefined;
   /** The destination could not be reached before; this claim's single delivery finds out whether it can now. */
   readonly isProbe: boolean;
   readonly deliveries: readonly ClaimedDelivery[];
   readonly reaped: readonly ReapedDelivery[];
   /**
-   * When the last of the unordered deliveries became available, in µs since 1970, if the claim took as many as it might;
+   * When the last of the deliveries became available, in µs since 1970, if the claim took as many as it might;
    * undefined when it has left none that is due.
    */
   readonly lastUs: number | undefined;
@@ -66,11 +72,17 @@ export type ClaimAnswer =
   | { readonly kind: 'claimed'; readonly claim: Claim }
   /**
    * Nothing is due, or this was to be the probe (`isProbe`) and got nothing; give it back then. `nextDueMs`: how long
-   * until something that waits for its time is due; undefined when nothing waits.
+   * until something that waits for its time is due; undefined when nothing waits. `throttledMs`: something is due, but the
+   * rate limit allows nothing for that long.
    */
-  | { readonly kind: 'nothing'; readonly isProbe: boolean; readonly nextDueMs?: number | undefined }
-  /** There is ordered work, but another dispatcher was just then taking it or giving it back; ask again in a moment. */
-  | { readonly kind: 'contended' }
+  | {
+      readonly kind: 'nothing';
+      readonly isProbe: boolean;
+      readonly nextDueMs?: number | undefined;
+      readonly throttledMs?: number;
+    }
+  /** Ordered deliveries were in the way. Ask again: at once if it `madeProgress`, otherwise in a moment. */
+  | { readonly kind: 'contended'; readonly madeProgress?: boolean }
   /** Somebody has paused the destination. */
   | { readonly kind: 'paused-by-hand' }
   /** The destination could not be reached; it is left alone for that long, or until a probe reaches it. */
@@ -104,7 +116,7 @@ export interface Finalization {
 
 /**
  * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and
- * changes only deliveries that still carry it; two claims never hold one delivery, nor one lane, under valid leases.
+ * changes only deliveries that still carry it; two claims never hold one delivery, nor one aggregate, under valid leases.
  */
 export interface DeliveryStore {
   /** Makes a destination known. Called once before its first claim. */
@@ -113,7 +125,7 @@ export interface DeliveryStore {
   claim(request: ClaimRequest): Promise<ClaimAnswer>;
   /** Extends the lease of what is still held; answers how many of `ids` were. */
   renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
-  /** Writes all outcomes and gives the lane back; answers how many were not held any more and did not change. */
+  /** Writes all outcomes and gives the lane back, if there is one; answers how many were not held any more and did not change. */
   finalize(claim: Claim, outcomes: Finalization): Promise<number>;
   /** `finalize` and then `claim`, both or neither: one round trip and one commit for the whole step from batch to batch. */
   finalizeAndClaim(

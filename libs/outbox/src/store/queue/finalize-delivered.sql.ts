@@ -4,7 +4,7 @@ import type { OutboxNames } from '../table-names.js';
 
 /**
  * Completes what was delivered. A success is kept even for a dead letter, if the token is still its own: it was reaped
- * while the publish was running; and a dispatcher that lost its lane may still report what it delivered.
+ * while the publish was running.
  *
  * $1 token, $2 ids. Rides the primary key. The count of rows is that of the deliveries that carried the token.
  */

@@ -1,98 +1,153 @@
 import type { Completion } from '../../config/index.js';
 import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
+import { type ClaimFacts, factsOf, toAnswer } from './claim-answer.js';
 import { claimDeliveriesSql } from './claim-deliveries.sql.js';
-import {
-  CLAIM_COLUMNS,
-  type ClaimFacts,
-  isDelivery,
-  isReaped,
-  toClaimedDelivery,
-  toReapedDelivery,
-} from './claimed-row.js';
-import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } from './delivery-store.js';
+import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
+import type { ClaimOutcomes, DispatchStore, Finalized, Refund, WindowRequest } from './dispatch-store.js';
 import { finalizeDeliveredSql } from './finalize-delivered.sql.js';
 import { finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
+import { findUntriedSql, refundAttemptsSql } from './outage.sql.js';
 import { prepareDestinationSql } from './prepare-destination.sql.js';
-import { releaseLaneSql } from './release-lane.sql.js';
+import { refundFollowersSql } from './refund-followers.sql.js';
 import { renewLeasesSql } from './renew-leases.sql.js';
+import { setAsideSql } from './set-aside.sql.js';
+import { shareLanesSql } from './share-lanes.sql.js';
 import { unblockKeysSql } from './unblock-keys.sql.js';
 
-export class PostgresDeliveryStore implements DeliveryStore {
-  private readonly prepareSql: string;
-  private readonly unblockSql: string;
+/** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
+const EXAMINED_PER_BLOCKED = 32;
+const MOST_EXAMINED = 2000;
+/** Enough to share the lanes, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
+const CLAIM_TRIES = 3;
+
+export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly claiming: Statement;
   private readonly renewing: Statement;
-  private readonly releasingLane: Statement;
+  private readonly sharingLanes: Statement;
+  private readonly settingAside: Statement;
   private readonly delivered: Statement;
   private readonly undelivered: Statement;
+  /** By destination: what was in the way of the last claim. The next claim clears it first. */
+  private readonly obstacles = new Map<string, ClaimFacts>();
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
-    names: OutboxNames,
+    private readonly names: OutboxNames,
     completion: Completion,
   ) {
-    this.prepareSql = prepareDestinationSql(names);
-    this.unblockSql = unblockKeysSql(names);
     this.claiming = { name: 'outbox-claim', text: claimDeliveriesSql(names) };
     this.renewing = { name: 'outbox-renew', text: renewLeasesSql(names) };
-    this.releasingLane = { name: 'outbox-release-lane', text: releaseLaneSql(names) };
+    this.sharingLanes = { name: 'outbox-share-lanes', text: shareLanesSql(names) };
+    this.settingAside = { name: 'outbox-set-aside', text: setAsideSql(names) };
     this.delivered = { name: 'outbox-delivered', text: finalizeDeliveredSql(names, completion) };
     this.undelivered = { name: 'outbox-undelivered', text: finalizeUndeliveredSql(names) };
   }
 
   async prepare(destination: string): Promise<void> {
-    await this.client.query(this.prepareSql, [destination]);
+    await this.client.query(prepareDestinationSql(this.names), [destination]);
   }
 
-  async claim(request: ClaimRequest): Promise<ClaimAnswer> {
-    const [result] = await this.client.execute([this.claimStep(request, { isAlone: true })]);
-    return toAnswer(request.destination, result);
+  async claim(request: WindowRequest): Promise<ClaimAnswer> {
+    for (let tries = 1; ; tries += 1) {
+      const { answer } = await this.claimAfter([], request);
+      if (answer.kind !== 'contended' || tries === CLAIM_TRIES) return answer;
+    }
   }
 
   async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
-    const values = [claim.token, bigints(ids), leaseMs, claim.destination, claim.lane ?? null];
-    const [result] = await this.client.execute([{ statement: this.renewing, values }]);
-    return numberIn(result);
+    const steps: Step[] = [
+      { statement: this.renewing, values: [claim.token, bigints(ids), leaseMs, claim.destination] },
+    ];
+    if (claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined)) {
+      steps.unshift({ statement: this.sharingLanes, values: [claim.destination, leaseMs] });
+    }
+    return (await this.client.execute(steps)).at(-1)?.count ?? 0;
   }
 
   async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-    const steps = this.finalizeSteps(claim, outcomes);
-    return this.missed(outcomes, steps, await this.client.execute(steps));
+    return (await this.finalizeMany([{ claim, outcomes }], undefined)).missed[0] ?? 0;
   }
 
   async finalizeAndClaim(
     claim: Claim,
     outcomes: Finalization,
-    request: ClaimRequest,
+    request: WindowRequest,
   ): Promise<{ missed: number; answer: ClaimAnswer }> {
-    const steps = this.finalizeSteps(claim, outcomes);
-    const results = await this.client.execute([...steps, this.claimStep(request, { isAlone: false })]);
-    return { missed: this.missed(outcomes, steps, results), answer: toAnswer(request.destination, results.at(-1)) };
+    const { missed, answer = { kind: 'contended' } } = await this.finalizeMany([{ claim, outcomes }], request);
+    return { missed: missed[0] ?? 0, answer };
+  }
+
+  async finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
+    const planned = groups.map((group) => ({ ...group, steps: this.finalizeSteps(group) }));
+    const writes = planned.flatMap(({ steps }) => steps);
+    const { results, answer } =
+      request === undefined
+        ? { results: await this.client.execute(writes), answer: undefined }
+        : await this.claimAfter(writes, request);
+    const changedBy = (step: Step): number => {
+      const result = results[writes.indexOf(step)];
+      return Number((step.statement === this.delivered ? result?.count : result?.rows[0]?.[0]) ?? 0);
+    };
+    const missed = planned.map(({ outcomes: { delivered, rescheduled, dead, released }, steps }) =>
+      steps.reduce(
+        (left, step) => left - changedBy(step),
+        delivered.length + rescheduled.length + dead.length + released.length,
+      ),
+    );
+    return { missed, answer };
   }
 
   async unblock(ids: readonly string[]): Promise<void> {
-    await this.client.query(this.unblockSql, [ids]);
+    await this.client.query(unblockKeysSql(this.names), [ids]);
   }
 
-  private claimStep(request: ClaimRequest, { isAlone }: { readonly isAlone: boolean }): Step {
-    const { destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs } = request;
-    const values = [destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs ?? null, isAlone];
-    return { statement: this.claiming, values };
+  async refund({ id, token, attempts }: Refund): Promise<void> {
+    await this.client.query(refundAttemptsSql(this.names), [id, token, attempts]);
   }
 
-  /** The lane comes first, and each statement only if there is something for it to do. */
-  private finalizeSteps(claim: Claim, outcomes: Finalization): Step[] {
-    const { token, destination, lane } = claim;
+  async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
+    await this.client.query(refundFollowersSql(this.names), [destination, keys]);
+  }
+
+  async findUntried(destination: string, position: number): Promise<number | undefined> {
+    const statement = { name: 'outbox-find-untried', text: findUntriedSql(this.names) };
+    const [result] = await this.client.execute([{ statement, values: [destination, position] }]);
+    const fromUs = result?.rows[0]?.[0];
+    return fromUs == null ? undefined : Number(fromUs);
+  }
+
+  /** The results start with those of `writes`. */
+  private async claimAfter(
+    writes: readonly Step[],
+    request: WindowRequest,
+  ): Promise<{ results: readonly StepResult[]; answer: ClaimAnswer }> {
+    const { destination, leaseMs } = request;
+    const { needsLanes, blocked } = this.obstacles.get(destination) ?? {};
+    this.obstacles.delete(destination);
+    const steps = [...writes];
+    if (needsLanes) steps.unshift({ statement: this.sharingLanes, values: [destination, leaseMs] });
+    if (blocked) {
+      const examined = Math.min(MOST_EXAMINED, blocked.keys.length * EXAMINED_PER_BLOCKED);
+      const values = [destination, blocked.fromUs, examined, bigints(blocked.keys)];
+      steps.push({ statement: this.settingAside, values });
+    }
+    steps.push({ statement: this.claiming, values: claimValues(request, { isAlone: writes.length === 0 }) });
+    const results = await this.client.execute(steps);
+    const rows = results.at(-1)?.rows ?? [];
+    const facts = factsOf(rows);
+    if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
+    const madeProgress = !blocked || results.at(-2)?.count !== 0;
+    return { results: results.slice(needsLanes ? 1 : 0), answer: toAnswer(destination, rows, facts, { madeProgress }) };
+  }
+
+  private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes): Step[] {
     const { delivered, rescheduled, dead, released } = outcomes;
     const steps: Step[] = [];
-    if (lane !== undefined) steps.push({ statement: this.releasingLane, values: [token, destination, lane] });
     if (delivered.length > 0) steps.push({ statement: this.delivered, values: [token, bigints(delivered)] });
     if (rescheduled.length + dead.length + released.length > 0) {
       const values = [
         token,
-        destination,
-        lane ?? null,
         rescheduled.map((one) => one.id),
         rescheduled.map((one) => one.delayMs),
         rescheduled.map((one) => (one.refundAttempt ? 1 : 0)),
@@ -106,55 +161,12 @@ export class PostgresDeliveryStore implements DeliveryStore {
     }
     return steps;
   }
-
-  /** How many outcomes were not written, because another claim had taken the delivery over. */
-  private missed(outcomes: Finalization, steps: readonly Step[], results: readonly StepResult[]): number {
-    const { delivered, rescheduled, dead, released } = outcomes;
-    const written = steps.reduce((sum, { statement }, index) => {
-      if (statement === this.delivered) return sum + (results[index]?.count ?? 0);
-      return statement === this.undelivered ? sum + numberIn(results[index]) : sum;
-    }, 0);
-    return delivered.length + rescheduled.length + dead.length + released.length - written;
-  }
 }
 
-function toAnswer(destination: string, result: StepResult | undefined): ClaimAnswer {
-  const rows = result?.rows ?? [];
-  // The columns are those of the statement; a test prepares it against the migrated schema.
-  const withFacts = rows.find((row) => row[CLAIM_COLUMNS.facts] != null);
-  const facts = JSON.parse(withFacts?.[CLAIM_COLUMNS.facts] ?? '{}') as Partial<ClaimFacts>;
-  const found = rows.filter(isDelivery);
-  if (found.length === 0) return emptyAnswer(facts);
-  const claim: Claim = {
-    token: String(facts.token),
-    destination,
-    lane: facts.lane ?? undefined,
-    isProbe: facts.probe ?? false,
-    deliveries: found
-      .filter((row) => !isReaped(row))
-      .map(toClaimedDelivery)
-      .sort(byId),
-    reaped: found.filter(isReaped).map(toReapedDelivery).sort(byId),
-    lastUs: facts.lastUs ?? undefined,
-  };
-  return { kind: 'claimed', claim };
-}
-
-function emptyAnswer({ open, isPaused, resumeMs, contended, probe, nextDueMs }: Partial<ClaimFacts>): ClaimAnswer {
-  if (isPaused === true) return { kind: 'paused-by-hand' };
-  if (open === false) return { kind: 'paused', resumeMs: Math.max(0, resumeMs ?? 0) };
-  // A probe does not ask again in a moment: by then it is taken, for a whole lease. It is to be given back.
-  if (contended && !probe) return { kind: 'contended' };
-  return { kind: 'nothing', isProbe: probe ?? false, nextDueMs: nextDueMs ?? undefined };
-}
-
-/** 64-bit numbers without a sign, as text: the shorter is the smaller. */
-function byId(one: { readonly id: string }, other: { readonly id: string }): number {
-  return one.id.length - other.id.length || (one.id < other.id ? -1 : 1);
-}
-
-function numberIn(result: StepResult | undefined): number {
-  return Number(result?.rows[0]?.[0] ?? 0);
+function claimValues(request: WindowRequest, { isAlone }: { readonly isAlone: boolean }): unknown[] {
+  const { destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs, rate } = request;
+  const window = [request.maxChains, request.maxFollowers, request.mayIsolate, rate?.spacingMs, rate?.burstMs];
+  return [destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs, isAlone, ...window];
 }
 
 /** An array of numbers as PostgreSQL reads it; node-postgres would quote and escape each of them. */

@@ -9,7 +9,7 @@ export function clearOutboxSql(names: OutboxNames): string {
 archive as (delete from ${names.archive}),
 counters as (delete from ${names.aggregate}),
 operations as (delete from ${names.operation}),
-reachable as (update ${names.destination} set failures = 0, resume_at = 'epoch', last_error = null where failures > 0),
+reachable as (update ${names.destination} set failures = 0, resume_at = 'epoch', last_error = null where failures > 0 or resume_at > now()),
 log as (delete from ${names.event} returning 1)
 select count(*)::int as events from log`;
 }

@@ -13,7 +13,7 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
   async redrive(filter: DeadLetterFilter): Promise<ChangedDeliveries> {
     const letters = this.selected(filter);
     const availableAt = this.queue.clock();
-    const redrives = this.queue.nextOperation();
+    const redrives = letters.length > 0 ? this.queue.nextOperation() : 0;
     for (const letter of letters) {
       Object.assign(letter, { status: 'pending', attempts: 0, redrives, availableAt });
     }
@@ -22,7 +22,7 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
 
   async discard(filter: DeadLetterFilter): Promise<ChangedDeliveries> {
     const letters = this.selected(filter);
-    this.queue.nextOperation();
+    if (letters.length > 0) this.queue.nextOperation();
     for (const letter of letters) {
       this.queue.deliveries.delete(letter.id);
       this.queue.archive.push(letter);

@@ -3,17 +3,18 @@ import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
-  ClaimRequest,
   DeliveryStore,
   Finalization,
   ReapedDelivery,
+  Refund,
+  WindowRequest,
 } from '../../store/queue/index.js';
 import { passBreaker } from './in-memory-breaker-store.js';
-import { isSpent, nextDueMs, reap, selectDue } from './in-memory-claim.js';
+import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
-/** The queue of deliveries without a database, with the answers of the PostgreSQL store: one contract suite has both. */
+/** The queue of deliveries without a database, with the answers of the PostgreSQL store: one contract suite has both. It has no rate limit. */
 export class InMemoryDeliveryStore implements DeliveryStore {
   constructor(
     private readonly queue: InMemoryQueue,
@@ -24,33 +25,35 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     this.queue.prepare(destination);
   }
 
-  async claim(request: ClaimRequest): Promise<ClaimAnswer> {
+  async claim(request: WindowRequest): Promise<ClaimAnswer> {
     const { queue } = this;
-    const token = queue.nextToken();
     const passage = passBreaker(queue, request.destination, request.leaseMs);
     if (passage.kind !== 'open') return passage;
-    const { taken, lane, lastUs } = selectDue(queue, request, passage.isProbe);
+    const { taken, lastUs } = selectDue(queue, request, passage.isProbe ? 1 : Number.POSITIVE_INFINITY);
     if (taken.length === 0) {
       return { kind: 'nothing', isProbe: passage.isProbe, nextDueMs: nextDueMs(queue, request.destination) };
     }
 
     const leaseUntil = queue.clock() + request.leaseMs;
-    if (lane !== undefined) Object.assign(lane, { token, leaseUntil, claimedAt: queue.clock() });
+    const token = queue.nextToken();
     const deliveries: ClaimedDelivery[] = [];
     const reaped: ReapedDelivery[] = [];
     for (const delivery of taken) {
-      if (isSpent(delivery, request.maxAttempts)) {
+      if (isSpent(delivery, request)) {
         reap(delivery);
         reaped.push(toReaped(delivery));
       } else {
-        Object.assign(delivery, { token, leaseUntil, attempts: delivery.attempts + 1 });
+        const hasExpired = delivery.leaseUntil !== undefined && request.mayIsolate !== undefined;
+        const expiries = hasExpired ? Math.min(delivery.expiries + 1, delivery.attempts) : 0;
+        const isIsolated = isSuspect(delivery, request);
+        Object.assign(delivery, { token, leaseUntil, expiries, isIsolated, attempts: delivery.attempts + 1 });
         deliveries.push(toClaimed(delivery, queue.clock()));
       }
     }
     const claim: Claim = {
       token: String(token),
       destination: request.destination,
-      lane: lane?.lane,
+      lane: undefined,
       isProbe: passage.isProbe,
       deliveries,
       reaped,
@@ -63,13 +66,12 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     const { queue } = this;
     const token = Number(claim.token);
     const leaseUntil = queue.clock() + leaseMs;
-    const lane = queue.laneOf(claim.destination, claim.lane);
-    const isLaneHeld = lane?.token === token && lane.leaseUntil !== undefined;
-    if (lane !== undefined && isLaneHeld) lane.leaseUntil = leaseUntil;
+    const hasOrdered = claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined);
+    const lanes = hasOrdered ? queue.shareLanes(claim.destination, leaseMs) : undefined;
     const held = ids
       .flatMap((id) => queue.deliveries.get(id) ?? [])
       .filter((one) => one.token === token && one.status === 'pending' && one.leaseUntil !== undefined)
-      .filter((one) => one.lane === undefined || isLaneHeld);
+      .filter((one) => one.lane === undefined || lanes?.has(one.lane));
     for (const delivery of held) delivery.leaseUntil = leaseUntil;
     return held.length;
   }
@@ -83,11 +85,33 @@ export class InMemoryDeliveryStore implements DeliveryStore {
   async finalizeAndClaim(
     claim: Claim,
     outcomes: Finalization,
-    request: ClaimRequest,
+    request: WindowRequest,
   ): Promise<{ missed: number; answer: ClaimAnswer }> {
     // Both have taken effect before the first of them is awaited.
     const [finalizing, claiming] = [this.finalize(claim, outcomes), this.claim(request)];
     return { missed: await finalizing, answer: await claiming };
+  }
+
+  async refund({ id, token, attempts }: Refund): Promise<void> {
+    const delivery = this.queue.deliveries.get(id);
+    if (delivery?.token !== Number(token) || delivery.status !== 'pending') return;
+    delivery.attempts = Math.max(0, delivery.attempts - attempts);
+  }
+
+  async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
+    const now = this.queue.clock();
+    for (const one of this.queue.deliveriesOf(destination)) {
+      if (!keys.includes(one.orderingKey ?? '') || (one.leaseUntil ?? now) >= now) continue;
+      Object.assign(one, { attempts: Math.max(0, one.attempts - one.expiries - 1), leaseUntil: undefined });
+    }
+  }
+
+  async findUntried(destination: string, position: number): Promise<number | undefined> {
+    const untried = [...chainsByHead(this.queue, destination).keys()].filter(
+      ({ lastError, leaseUntil }) => lastError === undefined && leaseUntil === undefined,
+    );
+    const found = untried[Math.round(position * (untried.length - 1))];
+    return found && found.availableAt * 1000;
   }
 
   async unblock(ids: readonly string[]): Promise<void> {
@@ -99,8 +123,19 @@ export class InMemoryDeliveryStore implements DeliveryStore {
 }
 
 function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {
-  const { id, attempts, redrives, orderingKey, envelope, createdAt } = delivery;
-  return { id, attempts, redrives, orderingKey, ageMs: now - createdAt, envelope, problem: undefined };
+  const { id, attempts, redrives, orderingKey, envelope, createdAt, payloadBytes, expiries, isIsolated } = delivery;
+  return {
+    id,
+    attempts,
+    redrives,
+    orderingKey,
+    ageMs: now - createdAt,
+    payloadBytes,
+    expiries,
+    isIsolated,
+    envelope,
+    problem: undefined,
+  };
 }
 
 function toReaped(delivery: InMemoryDelivery): ReapedDelivery {

@@ -3,8 +3,8 @@ import type { Claim, DeadLettered, Finalization, Rescheduled } from '../../store
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 /**
- * Writes the outcomes of one claim under its token and gives its lane back. A success counts for every delivery that
- * carries the token; everything else needs a lease too, ended or not, and for ordered deliveries the lane.
+ * Writes the outcomes of one claim under its token. A success counts for every delivery that
+ * carries the token; everything else needs a lease too, ended or not.
  *
  * @returns how many deliveries changed.
  */
@@ -15,19 +15,12 @@ export function writeOutcomes(
   completion: Completion,
 ): number {
   const token = Number(claim.token);
-  const lane = queue.laneOf(claim.destination, claim.lane);
-  const isLaneOurs = claim.lane === undefined || lane?.token === token;
-  if (lane !== undefined && isLaneOurs) lane.leaseUntil = undefined;
-
   const underToken = (id: string): InMemoryDelivery[] => {
     const delivery = queue.deliveries.get(id);
     return delivery?.token === token ? [delivery] : [];
   };
   const underLease = (id: string): InMemoryDelivery[] =>
-    underToken(id).filter(
-      (one) =>
-        one.status === 'pending' && one.leaseUntil !== undefined && (one.orderingKey === undefined || isLaneOurs),
-    );
+    underToken(id).filter((one) => one.status === 'pending' && one.leaseUntil !== undefined);
 
   const delivered = outcomes.delivered.flatMap(underToken).filter((one) => one.status !== 'done');
   for (const delivery of delivered) complete(queue, delivery, completion);
@@ -66,7 +59,7 @@ function reschedule(delivery: InMemoryDelivery, outcome: Rescheduled, now: numbe
   delivery.availableAt = now + outcome.delayMs;
   delivery.holdsKey = delivery.orderingKey !== undefined;
   delivery.lastError = outcome.error;
-  if (outcome.refundAttempt) refund(delivery);
+  delivery.attempts -= delivery.expiries + (outcome.refundAttempt ? 1 : 0);
 }
 
 function bury(delivery: InMemoryDelivery, outcome: DeadLettered): void {
@@ -76,5 +69,5 @@ function bury(delivery: InMemoryDelivery, outcome: DeadLettered): void {
 }
 
 function refund(delivery: InMemoryDelivery): void {
-  delivery.attempts -= 1;
+  delivery.attempts -= delivery.expiries + 1;
 }

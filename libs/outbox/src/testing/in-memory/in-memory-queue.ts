@@ -1,7 +1,5 @@
 import { type EventEnvelope, orderingKey } from '../../event/index.js';
-
-/** As many as the tables have; the store contract suite compares the lanes of both. */
-const LANES = 32;
+import { LANES, SHARED_LANE } from '../../store/queue/index.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
 export type Clock = () => number;
@@ -19,6 +17,9 @@ export interface InMemoryDelivery {
   /** While it waits or is dead, later events of its key stay where they are. */
   holdsKey: boolean;
   attempts: number;
+  /** Leases in a row that expired before its last claim. */
+  expiries: number;
+  isIsolated: boolean;
   /** Number of the change by hand that it was last sent by; 0 for none. */
   redrives: number;
   availableAt: number;
@@ -32,9 +33,8 @@ export interface InMemoryLane {
   readonly destination: string;
   readonly lane: number;
   leaseUntil: number | undefined;
+  /** `SHARED_LANE`, or the token of a dispatcher of version 0.1.0. */
   token: number;
-  /** Time of its last claim, which says whose turn it is; before the first one a small number. */
-  claimedAt: number;
 }
 
 export interface InMemoryDestination {
@@ -83,6 +83,8 @@ export class InMemoryQueue {
       status: 'pending',
       holdsKey: false,
       attempts: 0,
+      expiries: 0,
+      isIsolated: false,
       redrives: 0,
       availableAt: now,
       leaseUntil: undefined,
@@ -95,8 +97,7 @@ export class InMemoryQueue {
   prepare(destination: string): void {
     if (this.destinations.has(destination)) return;
     this.destinations.set(destination, { failures: 0, resumeAt: 0 });
-    for (let lane = 0; lane < LANES; lane += 1)
-      this.lanes.push({ destination, lane, leaseUntil: undefined, token: 0, claimedAt: lane });
+    for (let lane = 0; lane < LANES; lane += 1) this.lanes.push({ destination, lane, leaseUntil: undefined, token: 0 });
   }
 
   nextToken(): number {
@@ -115,8 +116,17 @@ export class InMemoryQueue {
     return [...this.deliveries.values()].filter((one) => one.destination === destination);
   }
 
-  laneOf(destination: string, lane: number | undefined): InMemoryLane | undefined {
-    return this.lanes.find((one) => one.destination === destination && one.lane === lane);
+  /** Leases the free lanes to all current dispatchers. Returns the shared lanes. */
+  shareLanes(destination: string, leaseMs: number): ReadonlySet<number> {
+    const now = this.clock();
+    const shared = new Set<number>();
+    for (const lane of this.lanes) {
+      if (lane.destination !== destination || (lane.token !== SHARED_LANE && (lane.leaseUntil ?? 0) >= now)) continue;
+      lane.token = SHARED_LANE;
+      lane.leaseUntil = Math.max(lane.leaseUntil ?? 0, now + leaseMs);
+      shared.add(lane.lane);
+    }
+    return shared;
   }
 }
 

@@ -52,17 +52,14 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
       },
     );
 
-    list.it(
-      'is probed with an ordered delivery when there are no others, and only then is its lane leased',
-      async () => {
-        const [id] = await store().emit({ aggregate: 'a' }, { aggregate: 'a' });
-        await trip();
-        await store().passTime(100);
-        const probe = await mustClaim(store());
-        assertSame(idsOf(probe), [id]);
-        assert.ok(probe.lane !== undefined);
-      },
-    );
+    list.it('is probed with an ordered delivery when there are no others', async () => {
+      const [id] = await store().emit({ aggregate: 'a' }, { aggregate: 'a' });
+      await trip();
+      await store().passTime(100);
+      const probe = await mustClaim(store());
+      assertSame(idsOf(probe), [id]);
+      assert.equal(probe.isProbe, true);
+    });
 
     list.it('is open to all again when a probe reached it', async () => {
       const ids = await store().emit({}, {});

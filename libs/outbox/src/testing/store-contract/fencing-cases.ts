@@ -72,7 +72,7 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
         });
     });
 
-  list.describe('a dispatcher that lost its lane', () => {
+  list.describe('a dispatcher that lost the head of an aggregate', () => {
     let stale: Claim;
     let first: string;
     let second: string;
@@ -84,10 +84,12 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
     });
 
     for (const [name, outcome] of EVERY_OUTCOME.filter(([name]) => name !== 'success')) {
-      list.it(`moves nothing of it with its ${name}, not even what was not taken over`, async () => {
+      list.it(`moves nothing that its successor holds with its ${name}`, async () => {
         const before = await store().state();
-        assert.equal(await store().deliveries.finalize(stale, outcome(second)), 1);
-        assert.equal(await store().deliveries.renew(stale, [first, second], 9000), 0);
+        // A successor that leases the lane also holds the deliveries that it did not take.
+        const ownsLane = stale.lane !== undefined;
+        assert.equal(await store().deliveries.finalize(stale, outcome(ownsLane ? second : first)), 1);
+        assert.equal(await store().deliveries.renew(stale, ownsLane ? [first, second] : [first], 9000), 0);
         assertSame(await store().state(), before);
       });
     }

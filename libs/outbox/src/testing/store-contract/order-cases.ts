@@ -23,18 +23,20 @@ const SAME_LANE = 'a-22';
 export function orderCases(store: () => StoreUnderTest): readonly ContractCase[] {
   const list = new CaseList();
   list.describe('ordered deliveries', () => {
-    list.it('are taken a lane at a time, and a second claim takes another lane', async () => {
+    list.it('are taken in order: a lane at a time, or together if no lane is leased', async () => {
       const [first, second, third] = await store().emit({ aggregate: A }, { aggregate: OTHER_LANE }, { aggregate: A });
       const one = await mustClaim(store());
+      if (one.lane === undefined) return assertSame(idsOf(one), [first, second, third]);
       const other = await mustClaim(store());
       assert.equal(new Set([one.lane, other.lane]).size, 2);
       assertSame([idsOf(one), idsOf(other)].toSorted(), [[first, third], [second]].toSorted());
     });
 
-    list.it('wait while their lane is leased, new ones and those of other aggregates too', async () => {
+    list.it('wait while their aggregate or their lane is leased', async () => {
       await store().emit({ aggregate: A });
-      await mustClaim(store());
-      await store().emit({ aggregate: A }, { aggregate: SAME_LANE });
+      const { lane } = await mustClaim(store());
+      const [, other] = await store().emit({ aggregate: A }, { aggregate: SAME_LANE });
+      if (lane === undefined) assertSame(idsOf(await mustClaim(store())), [other]);
       assertSame(await store().deliveries.claim(claimRequest()), nothing);
     });
 
@@ -52,21 +54,19 @@ export function orderCases(store: () => StoreUnderTest): readonly ContractCase[]
       const [first = ''] = await store().emit({ aggregate: A });
       const claim = await mustClaim(store());
       await store().passTime(1);
-      const [second] = await store().emit({ aggregate: A }, { aggregate: OTHER_LANE });
+      const [second, other] = await store().emit({ aggregate: A }, { aggregate: OTHER_LANE });
       await store().deliveries.finalize(claim, finalization({ delivered: [first] }));
       const next = await mustClaim(store());
+      if (next.lane === undefined) return assertSame(idsOf(next), [second, other]);
       assert.notEqual(next.lane, claim.lane);
       await store().passTime(1);
       assertSame(idsOf(await mustClaim(store())), [second]);
     });
 
     list.it('stay behind one of their key that waits, and follow it when it is due again', async () => {
-      const [first = '', second = '', other] = await store().emit(
-        { aggregate: A },
-        { aggregate: A },
-        { aggregate: SAME_LANE },
-      );
-      const claim = await mustClaim(store(), { batchSize: 2 });
+      const [first = '', second = ''] = await store().emit({ aggregate: A }, { aggregate: A });
+      const claim = await mustClaim(store());
+      const [other] = await store().emit({ aggregate: SAME_LANE });
       await store().deliveries.finalize(claim, {
         ...rescheduled(first, 500),
         released: [second],

@@ -11,8 +11,8 @@ import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from './store-und
  *
  * `for (const { title, run } of storeContract(() => store)) it(title, run);`
  *
- * In short: a claim takes what is due, oldest first, leases it under one token and counts its attempt; of ordered deliveries it takes one
- * lane, and none that stands behind another one of its aggregate; a write under a token that was taken over changes nothing, and says so; a
+ * In short: a claim takes what is due, oldest first, leases it under one token and counts its attempt; of ordered deliveries it takes
+ * none without those before it in its aggregate, whether it leases whole lanes or single aggregates; a write under a token that was taken over changes nothing, and says so; a
  * lease that ends spends its attempt, and the last one makes a dead letter; a destination that could not be reached is left alone by all, and
  * probed by one. The outbox itself always uses its PostgreSQL stores: the contract is for those who simulate it, or port it.
  *

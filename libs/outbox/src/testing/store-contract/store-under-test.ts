@@ -35,7 +35,7 @@ export interface LaneState {
 export interface QueueState {
   /** Oldest first. */
   readonly deliveries: readonly DeliveryState[];
-  /** Lanes that were ever claimed. */
+  /** Lanes that a single claim has ever leased; none in a store that leases single aggregates. */
   readonly lanes: readonly LaneState[];
   readonly breakers: readonly { readonly destination: string; readonly failures: number; readonly resumeAt: number }[];
   /** Ids of archived deliveries. */

@@ -1,7 +1,7 @@
 import { describeError } from '../../errors/index.js';
-import { systemRandom } from '../../runtime/index.js';
 import { held, type PublishOutcome } from '../publish-outcome.js';
 import type { Ending, ExchangeResult } from './exchange.js';
+import { deferral } from './host-breakers.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
 import { classifyResponse } from './response-outcome.js';
 import { TargetRefusedError } from './target.js';
@@ -17,12 +17,20 @@ export function exchangeOutcome(result: ExchangeResult, origin: string, options:
   const { head, ending } = result;
   if (!result.wasSent) return unsentOutcome(ending, origin, options);
   if (head === undefined) {
-    return { kind: 'retry', error: `${origin} may have received the event, but did not answer: ${describe(ending)}` };
+    return {
+      kind: 'retry',
+      error: `${origin} may have received the event, but did not answer: ${describe(ending)}`,
+      mayBeOutage: true,
+    };
   }
   const outcome = options.classify(head) ?? classifyResponse(head, origin, options.maxRetryAfterMs);
   // A refusal is one as soon as its status is there; a success counts only when the receiver finished saying it.
   if (outcome.kind === 'delivered' && ending.kind !== 'complete') {
-    return { kind: 'retry', error: `${origin} answered ${head.status}, but not to its end: ${describe(ending)}` };
+    return {
+      kind: 'retry',
+      error: `${origin} answered ${head.status}, but not to its end: ${describe(ending)}`,
+      mayBeOutage: ending.kind !== 'too-long',
+    };
   }
   return outcome;
 }
@@ -37,7 +45,7 @@ function unsentOutcome(ending: Ending, origin: string, options: OutcomeOptions):
   const { unreachableDelayMs } = options;
   if (unreachableDelayMs === undefined) return { kind: 'unreachable', error };
   // One receiver of many is down: the others must go on, so only this event waits, and not in step with its like.
-  return { kind: 'defer', reason: error, delayMs: Math.ceil(unreachableDelayMs * (1 - systemRandom() / 2)) };
+  return deferral(error, unreachableDelayMs);
 }
 
 function describe(ending: Ending): string {

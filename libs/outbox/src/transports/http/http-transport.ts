@@ -6,6 +6,7 @@ import type { PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { exchange } from './exchange.js';
 import { exchangeOutcome } from './exchange-outcome.js';
+import { HostBreakers } from './host-breakers.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
 import { parseTarget, TargetRefusedError } from './target.js';
 
@@ -18,12 +19,14 @@ export class HttpTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly #options: ResolvedHttpOptions;
   readonly #agent: Agent;
+  readonly #hosts: HostBreakers | undefined;
   readonly #closing = new AbortController();
 
   /** @throws ConfigurationError when an option is missing, out of its bounds or contradicts another one. */
   constructor(options: HttpTransportOptions) {
     this.#options = resolveHttpOptions(options);
-    const { connections, timeoutMs, lookup } = this.#options;
+    const { connections, timeoutMs, lookup, unreachableDelayMs } = this.#options;
+    this.#hosts = unreachableDelayMs === undefined ? undefined : new HostBreakers(unreachableDelayMs);
     // One listener per socket and exchange is what this signal is for; all of them are removed again.
     setMaxListeners(0, this.#closing.signal);
     this.#agent = new Agent({
@@ -50,6 +53,11 @@ export class HttpTransport implements Transport {
   async #publishOne(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     const target = this.#targetOf(event);
     if (target instanceof TargetRefusedError) return { kind: 'dead', error: target.message };
+    const post = (): Promise<PublishOutcome> => this.#post(event, target, signal);
+    return this.#hosts === undefined ? post() : this.#hosts.send(target.origin, event.envelope.id, post);
+  }
+
+  async #post(event: OutgoingEvent, target: URL, signal: AbortSignal): Promise<PublishOutcome> {
     const text = toStructuredCloudEvent(event, this.#options.source);
     if (isDead(text)) return text;
     const body = Buffer.from(text);

@@ -10,11 +10,11 @@ export interface HttpResponseHead {
   readonly headers: HttpResponseHeaders;
 }
 
-/** Client errors that pass by themselves: Request Timeout, Too Early, Too Many Requests. */
-const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([408, 425, 429]);
+/** Client errors that can pass: a wrong secret (401, 403), a deployment (404), a timeout (408), 425 and 429. */
+const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408, 425, 429]);
 
 /**
- * The default verdict: 2xx delivered; 408, 425, 429 and 5xx `retry`, or `defer` where a valid `Retry-After` says how
+ * The default verdict: 2xx delivered; 401, 403, 404, 408, 425, 429 and 5xx `retry`, or `defer` where a valid `Retry-After` says how
  * long; 3xx and every other 4xx `dead`. `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
  */
 export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
@@ -35,6 +35,6 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (status < 400) return { kind: 'dead', error: `${error}; redirects are not followed.` };
   if (status < 500 && !TRANSIENT_CLIENT_ERRORS.has(status)) return { kind: 'dead', error: `${error}.` };
   const delayMs = retryAfterMs(headers['retry-after'], maxRetryAfterMs);
-  if (delayMs === undefined) return { kind: 'retry', error: `${error}.` };
+  if (delayMs === undefined) return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
   return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs };
 }

@@ -1,0 +1,31 @@
+import type { Claim } from '../store/queue/index.js';
+import type { LeaseKeeper } from './lease-keeper.js';
+import type { Published } from './settle-outcomes.js';
+
+/** A claim, from its answer until its last outcome is written. */
+export interface HeldClaim {
+  readonly lease: LeaseKeeper;
+  /** The breaker's count of trips when it was requested. After another trip, nothing more of it starts. */
+  readonly trips: number;
+  /** Whether it has several deliveries of one aggregate. */
+  readonly hasFollowers: boolean;
+  /** Outcomes that wait to be written, in the order of each aggregate. */
+  readonly finished: Published[];
+  /** One write at a time, so that no follower is recorded before its head. After a write was given up, none follows. */
+  state: 'open' | 'writing' | 'abandoned';
+}
+
+export type Chain = Claim['deliveries'][number][];
+
+/** The deliveries by aggregate, in order. Each unordered delivery is a chain of its own. */
+export function chainsOf({ deliveries }: Claim): Chain[] {
+  const chains: Chain[] = [];
+  const byKey = new Map<string | undefined, Chain>();
+  for (const delivery of deliveries) {
+    const chain = byKey.get(delivery.orderingKey) ?? [];
+    if (chain.push(delivery) > 1) continue;
+    chains.push(chain);
+    if (delivery.orderingKey !== undefined) byKey.set(delivery.orderingKey, chain);
+  }
+  return chains;
+}

@@ -1,0 +1,132 @@
+import { fullJitterMs, waitFor } from '../runtime/index.js';
+import type { ClaimAnswer, ClaimOutcomes, WindowRequest } from '../store/queue/index.js';
+import type { ClaimPlanner } from './claim-planner.js';
+import type { DispatchParts } from './dispatch-parts.js';
+import type { DispatchSummary } from './dispatch-summary.js';
+import type { HeldClaim } from './held-claim.js';
+import { reportOutcomes } from './report-outcomes.js';
+import { type Published, settleOutcomes } from './settle-outcomes.js';
+
+const RETRY_BASE_MS = 50;
+const RETRY_CAP_MS = 2000;
+
+/** The outcomes of one claim that are written together. */
+export interface Group extends ClaimOutcomes {
+  readonly held: HeldClaim;
+  readonly results: readonly Published[];
+}
+
+/**
+ * Holds claims until their outcomes are written, in groups and without waiting for slow deliveries. If the process dies
+ * first, they are sent again after the lease, with the same event ids.
+ */
+export class OutcomeWriter {
+  private readonly claims = new Set<HeldClaim>();
+  private bytes = 0;
+  private unwritten = 0;
+  private writes = 0;
+  private retries = 0;
+
+  constructor(
+    private readonly parts: DispatchParts & { readonly planner: ClaimPlanner },
+    private readonly onWritten: (summary: DispatchSummary) => void,
+  ) {}
+
+  get isEmpty(): boolean {
+    return this.claims.size === 0;
+  }
+
+  get hasOutcomes(): boolean {
+    return this.unwritten > 0;
+  }
+
+  /** Whether waiting for more outcomes would gain little: a claim is complete, or there is a full batch. */
+  get isRipe(): boolean {
+    for (const { finished, lease } of this.claims) if (finished.length === lease.claim.deliveries.length) return true;
+    return this.unwritten >= this.parts.destination.batchSize;
+  }
+
+  /** False while memory is used up or outcomes pile up, which bounds what a crash sends twice. */
+  get acceptsClaims(): boolean {
+    const { batchSize, batchBytes, batchesInFlight } = this.parts.destination;
+    const isBehind =
+      this.writes >= batchesInFlight ? this.unwritten >= batchSize : this.unwritten > batchSize * batchesInFlight;
+    return this.retries === 0 && !isBehind && this.bytes < batchBytes * batchesInFlight;
+  }
+
+  hold(claim: HeldClaim): void {
+    this.claims.add(claim);
+    for (const { payloadBytes = 0 } of claim.lease.claim.deliveries) this.bytes += payloadBytes;
+  }
+
+  add(claim: HeldClaim, results: readonly Published[]): void {
+    claim.finished.push(...results);
+    this.unwritten += results.length;
+  }
+
+  /** Takes the outcomes that can be written now. They must be passed to `write`. */
+  collect(): Group[] {
+    const groups: Group[] = [];
+    if (this.writes >= this.parts.destination.batchesInFlight) return groups;
+    for (const held of this.claims) {
+      if (held.finished.length === 0 || held.state === 'writing' || !held.lease.suspend()) continue;
+      const results = held.finished.splice(0);
+      this.unwritten -= results.length;
+      const group = { held, results, claim: held.lease.claim, outcomes: settleOutcomes(results, this.parts) };
+      if (held.state === 'abandoned') {
+        this.close(group, results.length);
+        continue;
+      }
+      held.state = 'writing';
+      this.parts.planner.finalizing(group.outcomes, held);
+      groups.push(group);
+    }
+    if (groups.length > 0) this.writes += 1;
+    return groups;
+  }
+
+  /** Writes the groups together with a claim. Returns no answer if that fails; the outcomes are then written alone. */
+  async write(groups: readonly Group[], request: WindowRequest | undefined): Promise<ClaimAnswer | undefined> {
+    const { log, store } = this.parts;
+    try {
+      const written = await log
+        .askingDatabase('finalize', () => store.finalizeMany(groups, request))
+        .catch(() => undefined);
+      if (written === undefined) await Promise.all(groups.map((group) => this.retry(group)));
+      else for (const [index, group] of groups.entries()) this.close(group, written.missed[index] ?? 0);
+      return written?.answer;
+    } finally {
+      this.writes -= 1;
+    }
+  }
+
+  /** Repeats a write while the lease lasts. That is harmless: a delivery that has its outcome is no longer leased. */
+  private async retry(group: Group): Promise<void> {
+    const { log, store, random } = this.parts;
+    const { lease } = group.held;
+    let isWritten = false;
+    this.retries += 1;
+    for (let attempt = 0; !isWritten && lease.isHeld(); attempt += 1) {
+      await waitFor(fullJitterMs(attempt, RETRY_BASE_MS, RETRY_CAP_MS, random), lease.signal);
+      isWritten = await log
+        .askingDatabase('finalize', () => store.finalizeMany([group], undefined))
+        .then(
+          () => true,
+          () => false,
+        );
+    }
+    this.retries -= 1;
+    if (!isWritten) group.held.state = 'abandoned';
+    this.close(group, isWritten ? 0 : group.results.length);
+  }
+
+  private close({ held, results, outcomes, claim }: Group, missed: number): void {
+    const deliveries = results.map(({ delivery }) => delivery);
+    for (const { payloadBytes = 0 } of deliveries) this.bytes -= payloadBytes;
+    if (held.state === 'writing') held.state = 'open';
+    held.lease.resumeWithout(deliveries, missed);
+    if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
+    this.parts.planner.finalized(deliveries, outcomes);
+    this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
+  }
+}

@@ -1,0 +1,70 @@
+import type { Claim, ClaimOutcomes } from '../store/queue/index.js';
+import type { DispatchParts } from './dispatch-parts.js';
+import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import type { Published } from './settle-outcomes.js';
+
+/** Logs and counts outcomes after their write. */
+export function reportOutcomes(
+  { log, telemetry, onDelivered }: DispatchParts,
+  { claim, outcomes: { delivered, rescheduled, dead, released } }: ClaimOutcomes,
+  results: readonly Published[],
+  leaseLost: number,
+): DispatchSummary {
+  if (leaseLost > 0) log.leaseLost(claim, leaseLost);
+  const deadErrors = new Map(dead.map(({ id, error }) => [id, error]));
+  let duplicates = 0;
+  let unclassified = 0;
+  for (const { delivery, outcome, isUnclassified, pauseMs } of results) {
+    const eventId = delivery.envelope?.id;
+    const deadError = deadErrors.get(delivery.id);
+    if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError);
+    else if (pauseMs !== undefined) telemetry.attempted('unreachable', 1);
+    else if (outcome.kind === 'retry' || outcome.kind === 'defer') telemetry.attempted(outcome.kind, 1);
+    if (outcome.kind === 'delivered' && outcome.duplicate === true) {
+      duplicates += 1;
+      log.duplicate(eventId);
+    }
+    if (isUnclassified) {
+      unclassified += 1;
+      log.unclassified(eventId ?? '', delivery.attempts, 'error' in outcome ? outcome.error : outcome.kind);
+    }
+  }
+  telemetry.attempted('delivered', delivered.length);
+  telemetry.attempted('dead', dead.length);
+  telemetry.leaseLost(leaseLost);
+  telemetry.unclassified(unclassified);
+  onDelivered(delivered.length);
+  const deferred = rescheduled.filter(({ refundAttempt }) => refundAttempt).length;
+  return {
+    claimed: results.length,
+    delivered: delivered.length,
+    duplicates,
+    retried: rescheduled.length - deferred,
+    deferred,
+    dead: dead.length,
+    released: released.length,
+    leaseLost,
+    unclassified,
+  };
+}
+
+/** Logs and counts the dead letters that a claim made, refunds their followers and applies `onDead: 'skip'`. */
+export async function reportReaped(
+  { log, telemetry, onDead, store }: DispatchParts,
+  { destination, reaped }: Claim,
+): Promise<DispatchSummary> {
+  for (const { eventId, attempts } of reaped) {
+    log.dead(eventId, attempts, 'the lease of the last attempt ended without an outcome');
+  }
+  telemetry.attempted('dead', reaped.length);
+  const keys = reaped.flatMap(({ orderingKey }) => orderingKey ?? []);
+  // After a failure the followers are refunded with their next outcome.
+  if (keys.length > 0)
+    await log.askingDatabase('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
+  const skipped = reaped.filter(({ orderingKey, type }) => orderingKey !== undefined && onDead(type) === 'skip');
+  if (skipped.length > 0) {
+    // After a failure the aggregates stay blocked, which is safe, and an operator can release them.
+    await log.askingDatabase('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);
+  }
+  return { ...nothingDispatched, claimed: reaped.length, dead: reaped.length };
+}

@@ -1,0 +1,43 @@
+import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } from './delivery-store.js';
+
+/** A claim for the free part of a window. A chain is one unordered delivery, or a head with its followers. */
+export interface WindowRequest extends ClaimRequest {
+  readonly maxChains?: number | undefined;
+  readonly maxFollowers?: number | undefined;
+  /** Whether one delivery that may have stopped a process can be taken. Undefined turns isolation off. */
+  readonly mayIsolate?: boolean | undefined;
+  /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
+  readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;
+}
+
+/** Outcomes of some deliveries of one claim. The others stay leased. */
+export interface ClaimOutcomes {
+  readonly claim: Claim;
+  readonly outcomes: Finalization;
+}
+
+export interface Finalized {
+  /** For each group, how many deliveries were no longer held. */
+  readonly missed: readonly number[];
+  /** Undefined without a request. */
+  readonly answer: ClaimAnswer | undefined;
+}
+
+/** Attempts that a rescheduled delivery spent, most recently under `token`. */
+export interface Refund {
+  readonly id: string;
+  readonly token: string;
+  readonly attempts: number;
+}
+
+/** What the dispatcher needs beyond the public store contract. */
+export interface DispatchStore extends Pick<DeliveryStore, 'prepare' | 'renew' | 'unblock'> {
+  claim(request: WindowRequest): Promise<ClaimAnswer>;
+  /** Writes all outcomes and then claims, in one round trip and one transaction. */
+  finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized>;
+  refund(refund: Refund): Promise<void>;
+  /** Refunds the expired leases of these aggregates, whose heads were reaped. */
+  refundFollowers(destination: string, keys: readonly string[]): Promise<void>;
+  /** Returns the `fromUs` of a due delivery that has never failed. `position` runs from 0 (oldest) to 1 (newest). */
+  findUntried(destination: string, position: number): Promise<number | undefined>;
+}

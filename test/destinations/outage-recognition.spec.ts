@@ -1,0 +1,136 @@
+import type { DestinationOptions } from 'nestjs-transactional-outbox';
+import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../support/eventually.js';
+import { type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
+import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
+import { type AnswerRequest, type RecordingServer, startRecordingServer } from '../support/recording-server.js';
+
+const PATIENT = { timeoutMs: 40_000 };
+
+describe('an HTTP receiver', { timeout: 90_000 }, () => {
+  let queue: OutboxQueue;
+  let receiver: RecordingServer;
+  let apps: OutboxApp[];
+  beforeEach(async () => {
+    queue = await startOutboxQueue();
+    receiver = await startRecordingServer();
+    apps = [];
+  });
+  afterEach(async () => {
+    for (const app of apps) await app.close();
+    await receiver.close();
+    await queue.close();
+  });
+
+  const start = async (http: Partial<HttpTransportOptions> = {}, options: Partial<DestinationOptions> = {}) => {
+    const transport = new HttpTransport({ url: receiver.url, ...http });
+    const memory = { transport, maxAttempts: 3, retryBaseMs: 20, retryCapMs: 40, pauseBaseMs: 10, ...options };
+    const dispatcher = { schedule: 'loop', pollIntervalMs: 50, shutdownGraceMs: 0 };
+    apps.push(await startOutboxApp({ database: queue.database, outbox: { destinations: { memory }, dispatcher } }));
+  };
+  const emit = (name: string, count: number) =>
+    queue.emit(...Array.from({ length: count }, (_, index) => step(`${name}-${index}`, 1)));
+  const rejectBad = (status: number) =>
+    receiver.answerWith(({ body }) => ({ status: body.includes('"bad-') ? status : 204 }));
+  const untilProbed = (times: number) =>
+    eventually(async () => {
+      const [row] = await queue.database.query<{ failures: number }>('select failures from outbox_destination');
+      expect(row?.failures).toBeGreaterThan(times);
+    }, PATIENT);
+  const untilLeft = (ids: string[], state = {}) =>
+    eventually(
+      async () => expect(await queue.deliveries()).toMatchObject(ids.map((eventId) => ({ eventId, ...state }))),
+      PATIENT,
+    );
+  const failing =
+    (failure: number | 'hang' | 'reset'): AnswerRequest =>
+    () =>
+      typeof failure === 'number' ? { status: failure } : failure;
+
+  it.each([500, 502, 503, 401, 403, 404, 'reset', 'hang'] as const)(
+    'that fails every event costs no attempt: %s',
+    async (failure) => {
+      receiver.answerWith(failing(failure));
+      const ids = [...(await emit('o', 25)), ...(await queue.emitUnordered(25))];
+      await start(failure === 'hang' ? { timeoutMs: 200 } : {}, { retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
+      await untilProbed(4);
+      await apps.pop()?.close();
+      await untilLeft(ids, { status: 0, attempts: 0 });
+      receiver.answerWith(() => ({ status: 204 }));
+      await queue.makeDue();
+      await start();
+      await untilLeft([]);
+    },
+  );
+
+  it('that fails every event makes no dead letter with three dispatchers', async () => {
+    receiver.answerWith(failing(502));
+    await Promise.all([start(), start(), start()]);
+    await emit('o', 20);
+    await untilProbed(70);
+    receiver.answerWith(() => ({ status: 204 }));
+    await untilLeft([]);
+  });
+
+  it('that fails a burst makes no dead letter with one attempt per event', async () => {
+    receiver.answerWith(failing(502));
+    await emit('o', 20);
+    await start({}, { maxAttempts: 1 });
+    await untilProbed(5);
+    receiver.answerWith(() => ({ status: 204 }));
+    await untilLeft([]);
+  });
+
+  it.each([
+    [500, 1, 0],
+    [404, 1, 50],
+    [500, 10, 100],
+  ])(
+    'that rejects only some events makes dead letters of them: status %i for %i, %i others',
+    async (status, bad, good) => {
+      rejectBad(status);
+      const ids = await emit('bad', bad);
+      await emit('good', good);
+      await start();
+      await untilLeft(ids, { status: 1 });
+    },
+  );
+
+  it('gets good events that wait behind a long run of bad ones', async () => {
+    rejectBad(500);
+    const bad = await emit('bad', 600);
+    await emit('good', 20);
+    // Probing the run one event at a time would take at least 600 × 0.5 s.
+    await start({}, { pauseBaseMs: 1000 });
+    await untilLeft(bad);
+  });
+
+  it.each(['retry', 'dead'] as const)('is not taken for down when classify returns %s', async (kind) => {
+    receiver.answerWith(failing(502));
+    const ids = await emit('o', 10);
+    await start({ classify: () => ({ kind, error: 'classified' }) });
+    await untilLeft(ids, { status: 1 });
+  });
+
+  it.each([502, 401, 'hang'] as const)(
+    'of a url function is served while another host is down: %s',
+    async (failure) => {
+      const down = await startRecordingServer(failing(failure));
+      onTestFinished(() => down.close());
+      const waiting = await emit('down', 300);
+      await emit('up', 50);
+      await start({
+        url: ({ envelope }) => (envelope.aggregateId.startsWith('down') ? down.url : receiver.url),
+        ssrfGuard: false,
+        timeoutMs: 2000,
+        unreachableDelayMs: 1000,
+      });
+      await untilLeft(waiting, { status: 0 });
+      expect(down.requests.length).toBeLessThan(100);
+      expect(await queue.database.query('select failures from outbox_destination')).toEqual([{ failures: 0 }]);
+      down.answerWith(() => ({ status: 204 }));
+      await untilLeft([]);
+    },
+  );
+});
