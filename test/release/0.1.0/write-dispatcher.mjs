@@ -1,0 +1,22 @@
+// Wrote dispatcher.mjs.gz: the release's test/processes/dispatcher.ts with the release's library, without dependencies.
+// It runs in a built checkout of the release.
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { rolldown } from 'rolldown';
+
+const NAME = 'nestjs-transactional-outbox';
+const bundle = await rolldown({
+  input: './test/processes/dispatcher.ts',
+  platform: 'node',
+  external: (id) => !/^[./\0]|^@oxc-project/.test(id) && !id.startsWith(NAME),
+  transform: { decorator: { legacy: true } },
+  resolve: {
+    alias: {
+      [`${NAME}/http`]: resolve('libs/outbox/dist/transports/http/index.js'),
+      [NAME]: resolve('libs/outbox/dist/index.js'),
+    },
+  },
+});
+const { output } = await bundle.generate({ codeSplitting: false, comments: false });
+writeFileSync('dispatcher.mjs.gz', gzipSync(output[0].code));
