@@ -15,6 +15,11 @@ in the configuration that their documentation recommends for throughput.`,
     ids: ['P1', 'P2', 'P8', 'P12'],
   },
   {
+    title: 'Slow receivers and blocked aggregates',
+    text: 'These benchmarks measure how much slow, failing and blocked events delay the others. See [Dispatching](guides/dispatching.md).',
+    ids: ['slow-receiver-latency', 'slow-receiver-backlog', 'held-back'],
+  },
+  {
     title: 'Does it stay fast?',
     text: `Queues in PostgreSQL tend to slow down as they are used: finished rows have to be skipped until vacuum takes them away, and a
 long transaction anywhere in the database keeps vacuum from doing so. Each of these situations is made on purpose and compared

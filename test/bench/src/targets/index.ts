@@ -1,4 +1,5 @@
 import { emitOverhead } from './emit-overhead.js';
+import { heldBack } from './held-back.js';
 import { rawLoop } from './p1-raw-loop.js';
 import { peers } from './p2-peers.js';
 import { flat } from './p3-flat.js';
@@ -19,11 +20,15 @@ import { oneAggregate } from './p19-one-aggregate.js';
 import { scaleOut } from './scale-out.js';
 import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
+import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
 
 export const targets: readonly Target[] = [
   rawLoop,
   peers,
+  slowReceiverLatency,
+  slowReceiverBacklog,
+  heldBack,
   flat,
   latency,
   emit,
