@@ -106,9 +106,10 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
         ...Array(25).fill(new RetryLaterError('not yet', 1)),
         new NonRetryableError('never'),
       ];
+      const reported: unknown[] = [];
       const numbers: unknown[] = [];
       const service = await ledger.start(queue.consumer(), {
-        inbox: { parkAfter: 3 },
+        inbox: { parkAfter: 3, hooks: { onParked: ({ error }) => Promise.reject(reported.push(error)) } },
         work: (_, { number }) => Promise.reject(errors[numbers.push(number) - 1]),
       });
       await publish(queue, 'a');
@@ -116,6 +117,8 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
         .poll(() => service.get(ParkedMessageService).list(), PATIENT)
         .toMatchObject([{ error: expect.stringContaining('never') }]);
       expect(numbers).toEqual([1, ...Array(26).fill(2)]);
+      await expect.poll(() => reported, PATIENT).toHaveLength(1);
+      expect(reported[0]).toBe(errors.at(-1));
     });
 
     it('other messages run during a deferral, and closing aborts the signal', async () => {

@@ -1,11 +1,14 @@
 export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/index.js';
 export type {
   Completion,
+  DeliveryReport,
   DestinationOptions,
   DispatcherOptions,
+  FailureReport,
   ListenerOptions,
   MigrateMode,
   OutboxFeatureOptions,
+  OutboxHooks,
   OutboxModuleExtras,
   OutboxModuleOptions,
   OutboxRetentionOptions,
@@ -78,6 +81,7 @@ export {
   InboxGuard,
   type InboxHealth,
   InboxHealthService,
+  type InboxHooks,
   type InboxMessage,
   type InboxModuleExtras,
   type InboxModuleOptions,

@@ -3,6 +3,7 @@ import type { EntityTarget, ObjectLiteral } from 'typeorm';
 import type { EventClass } from '../event/index.js';
 import type { CurrentManager } from '../transaction/index.js';
 import type { Transport } from '../transports/index.js';
+import type { FailureReport, OutboxHooks } from './hooks.js';
 
 /** What happens to a delivery row when its event was delivered. The event itself stays in the log until retention. */
 export type Completion = 'delete' | 'keep' | 'archive';
@@ -85,6 +86,8 @@ export interface DestinationOptions {
   readonly retryBaseMs?: number;
   /** The longest such wait; default 300,000 ms. */
   readonly retryCapMs?: number;
+  /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the default backoff. */
+  readonly backoff?: (failure: FailureReport) => number | undefined;
   /** A deferred event older than this becomes a dead letter; default 7 days. An unreachable destination has no limit. */
   readonly maxDeferAgeMs?: number;
   /**
@@ -216,6 +219,8 @@ export interface OutboxModuleOptions {
    * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
+  /** Observers of deliveries, failures, dead letters and circuit breakers. */
+  readonly hooks?: OutboxHooks;
   /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; undefined values are omitted. */
   readonly headers?: (event: object) => Readonly<Record<string, string | undefined>> | undefined;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */

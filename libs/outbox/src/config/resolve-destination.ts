@@ -1,4 +1,5 @@
 import { ConfigurationError } from '../errors/index.js';
+import { optionalFunction } from './function-option.js';
 import type { DestinationOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
 import type { ResolvedDestination } from './resolved-options.js';
@@ -31,6 +32,7 @@ export function resolveDestination(
     batchesInFlight: number('batchesInFlight', 2, 1, 16),
     concurrency: number('concurrency', 16, 1, 256),
     rateLimit: resolveRateLimit(`${where}.rateLimit`, options.rateLimit),
+    backoff: optionalFunction(`${where}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
@@ -46,7 +48,7 @@ export function resolveDestination(
   return resolved;
 }
 
-type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit'>;
+type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>;
 
 function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
   if (options === undefined) return undefined;

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../errors/index.js';
 import { optionalFunction } from './function-option.js';
+import { resolveHooks } from './hooks.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
 import { resolveDatabaseTimeout } from './resolve-database-timeout.js';
@@ -48,6 +49,13 @@ export function resolveOptions(options: OutboxModuleOptions, discovered?: Discov
     wal: resolveWal(options),
     retention: resolveRetention(options.retention, routing.destinations.values()),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
+    hooks: resolveHooks(options.hooks, [
+      'onDelivered',
+      'onFailed',
+      'onDeadLettered',
+      'onCircuitOpened',
+      'onCircuitClosed',
+    ]),
     headers: optionalFunction('headers', options.headers),
     currentManager: options.currentManager,
     expectEventsFor: options.expectEventsFor ?? [],

@@ -15,7 +15,8 @@ import type {
   StartUpChecks,
 } from './module-options.js';
 
-export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'transport' | 'rateLimit'>> {
+export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>> {
+  readonly backoff: DestinationOptions['backoff'];
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   readonly transport: Transport;
@@ -60,6 +61,7 @@ export interface ResolvedOptions {
   readonly wal: ResolvedWal;
   readonly retention: ResolvedRetention | undefined;
   readonly databaseTimeoutMs: number | undefined;
+  readonly hooks: OutboxModuleOptions['hooks'];
   readonly headers: OutboxModuleOptions['headers'];
   readonly currentManager: CurrentManager | undefined;
   readonly expectEventsFor: readonly EntityTarget<ObjectLiteral>[];

@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../config/index.js';
+import type { OutboxHooks, ResolvedDestination } from '../config/index.js';
 import { storableText } from '../errors/index.js';
 import { monotonicMs, type Random } from '../runtime/index.js';
 import type { BreakerStore } from '../store/destinations/index.js';
@@ -9,6 +9,8 @@ import { rateOf } from './rate-limit.js';
 const LONGEST_WAIT_MS = 1000;
 
 export interface TripCause {
+  /** The original error, if one was thrown. */
+  readonly cause?: unknown;
   readonly isProbe: boolean;
   /** The failures may be those of bad events. The pause then stays short, because good events wait for it. */
   readonly isInferred: boolean;
@@ -30,6 +32,7 @@ export class Breaker {
   private askAgainAt = 0;
   /** Monotonic time at which a probe of this dispatcher got through last. */
   private reachedAt = Number.NEGATIVE_INFINITY;
+  private isReportedOpen = false;
   private failedConnects = 0;
   private isPausedByHand = false;
 
@@ -38,6 +41,7 @@ export class Breaker {
     private readonly store: BreakerStore,
     private readonly log: DispatchLog,
     private readonly random: Random,
+    private readonly hooks: OutboxHooks = {},
   ) {}
 
   /** Milliseconds for which there is no point in claiming. */
@@ -63,7 +67,9 @@ export class Breaker {
 
   /** A claim that was sent at `askedAt` found it closed. Returns whether that is news. */
   noteClosed(askedAt: number): boolean {
-    if (!this.isOpen || askedAt <= this.openAt || this.tripping !== undefined) return false;
+    if (askedAt <= this.openAt || this.tripping !== undefined) return false;
+    this.reportClosed();
+    if (!this.isOpen) return false;
     this.isOpen = false;
     return true;
   }
@@ -85,6 +91,7 @@ export class Breaker {
   trip(error: string, cause: TripCause): Promise<number> {
     if (this.tripping !== undefined && !cause.isProbe) return this.tripping;
     this.trips += 1;
+    this.reportOpened(cause.cause ?? new Error(error));
     this.tripping = this.open(error, cause).finally(() => {
       this.tripping = undefined;
     });
@@ -118,7 +125,8 @@ export class Breaker {
    * This process could not connect. Others may be connected, so it waits alone: were it to trip the breaker of all, again
    * and again, none of them would ever come to the end of the pause.
    */
-  noteUnconnected(error: string): void {
+  noteUnconnected(error: string, cause?: unknown): void {
+    this.reportOpened(cause);
     const { pauseBaseMs, pauseCapMs } = this.destination;
     const pauseMs = Math.min(pauseCapMs, pauseBaseMs * 2 ** Math.min(this.failedConnects, 40)) * this.jitter();
     this.failedConnects += 1;
@@ -134,12 +142,23 @@ export class Breaker {
     this.askAgainAt = 0;
     this.reachedAt = monotonicMs();
     this.log.reachable();
+    this.reportClosed();
   }
 
   /** A probe found nothing to try. */
   async giveProbeBack(): Promise<void> {
     await this.written(undefined, () => this.store.giveProbeBack(this.destination.name));
     this.noteResume(LONGEST_WAIT_MS);
+  }
+
+  private reportOpened(error: unknown): void {
+    if (!this.isReportedOpen) this.hooks.onCircuitOpened?.({ destination: this.destination.name, error });
+    this.isReportedOpen = true;
+  }
+
+  private reportClosed(): void {
+    if (this.isReportedOpen) this.hooks.onCircuitClosed?.({ destination: this.destination.name });
+    this.isReportedOpen = false;
   }
 
   private jitter(): number {

@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../config/index.js';
+import type { OutboxHooks, ResolvedDestination } from '../config/index.js';
 import type { OnDead } from '../event/index.js';
 import type { Random } from '../runtime/index.js';
 import type { DispatchStore } from '../store/queue/index.js';
@@ -14,6 +14,7 @@ export interface DispatchParts {
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;
+  readonly hooks?: OutboxHooks;
   readonly random: Random;
   /** Written into `lease_owner`. */
   readonly owner: string;

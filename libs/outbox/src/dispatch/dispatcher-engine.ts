@@ -3,7 +3,7 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { describeError } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { logLine, systemRandom } from '../runtime/index.js';
+import { detachHooks, logLine, systemRandom } from '../runtime/index.js';
 import { DispatcherPool, type OutboxNames } from '../store/db/index.js';
 import { PostgresBreakerStore, PostgresDestinationStore } from '../store/destinations/index.js';
 import { PostgresDeliveryStore } from '../store/queue/index.js';
@@ -47,10 +47,11 @@ export class DispatcherEngine {
     const progress = new PostgresDestinationStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
+    const hooks = detachHooks(options.hooks ?? {}, (line) => logger.warn(line));
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
-      const breaker = new Breaker(destination, breakers, log, systemRandom);
+      const breaker = new Breaker(destination, breakers, log, systemRandom, hooks);
       const owner = options.dispatcher.instanceName;
       const meter = new ProgressMeter(progress, destination.name);
       this.meters.push(meter);
@@ -60,6 +61,7 @@ export class DispatcherEngine {
         breaker,
         log,
         telemetry: telemetry.ofDestination(destination.name),
+        hooks,
         owner,
         onDead,
         random: systemRandom,

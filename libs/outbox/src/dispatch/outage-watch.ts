@@ -1,6 +1,6 @@
 import { monotonicMs } from '../runtime/index.js';
 import type { Claim, Refund } from '../store/queue/index.js';
-import { FailureStreak } from '../transports/index.js';
+import { FailureStreak, type Retry, type Unreachable } from '../transports/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { attemptsSpent, type Published } from './settle-outcomes.js';
 
@@ -27,13 +27,13 @@ export class OutageWatch {
     const hasSuccess = results.some(({ outcome }) => outcome.kind === 'delivered');
     if (hasSuccess) this.succeeded();
     const excused: Published[] = [];
-    let unreachable: string | undefined;
-    let inferred: string | undefined;
+    let unreachable: Unreachable | undefined;
+    let inferred: Retry | undefined;
     let refund: Refund | undefined;
     for (const result of results) {
       const { outcome, delivery } = result;
       if (outcome.kind === 'unreachable') {
-        unreachable ??= outcome.error;
+        unreachable ??= outcome;
         excused.push(result);
       }
       if (outcome.kind !== 'retry' || !outcome.mayBeOutage) continue;
@@ -45,14 +45,18 @@ export class OutageWatch {
         this.undecided = { id: delivery.id, token: claim.token, attempts: (this.undecided?.attempts ?? 0) + 1 };
       }
       const opens = blame === 'receiver' && this.streak.isOutage && monotonicMs() >= this.trustedUntil;
-      if (opens || claim.isProbe) inferred = outcome.error;
+      if (opens || claim.isProbe) inferred = outcome;
     }
     let pauseMs = destination.pauseBaseMs * (1 - random() / 2);
-    const error = unreachable ?? inferred;
-    if (error !== undefined) {
+    const failure = unreachable ?? inferred;
+    if (failure !== undefined) {
       this.isInferred = unreachable === undefined;
       if (claim.isProbe) this.probes += 1;
-      pauseMs = await breaker.trip(error, { isProbe: claim.isProbe, isInferred: this.isInferred });
+      pauseMs = await breaker.trip(failure.error, {
+        cause: failure.cause,
+        isProbe: claim.isProbe,
+        isInferred: this.isInferred,
+      });
     } else if (claim.isProbe && results.every(({ outcome }) => outcome.kind === 'held')) {
       await breaker.giveProbeBack();
     } else if (claim.isProbe || (hasSuccess && this.isInferred)) {

@@ -43,7 +43,8 @@ export async function callTransport(
   if (signal.aborted) onAbort();
   try {
     const answer = await Promise.race([publish(transport, events, call.signal), givenUp]);
-    const answers = typeof answer === 'string' ? sameForAll(events, interrupted(call.signal), false) : answer;
+    const answers = typeof answer === 'string' ? sameForAll(events, { kind: 'retry', error: answer }, false) : answer;
+    if (call.signal.aborted && !signal.aborted) return answers.map(timedOut);
     return signal.aborted && !(signal.reason instanceof LeaseLost) ? answers.map(withoutAttempt) : answers;
   } finally {
     clearTimeout(timer);
@@ -64,13 +65,16 @@ async function publish(
     return sameForAll(events, { kind: 'retry', error }, true);
   } catch (error) {
     // An interrupted call may well reject; that says nothing about the event, and nothing new about the transport.
-    if (signal.aborted) return sameForAll(events, interrupted(signal), false);
-    return sameForAll(events, { kind: 'retry', error: describeError(error) }, true);
+    if (signal.aborted) return sameForAll(events, { kind: 'retry', error: describeReason(signal.reason) }, false);
+    return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
   }
 }
 
-function interrupted({ reason }: AbortSignal): PublishOutcome {
-  return { kind: 'retry', error: describeReason(reason), mayBeOutage: reason?.name === 'TimeoutError' };
+function timedOut(answer: CallOutcome): CallOutcome {
+  const { outcome } = answer;
+  return outcome.kind === 'retry'
+    ? { ...answer, outcome: { mayBeOutage: true, ...outcome, cause: outcome.cause } }
+    : answer;
 }
 
 /** That this process ends is no failure of the event. (After a lost lease the attempt counts: it may have cost the lease.) */

@@ -1,11 +1,11 @@
 import type { Claim, ClaimOutcomes } from '../store/queue/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
-import type { Published } from './settle-outcomes.js';
+import { deliveryReport, failureReport, type Published } from './settle-outcomes.js';
 
 /** Logs and counts outcomes after their write. */
 export function reportOutcomes(
-  { log, telemetry, onDelivered }: DispatchParts,
+  { hooks, log, telemetry, onDelivered }: DispatchParts,
   { claim, outcomes: { delivered, rescheduled, dead, released } }: ClaimOutcomes,
   results: readonly Published[],
   leaseLost: number,
@@ -14,7 +14,8 @@ export function reportOutcomes(
   const deadErrors = new Map(dead.map(({ id, error }) => [id, error]));
   let duplicates = 0;
   let unclassified = 0;
-  for (const { delivery, outcome, isUnclassified, pauseMs } of results) {
+  for (const result of results) {
+    const { delivery, outcome, isUnclassified, pauseMs } = result;
     const eventId = delivery.envelope?.id;
     const deadError = deadErrors.get(delivery.id);
     if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError);
@@ -23,6 +24,11 @@ export function reportOutcomes(
     if (outcome.kind === 'delivered' && outcome.duplicate === true) {
       duplicates += 1;
       log.duplicate(eventId);
+    }
+    if (leaseLost < results.length) {
+      if (deadError !== undefined) hooks?.onDeadLettered?.(failureReport(claim.destination, result, deadError));
+      else if (outcome.kind === 'delivered') hooks?.onDelivered?.(deliveryReport(claim.destination, delivery));
+      else if ('error' in outcome) hooks?.onFailed?.(failureReport(claim.destination, result, outcome.error));
     }
     if (isUnclassified) {
       unclassified += 1;
@@ -50,11 +56,13 @@ export function reportOutcomes(
 
 /** Logs and counts the dead letters that a claim made, refunds their followers and applies `onDead: 'skip'`. */
 export async function reportReaped(
-  { log, telemetry, onDead, store }: DispatchParts,
+  { hooks, log, telemetry, onDead, store }: DispatchParts,
   { destination, reaped }: Claim,
 ): Promise<DispatchSummary> {
   for (const { eventId, attempts } of reaped) {
-    log.dead(eventId, attempts, 'the lease of the last attempt ended without an outcome');
+    const error = new Error('the lease of the last attempt ended without an outcome');
+    log.dead(eventId, attempts, error.message);
+    hooks?.onDeadLettered?.({ destination, eventId, envelope: undefined, attempt: attempts, error });
   }
   telemetry.attempted('dead', reaped.length);
   const keys = reaped.flatMap(({ orderingKey }) => orderingKey ?? []);

@@ -1,9 +1,11 @@
-import type { ResolvedDestination } from '../config/index.js';
-import { storableText } from '../errors/index.js';
+import type { DeliveryReport, FailureReport, ResolvedDestination } from '../config/index.js';
+import { describeError, storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { fullJitterMs, type Random } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { CallOutcome } from './publish-call.js';
+
+const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 
 /** A delivery with its outcome. */
 export interface Published extends CallOutcome {
@@ -15,6 +17,15 @@ export interface Published extends CallOutcome {
 /** The attempts that count towards `maxAttempts`, including the current one. */
 export function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
   return attempts - expiries;
+}
+
+export function deliveryReport(destination: string, delivery: ClaimedDelivery): DeliveryReport {
+  const { envelope, eventId = '' } = delivery;
+  return { destination, eventId: envelope?.id ?? eventId, envelope, attempt: attemptsSpent(delivery) };
+}
+
+export function failureReport(destination: string, { delivery, outcome }: Published, text: string): FailureReport {
+  return { ...deliveryReport(destination, delivery), error: ('cause' in outcome && outcome.cause) || new Error(text) };
 }
 
 /** What the decision needs to know beside the outcome. */
@@ -38,9 +49,10 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
     rescheduled.push({ id: delivery.id, delayMs, refundAttempt, error: storableText(error) });
   };
 
-  for (const { delivery, outcome, pauseMs } of results) {
+  for (const result of results) {
+    const { delivery, outcome, pauseMs } = result;
     const attempts = attemptsSpent(delivery);
-    const { maxAttempts, maxDeferAgeMs, retryBaseMs, retryCapMs } = rules.destination;
+    const { maxAttempts, maxDeferAgeMs, retryBaseMs } = rules.destination;
     switch (outcome.kind) {
       case 'delivered':
         delivered.push(delivery.id);
@@ -48,7 +60,10 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
       case 'retry':
         if (pauseMs !== undefined) reschedule(delivery, pauseMs, true, `destination unreachable: ${outcome.error}`);
         else if (attempts >= maxAttempts) bury(delivery, `retries exhausted after ${attempts}: ${outcome.error}`);
-        else reschedule(delivery, fullJitterMs(attempts, retryBaseMs, retryCapMs, rules.random), false, outcome.error);
+        else {
+          const { delayMs, error } = backOff(result, outcome.error, rules);
+          reschedule(delivery, delayMs, false, error);
+        }
         break;
       case 'defer':
         if (delivery.ageMs >= maxDeferAgeMs)
@@ -81,4 +96,23 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
  */
 function boundedDelay(delayMs: number, fallbackMs: number, maxMs: number): number {
   return delayMs > 0 ? Math.min(delayMs, maxMs) : fallbackMs;
+}
+
+/** An unusable `backoff` function gets the default delay, and its problem is stored with the error. */
+function backOff(
+  result: Published,
+  error: string,
+  { destination, random }: SettlementRules,
+): { delayMs: number; error: string } {
+  const { name, backoff, retryBaseMs, retryCapMs } = destination;
+  const delayMs = fullJitterMs(attemptsSpent(result.delivery), retryBaseMs, retryCapMs, random);
+  try {
+    const chosen = backoff?.(failureReport(name, result, error)) ?? delayMs;
+    if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) return { delayMs: chosen, error };
+    // An async function can also reject.
+    Promise.resolve(chosen).catch(() => undefined);
+    return { delayMs, error: `${error} ("backoff" must return a number from 0 to ${LONGEST_BACKOFF_MS}.)` };
+  } catch (thrown) {
+    return { delayMs, error: `${error} ("backoff" threw: ${describeError(thrown)})` };
+  }
 }

@@ -22,7 +22,7 @@ export class TransportConnection {
       // Somebody else who asked may have connected it during that look.
       if (!this.isConnected) await this.connect(draining);
     } catch (error) {
-      breaker.noteUnconnected(describeError(error));
+      breaker.noteUnconnected(describeError(error), error);
     }
     return this.isConnected;
   }

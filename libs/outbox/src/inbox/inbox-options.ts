@@ -81,6 +81,8 @@ export interface InboxModuleOptions {
   readonly databaseTimeoutMs?: number;
   /** Wraps every handler inside its transaction, to restore context such as the tenant from the event's headers. */
   readonly aroundHandler?: AroundHandler;
+  /** An observer of parked messages. */
+  readonly hooks?: InboxHooks;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
 }
@@ -91,4 +93,15 @@ export interface InboxModuleExtras {
   readonly isGlobal?: boolean;
   /** Token of the DataSource, as `getDataSourceToken(name)` of `@nestjs/typeorm` gives it; default the default one. */
   readonly dataSource?: InjectionToken;
+}
+
+/** Observers of the inbox. They are not awaited, and what they throw is only logged. */
+export interface InboxHooks {
+  /** A broker message was parked. `error` is what the handler or the guard threw. */
+  readonly onParked?: (report: {
+    readonly consumer: string;
+    readonly messageId: string;
+    readonly eventType: string | undefined;
+    readonly error: unknown;
+  }) => unknown;
 }

@@ -19,7 +19,7 @@ export { ListenerExplorer } from './in-process/listener-explorer.js';
 export { OnOutboxEvent } from './in-process/on-outbox-event.decorator.js';
 export { InboxBacklogService } from './inbox-backlog.service.js';
 export { type InboxHealth, InboxHealthService } from './inbox-health.service.js';
-export type { InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
+export type { InboxHooks, InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
 export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './parameter.decorators.js';
 export { FailedMessages } from './parking/failed-messages.js';
 export { HandlerCaller } from './parking/handler-caller.js';

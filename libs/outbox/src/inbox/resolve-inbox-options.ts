@@ -1,4 +1,10 @@
-import { type MigrateMode, optionalFunction, resolveDatabaseTimeout, wholeNumber } from '../config/index.js';
+import {
+  type MigrateMode,
+  optionalFunction,
+  resolveDatabaseTimeout,
+  resolveHooks,
+  wholeNumber,
+} from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../store/migrations/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
@@ -29,6 +35,7 @@ export interface ResolvedInboxOptions {
   readonly listenerConcurrency: number | undefined;
   readonly isolation: IsolationLevel | undefined;
   readonly databaseTimeoutMs: number | undefined;
+  readonly hooks?: InboxModuleOptions['hooks'];
   readonly aroundHandler?: InboxModuleOptions['aroundHandler'];
   readonly currentManager: CurrentManager | undefined;
 }
@@ -74,6 +81,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     ...resolveListeners(options),
     isolation: options.isolation,
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
+    hooks: resolveHooks(options.hooks, ['onParked']),
     aroundHandler: optionalFunction('aroundHandler', options.aroundHandler),
     currentManager: options.currentManager,
   };

@@ -1,6 +1,7 @@
 export { monotonicMs, wallClockMs } from './clock.js';
 export { rememberContext } from './detached.js';
 export { fullJitterMs } from './full-jitter.js';
+export { detachHooks } from './hooks.js';
 export { logLine } from './log-line.js';
 export { type Random, systemRandom } from './random.js';
 export { Recurrence } from './recurrence.js';

@@ -1,7 +1,7 @@
 import { describeError } from '../errors/index.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';
-import { type Dead, held, type PublishOutcome } from './publish-outcome.js';
+import { type Dead, held, type PublishOutcome, withCause } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 
 /** An event, written as its destination takes it. */
@@ -44,7 +44,10 @@ function tryEncoding<M>(
     const message = encode(event);
     return isDead(message) ? message : { event, message };
   } catch (error) {
-    return { kind: 'retry', error: `a function in the transport's options threw: ${describeError(error)}` };
+    return withCause(
+      { kind: 'retry', error: `a function in the transport's options threw: ${describeError(error)}` },
+      error,
+    );
   }
 }
 

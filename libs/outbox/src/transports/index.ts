@@ -9,5 +9,6 @@ export {
   type PublishOutcome,
   type Retry,
   type Unreachable,
+  withCause,
 } from './publish-outcome.js';
 export type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from './transport.js';

@@ -1,6 +1,6 @@
 import { describeError } from '../errors/index.js';
 import { waitFor } from '../runtime/index.js';
-import { held, type PublishOutcome } from './publish-outcome.js';
+import { held, type PublishOutcome, withCause } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 import { untilAborted } from './until-aborted.js';
 import { withDeadline } from './with-deadline.js';
@@ -68,7 +68,8 @@ export class Link<T> {
     );
     const answer = await untilAborted(attempt, signal, () => ({ error: signal.reason as unknown }));
     if (signal.aborted && !isTimeout(signal.reason)) return batch.map(() => held);
-    if ('error' in answer) return batch.map(() => ({ kind: 'unreachable', error: describeError(answer.error) }));
+    if ('error' in answer)
+      return batch.map(() => withCause({ kind: 'unreachable', error: describeError(answer.error) }, answer.error));
     return signal.aborted ? batch.map(() => held) : publish(answer.opened);
   }
 

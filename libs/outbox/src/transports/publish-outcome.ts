@@ -9,6 +9,8 @@ export interface Delivered {
 export interface Retry {
   readonly kind: 'retry';
   readonly error: string;
+  /** The original error, for hooks. It is never stored or logged. */
+  readonly cause?: unknown;
   /**
    * Set it for a failure that an outage could also cause, such as a timeout or a 502. When different events fail this way
    * in a row, their attempts are refunded and the circuit breaker opens.
@@ -27,12 +29,16 @@ export interface Defer {
 export interface Dead {
   readonly kind: 'dead';
   readonly error: string;
+  /** The original error, for hooks. It is never stored or logged. */
+  readonly cause?: unknown;
 }
 
 /** The destination as a whole cannot be reached. Costs no attempt and has no age limit; pauses the destination. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   readonly error: string;
+  /** The original error, for hooks. It is never stored or logged. */
+  readonly cause?: unknown;
 }
 
 /** Not tried, because an earlier event of the same aggregate was not delivered, or time ran out. Costs no attempt. */
@@ -45,3 +51,8 @@ export type PublishOutcome = Delivered | Retry | Defer | Dead | Unreachable | He
 
 export const delivered: Delivered = { kind: 'delivered' };
 export const held: Held = { kind: 'held' };
+
+/** Adds the original error. Like that of an Error it is not enumerable, because a client's error can contain secrets. */
+export function withCause<const Outcome extends PublishOutcome>(outcome: Outcome, cause: unknown): Outcome {
+  return Object.defineProperty({ ...outcome }, 'cause', { value: cause, enumerable: false });
+}

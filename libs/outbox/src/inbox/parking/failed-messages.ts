@@ -7,11 +7,12 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../errors/index.js';
-import { fullJitterMs, logLine, type Random } from '../../runtime/index.js';
+import { detachHooks, fullJitterMs, logLine, type Random } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { canBeHeld } from '../broker/amqp-message.js';
 import type { ConsumerHealth } from '../broker/consumer-health.js';
+import type { InboxHooks } from '../inbox-options.js';
 import type { HandlerCall } from '../pipeline/inbound-protocol.js';
 import type { Refusal } from '../pipeline/refusal.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
@@ -44,14 +45,17 @@ export interface RedeliveryLimits {
  */
 export class FailedMessages {
   private readonly logger = new Logger('Inbox');
+  private readonly hooks: InboxHooks;
 
   constructor(
     private readonly store: FailedMessageStore,
-    private readonly limits: RedeliveryLimits,
+    private readonly limits: RedeliveryLimits & { readonly hooks?: InboxHooks },
     private readonly random: Random,
     private readonly telemetry: InboxTelemetry,
     private readonly health: ConsumerHealth,
-  ) {}
+  ) {
+    this.hooks = detachHooks(limits.hooks ?? {}, (line) => this.logger.warn(line));
+  }
 
   /**
    * @param redelivers false where nobody would deliver the message again; then it is parked whatever the reason.
@@ -72,6 +76,7 @@ export class FailedMessages {
       this.health.databaseResponded(failure.consumer);
       this.telemetry.parked(failure.consumer);
       this.logger.error(logLine('message parked', { ...fieldsOf(failure), source: message.source }));
+      this.hooks.onParked?.({ ...failure, error: refusal.error });
       return { kind: 'parked' };
     } catch (error) {
       const fields = { ...fieldsOf(failure), source: message.source, reason: failure.error };

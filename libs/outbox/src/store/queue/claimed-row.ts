@@ -63,6 +63,7 @@ export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     payloadBytes: Number(text(row, 'payloadBytes')),
     expiries: Number(text(row, 'expiries')),
     isIsolated: row[CLAIM_COLUMNS.isIsolated] === 't',
+    ...(envelope === undefined && { eventId: text(row, 'eventId') }),
     envelope,
     problem,
   };

@@ -29,6 +29,8 @@ export interface ClaimedDelivery {
   readonly orderingKey: string | undefined;
   /** Milliseconds since the delivery was written, by the database's clock. */
   readonly ageMs: number;
+  /** Set if the envelope is not. */
+  readonly eventId?: string | undefined;
   /** The size of the payload. */
   readonly payloadBytes?: number;
   /** Leases in a row that expired before this claim. Writing an outcome refunds their attempts. */

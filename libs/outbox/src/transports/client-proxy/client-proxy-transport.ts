@@ -4,7 +4,7 @@ import { isDead, toCloudEventJson } from '../cloud-event-message.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
 import { rejectInvalidTopic } from '../kafka/kafka-topic.js';
 import { Link } from '../link.js';
-import { delivered, type PublishOutcome } from '../publish-outcome.js';
+import { delivered, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
@@ -102,12 +102,15 @@ export class ClientProxyTransport implements Transport {
       return delivered;
     } catch (error) {
       const { code, delayMs } = Object(error);
-      if (code === 'NON_RETRYABLE') return { kind: 'dead', error: describeError(error) };
+      if (code === 'NON_RETRYABLE') return withCause({ kind: 'dead', error: describeError(error) }, error);
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
       if (isKafka && this.#method === 'emit') return kafkaFailure(error);
-      return { kind: 'retry', error: `the client did not hand the event over: ${describeError(error)}` };
+      return withCause(
+        { kind: 'retry', error: `the client did not hand the event over: ${describeError(error)}` },
+        error,
+      );
     }
   }
 }

@@ -1,5 +1,5 @@
 import { describeError } from '../../errors/index.js';
-import { held, type PublishOutcome } from '../publish-outcome.js';
+import { held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { Ending, ExchangeResult } from './exchange.js';
 import { deferral } from './host-breakers.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
@@ -14,6 +14,11 @@ type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs' |
  * @param origin Scheme, host and port: all of the URL that a text may show, because paths and queries carry tokens.
  */
 export function exchangeOutcome(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
+  const outcome = classify(result, origin, options);
+  return result.ending.kind === 'failed' ? withCause(outcome, result.ending.error) : outcome;
+}
+
+function classify(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
   const { head, ending } = result;
   if (!result.wasSent) return unsentOutcome(ending, origin, options);
   if (head === undefined) {

@@ -1,6 +1,7 @@
 import { monotonicMs, systemRandom } from '../../runtime/index.js';
 import { FailureStreak } from '../failure-streak.js';
 import type { PublishOutcome } from '../publish-outcome.js';
+import { withCause } from '../publish-outcome.js';
 
 /** The pause between probes of a failing host, and the silence after which a host counts as stalled. */
 const INTERVAL_MS = 1000;
@@ -55,7 +56,7 @@ export class HostBreakers {
     }
     if (outcome.kind !== 'retry' || !outcome.mayBeOutage) return outcome;
     const blame = host.streak.failed(eventId);
-    if (blame !== 'receiver') return { ...outcome, mayBeOutage: false };
+    if (blame !== 'receiver') return withCause({ ...outcome, mayBeOutage: false }, outcome.cause);
     if (host.streak.isOutage && monotonicMs() >= host.trustedUntil) host.outage = outcome.error;
     return deferral(outcome.error, host.streak.isOutage ? this.delayMs : INTERVAL_MS);
   }

@@ -7,7 +7,7 @@ import {
   RetryLaterError,
 } from '../../errors/index.js';
 import { EVENT_HANDLERS, type EventEnvelope, type EventHandlers, type ReceivedEvent } from '../../event/index.js';
-import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
+import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transport.js';
 import { unanswered } from '../unanswered.js';
@@ -84,7 +84,7 @@ export class InProcessTransport implements Transport {
       });
       return outcome === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
     } catch (error) {
-      return failureOf(error);
+      return withCause(failureOf(error), error);
     }
   }
 }

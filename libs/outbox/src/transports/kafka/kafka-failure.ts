@@ -1,5 +1,6 @@
 import { describeError } from '../../errors/index.js';
 import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
+import { withCause } from '../publish-outcome.js';
 
 /** Names and numbers from "Error Codes" in the Kafka protocol guide. Clients agree on the numbers only. */
 type ErrorCodes = Readonly<Record<string, number>>;
@@ -52,6 +53,10 @@ export type KafkaFailure = Dead | Retry | Unreachable;
 
 /** What an error of the producer means for the events that it was given. */
 export function kafkaFailure(error: unknown): KafkaFailure {
+  return withCause(classify(error), error);
+}
+
+function classify(error: unknown): KafkaFailure {
   const causes = causesOf(error);
   const text = describeError(causes.at(-1) ?? error);
   if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka refused: ${text}` };
@@ -60,7 +65,7 @@ export function kafkaFailure(error: unknown): KafkaFailure {
     hasCode(error, CLUSTER_ERRORS) ||
     causes.some(({ code, name }) => NO_CONNECTION.has(code) || NO_CONNECTION.has(name));
   if (isUnreachable) return { kind: 'unreachable', error: `Kafka cannot be reached: ${text}` };
-  return { kind: 'retry', error: `Kafka did not acknowledge: ${text}` };
+  return { kind: 'retry', error: `Kafka did not acknowledge: ${text}`, mayBeOutage: !isAboutTopic(error) };
 }
 
 /** Whether the events of other topics may be sent without those that the error is about. */

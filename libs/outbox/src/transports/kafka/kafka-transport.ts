@@ -2,7 +2,7 @@ import { describeError } from '../../errors/index.js';
 import { encodeBatch } from '../encode-batch.js';
 import { Link } from '../link.js';
 import { orderedKey } from '../ordered-key.js';
-import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
+import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
@@ -89,7 +89,7 @@ export class KafkaTransport implements Transport {
     try {
       session = await this.#link.get();
     } catch (error) {
-      return { kind: 'unreachable', error: `Kafka cannot be reached: ${describeError(error)}` };
+      return withCause({ kind: 'unreachable', error: `Kafka cannot be reached: ${describeError(error)}` }, error);
     }
     if (signal.aborted) return [request];
     try {

@@ -2,6 +2,7 @@ import { JetStreamApiError } from '@nats-io/jetstream';
 import { errors } from '@nats-io/transport-node';
 import { describeError } from '../../errors/index.js';
 import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
+import { withCause } from '../publish-outcome.js';
 
 /** JetStream error codes: the message, or its headers, exceed the limit. */
 const TOO_LARGE = new Set([10054, 10097]);
@@ -12,6 +13,10 @@ const OUTAGE_STATUSES = new Set([429, 503]);
 
 /** What an error of a publish means for its event. */
 export function natsFailure(error: unknown, subject: string): Dead | Retry | Unreachable {
+  return withCause(classify(error, subject), error);
+}
+
+function classify(error: unknown, subject: string): Dead | Retry | Unreachable {
   const text = describeError(error);
   if (error instanceof JetStreamApiError && TOO_LARGE.has(error.code)) {
     return { kind: 'dead', error: `the stream refused: ${text}` };
@@ -31,9 +36,14 @@ export function natsFailure(error: unknown, subject: string): Dead | Retry | Unr
     return {
       kind: 'retry',
       error: `no stream takes the subject "${subject}", or JetStream is off. Make a stream for it: ${text}`,
+      mayBeOutage: true,
     };
   }
-  return { kind: 'retry', error: `the stream did not acknowledge: ${text}` };
+  return {
+    kind: 'retry',
+    error: `the stream did not acknowledge: ${text}`,
+    mayBeOutage: !(error instanceof JetStreamApiError),
+  };
 }
 
 /** The operation that the user has no permission for, if that is the cause of the error. */

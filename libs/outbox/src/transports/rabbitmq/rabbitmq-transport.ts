@@ -2,7 +2,7 @@ import { describeError } from '../../errors/index.js';
 import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
 import { encodeBatch, isSilent } from '../encode-batch.js';
 import { Link } from '../link.js';
-import { type Dead, delivered, type PublishOutcome, type Unreachable } from '../publish-outcome.js';
+import { type Dead, delivered, type PublishOutcome, type Unreachable, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
@@ -121,17 +121,21 @@ export class RabbitmqTransport implements Transport {
           error: `no queue of exchange "${exchange}" takes routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
         };
       case 'forbidden':
-        return { kind: 'unreachable', error: describeError(confirmation.error) };
+        return withCause({ kind: 'unreachable', error: describeError(confirmation.error) }, confirmation.error);
       case 'refused':
         return {
           kind: 'unreachable',
           error: `RabbitMQ refused the message: a queue behind "${exchange}" is full, or failed.`,
         };
       case 'unknown':
-        return {
-          kind: 'retry',
-          error: `RabbitMQ may have the event, but did not confirm it: ${describeError(confirmation.error)}`,
-        };
+        return withCause(
+          {
+            kind: 'retry',
+            error: `RabbitMQ may have the event, but did not confirm it: ${describeError(confirmation.error)}`,
+            mayBeOutage: true,
+          },
+          confirmation.error,
+        );
     }
   }
 }

@@ -1,6 +1,6 @@
 import { ReplyError } from 'ioredis';
 import { describeError } from '../../errors/index.js';
-import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
+import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { unanswered } from '../unanswered.js';
 
 // Redis has no structured errors, and 6.2 puts the script's position before the error code.
@@ -19,11 +19,19 @@ export function replyOutcome(reply: string | undefined): PublishOutcome {
 
 /** The whole call failed: Redis rejected the script, or the connection was lost. */
 export function errorOutcome(error: unknown): PublishOutcome {
+  return withCause(classify(error), error);
+}
+
+function classify(error: unknown): PublishOutcome {
   const text = error instanceof Error ? error.message : '';
   if (error instanceof ReplyError) return rejection(text);
   // A plain Error, with which ioredis reports that no node serves the slot.
   if (text.startsWith('Too many Cluster redirections')) return { kind: 'unreachable', error: text };
-  return { kind: 'retry', error: `Redis may have the event, but did not answer: ${describeError(error)}` };
+  return {
+    kind: 'retry',
+    error: `Redis may have the event, but did not answer: ${describeError(error)}`,
+    mayBeOutage: true,
+  };
 }
 
 export function needsNewConnection(outcome: PublishOutcome): boolean {

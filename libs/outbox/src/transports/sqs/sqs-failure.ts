@@ -1,6 +1,7 @@
 import type { BatchResultErrorEntry } from '@aws-sdk/client-sqs';
 import { describeError } from '../../errors/index.js';
 import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
+import { withCause } from '../publish-outcome.js';
 
 /** About the queue or the account as a whole. Some servers put the name of the service before it. */
 const QUEUE_REFUSES =
@@ -20,6 +21,10 @@ const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTU
 
 /** What an error of a whole request means for its events. */
 export function sqsFailure(error: unknown): Dead | Retry | Unreachable {
+  return withCause(classify(error), error);
+}
+
+function classify(error: unknown): Dead | Retry | Unreachable {
   const { name, code } = (typeof error === 'object' && error !== null ? error : {}) as {
     name?: unknown;
     code?: unknown;
@@ -28,7 +33,11 @@ export function sqsFailure(error: unknown): Dead | Retry | Unreachable {
   if (isOutage(String(name))) return { kind: 'unreachable', error: `SQS refuses the queue: ${text}` };
   if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS refused the message: ${text}` };
   if (NO_CONNECTION.has(String(code))) return { kind: 'unreachable', error: `SQS cannot be reached: ${text}` };
-  return { kind: 'retry', error: `SQS did not answer for the event: ${text}` };
+  return {
+    kind: 'retry',
+    error: `SQS did not answer for the event: ${text}`,
+    mayBeOutage: !INVALID_VALUE.test(String(name)),
+  };
 }
 
 /** Whether messages of the rejected request may be accepted when they are sent individually. */

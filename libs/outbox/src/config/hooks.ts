@@ -1,0 +1,60 @@
+import { ConfigurationError } from '../errors/index.js';
+import type { EventEnvelope } from '../event/index.js';
+import { optionalFunction } from './function-option.js';
+
+/** One attempt to deliver an event to a destination. */
+export interface DeliveryReport {
+  /** The name of the destination. */
+  readonly destination: string;
+  /** The id of the event. */
+  readonly eventId: string;
+  /** Undefined if the event could not be read, or if it stopped the process that published it. */
+  readonly envelope: EventEnvelope | undefined;
+  /** The number of the attempt, from 1. */
+  readonly attempt: number;
+}
+
+/** A failed attempt. */
+export interface FailureReport extends DeliveryReport {
+  /** What the listener, client or transport threw. If nothing was thrown, an Error that describes the failure. */
+  readonly error: unknown;
+}
+
+/** Observers of delivery. They are not awaited, and what they throw is only logged. */
+export interface OutboxHooks {
+  /** The destination acknowledged the event. */
+  readonly onDelivered?: (report: DeliveryReport) => unknown;
+  /** An attempt failed, and the event will be retried. Deferrals are not reported. */
+  readonly onFailed?: (report: FailureReport) => unknown;
+  /** The event became a dead letter. */
+  readonly onDeadLettered?: (report: FailureReport) => unknown;
+  /** This process found the destination down. */
+  readonly onCircuitOpened?: (report: { readonly destination: string; readonly error: unknown }) => unknown;
+  /** The destination that this process reported as down is available again. */
+  readonly onCircuitClosed?: (report: { readonly destination: string }) => unknown;
+}
+
+/**
+ * Returns the hooks that are set, bound to their object, which can be a provider.
+ *
+ * @throws ConfigurationError for a hook that is not a function, or an unknown name in an object literal.
+ */
+export function resolveHooks<Hooks extends object>(
+  hooks: Hooks | undefined,
+  names: readonly (keyof Hooks & string)[],
+): Partial<Hooks> {
+  if (hooks === undefined) return {};
+  const isObject = typeof hooks === 'object' && hooks !== null && !Array.isArray(hooks);
+  const keys = isObject && Object.getPrototypeOf(hooks)?.constructor?.name === 'Object' ? Object.keys(hooks) : [];
+  const unknown = keys.find((key) => !names.some((name) => name === key));
+  if (!isObject || unknown !== undefined) {
+    const problem = isObject ? `"hooks.${unknown}" is unknown` : '"hooks" must be an object';
+    throw new ConfigurationError(`${problem}. The hooks of this module are: ${names.join(', ')}.`);
+  }
+  const resolved: Partial<Hooks> = {};
+  for (const name of names) {
+    const hook = optionalFunction(`hooks.${name}`, hooks[name]);
+    if (typeof hook === 'function') resolved[name] = hook.bind(hooks);
+  }
+  return resolved;
+}

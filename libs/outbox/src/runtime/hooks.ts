@@ -1,0 +1,36 @@
+import { describeError } from '../errors/index.js';
+import { monotonicMs } from './clock.js';
+import { logLine } from './log-line.js';
+
+/** Calls of a hook are dropped while this many of them are unfinished, which bounds the memory that a hung hook holds. */
+const MOST_UNFINISHED = 10_000;
+const WARN_EVERY_MS = 60_000;
+
+/** Wraps each hook so that it runs later, is not awaited and cannot throw. */
+export function detachHooks<Hooks extends object>(hooks: Hooks, warn: (line: string) => void): Hooks {
+  const entries = Object.entries(hooks).map(([name, hook]) => [name, detach(name, hook, warn)]);
+  return Object.fromEntries(entries);
+}
+
+function detach(name: string, hook: (info: unknown) => unknown, warn: (line: string) => void): (info: unknown) => void {
+  let unfinished = 0;
+  let warnedAt = Number.NEGATIVE_INFINITY;
+  const complain = (error: string): void => {
+    if (monotonicMs() - warnedAt < WARN_EVERY_MS) return;
+    warnedAt = monotonicMs();
+    warn(logLine('hook failed', { hook: name, error }));
+  };
+  return (info) => {
+    if (unfinished >= MOST_UNFINISHED)
+      return complain(`${unfinished} calls are unfinished, so further calls are dropped`);
+    unfinished += 1;
+    setImmediate(async () => {
+      try {
+        await hook(info);
+      } catch (error) {
+        complain(describeError(error));
+      }
+      unfinished -= 1;
+    });
+  };
+}
