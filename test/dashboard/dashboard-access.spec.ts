@@ -180,7 +180,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await ask('dead-letters/redrive', { ...change, ids: ['1'] })).toContain('"atMost" is missing');
     expect(await ask('dead-letters/discard', { ...change, atMost: 1, ids: ['1'] })).toContain('Nothing matches');
     expect(await ask('dead-letters/discard', { ...change, atMost: 1, typ: 'x' })).toContain('"typ" is not known');
-    expect(await ask('dead-letters/count', { ids: ['1; drop table'] })).toContain('list of 1 to');
+    expect(await ask('dead-letters/count', { ids: ['1; drop table'] })).toContain('not a valid id');
     expect(await ask('dead-letters/count', { createdAfter: 'yesterday' })).toContain('must be a time');
     expect(await ask('dead-letters/count', { type: { $gt: '' } })).toContain('must be text');
     expect(await ask('blocked-keys/release', { ...change, destination: 'shipping' })).toContain('is missing');

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Answer } from './answer.js';
-import { moment, wholeNumber } from './arguments.js';
+import { moment, strayCharacterWarnings, wholeNumber } from './arguments.js';
 import { toJson } from './print/json.js';
 import { type ConnectionOptions, Session } from './session.js';
 import type { Terminal } from './terminal.js';
@@ -46,6 +46,7 @@ export function addCommand<Options>(
     syntax,
     description,
     async (options, _terminal, args) => {
+      for (const warning of strayCharacterWarnings(options)) terminal.say(warning);
       const session = await Session.begin(options, terminal);
       try {
         return await work({ session, options, args, terminal });

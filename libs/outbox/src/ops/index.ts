@@ -24,6 +24,7 @@ export {
   type OutboxHealth,
   OutboxHealthService,
 } from './health.service.js';
+export { InvalidInput, parseCount, parseDuration, parseId, parseIds, parseTime } from './input/index.js';
 export { OperationLogService } from './operation-log.service.js';
 export {
   createOutboxOperations,

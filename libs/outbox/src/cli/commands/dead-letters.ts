@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { parseId, parseIds } from '../../ops/index.js';
 import type { DeadLetterFilter } from '../../store/dead-letters/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
@@ -54,7 +55,7 @@ async function list({ session, options }: Call<FilterOptions & { readonly limit:
 
 async function show({ session, options, args }: Call<{ readonly payload?: boolean }>): Promise<Answer> {
   const { deadLetters } = await session.outbox();
-  const [id = ''] = args;
+  const id = parseId(args[0] ?? '', 'row');
   const found = await deadLetters.show(id);
   if (found === undefined) throw new Failure(`there is no dead letter ${id}, or not any more.`);
   const { headers, payload, ...rest } = found;
@@ -115,6 +116,6 @@ function filterOf(options: FilterOptions, ids: readonly string[]): DeadLetterFil
     aggregateId,
     createdBefore,
     createdAfter,
-    ids: ids.length === 0 ? undefined : ids,
+    ids: ids.length === 0 ? undefined : parseIds(ids, 'row'),
   }) as DeadLetterFilter; // nothing in it is undefined
 }

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { outboxToken } from '../../config/index.js';
 import { describeError } from '../../errors/index.js';
 import { ParkedMessageService } from '../../inbox/index.js';
+import { parseIds } from '../../ops/index.js';
 import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
@@ -92,8 +93,6 @@ async function selected({ session, options, args }: Call<InboxChange>): Promise<
   readonly count: number;
   readonly failed: Awaited<ReturnType<typeof session.inbox>>['failed'];
 }> {
-  const wrong = args.find((id) => !/^\d{1,19}$/.test(id));
-  if (wrong !== undefined) throw new UsageError(`${JSON.stringify(wrong)} is no id of a parked message.`);
   const given = filterOf(options, args);
   requireSelection(given, options.all);
   const { failed } = await session.inbox();
@@ -113,7 +112,7 @@ async function started(app: () => Promise<INestApplicationContext>): Promise<INe
 }
 
 function filterOf({ consumer }: FilterOptions, ids: readonly string[]): ParkedMessageFilter {
-  return givenOf({ consumer, ids: ids.length === 0 ? undefined : ids });
+  return givenOf({ consumer, ids: ids.length === 0 ? undefined : parseIds(ids, 'row') });
 }
 
 function inWords(messages: readonly ParkedMessage[]): string {

@@ -1,3 +1,4 @@
+import { parseIds } from '../../ops/index.js';
 import type { ReplayFilter, ReplayPreview } from '../../store/replay/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
@@ -73,7 +74,7 @@ function filterOf(options: ReplayCommandOptions, eventIds: readonly string[]): R
     aggregateId,
     emittedBefore,
     emittedAfter,
-    eventIds: eventIds.length === 0 ? undefined : eventIds,
+    eventIds: eventIds.length === 0 ? undefined : parseIds(eventIds, 'event'),
   }) as ReplayFilter; // nothing in it is undefined
 }
 

@@ -1,4 +1,5 @@
 import { BadRequestException } from '@nestjs/common';
+import { InvalidInput, parseCount, parseIds, parseTime } from '../../input/index.js';
 
 const LONGEST_TEXT = 255;
 const MOST_IDS = 1000;
@@ -38,21 +39,19 @@ export class Fields {
   ids(name: string): readonly string[] | undefined {
     const value = this.values[name];
     if (value === undefined) return undefined;
-    if (!Array.isArray(value) || value.length === 0 || value.length > MOST_IDS || !value.every(isId)) {
+    const texts: readonly unknown[] = Array.isArray(value) ? value : [value];
+    const ids = texts.every((text) => typeof text === 'string') ? parseIds(texts, 'any') : [];
+    if (ids.length === 0 || ids.length > MOST_IDS) {
       throw new BadRequestException(`"${name}" must be a list of 1 to ${MOST_IDS} ids.`);
     }
-    return value;
+    return ids;
   }
 
   /** Also from a query, where a number is text. */
   wholeNumber(name: string, min: number, max: number): number | undefined {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
-    const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value;
-    if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < min || number > max) {
-      throw new BadRequestException(`"${name}" must be a whole number from ${min} to ${max}.`);
-    }
-    return number;
+    return parsed(name, () => parseCount(typeof value === 'string' ? value : JSON.stringify(value), min, max));
   }
 
   requiredNumber(name: string, min: number, max: number): number {
@@ -64,15 +63,14 @@ export class Fields {
   date(name: string): Date | undefined {
     const text = this.text(name);
     if (text === undefined) return undefined;
-    const date = new Date(text);
-    if (!/^\d{4}-\d\d-\d\dT/.test(text) || Number.isNaN(date.getTime())) {
-      throw new BadRequestException(`"${name}" must be a time such as 2030-01-31T12:00:00Z.`);
-    }
-    return date;
+    return parsed(name, () => parseTime(text));
   }
 }
 
-/** An id is a number of the database, or a UUID. */
-function isId(value: unknown): value is string {
-  return typeof value === 'string' && /^(\d{1,18}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})$/i.test(value);
+function parsed<Value>(name: string, parse: () => Value): Value {
+  try {
+    return parse();
+  } catch (error) {
+    throw error instanceof InvalidInput ? new BadRequestException(`"${name}" ${error.message}`) : error;
+  }
 }
