@@ -97,7 +97,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     await this.schedule.stop();
     await relay?.stop();
     await Promise.all([wakeUp?.leaveLoop(), this.scheduled?.stop(), engine?.stop()]);
-    if (engine !== undefined) wakeUp?.tellOthers();
+    if (engine !== undefined) await wakeUp?.tellOthers();
   }
 
   /** Requests that were being answered may have committed until now. */

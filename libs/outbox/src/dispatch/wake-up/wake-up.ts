@@ -65,8 +65,10 @@ export class WakeUp {
   }
 
   /** The loop has given back what it held: whoever else runs may take it. */
-  tellOthers(): void {
+  async tellOthers(): Promise<void> {
     for (const destination of this.parts.destinations) this.notifier?.notify(destination);
+    // TypeORM closes its pool next, and a closed pool never serves a request that is still queued.
+    await this.notifier?.stop();
   }
 
   /** Resolves when everything that was committed before is announced. */
