@@ -1,4 +1,6 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { vi } from 'vitest';
+import { gapMs } from '../../libs/outbox/src/dispatch/wake-up/gap.js';
 import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
 import type { StepResult } from '../../libs/outbox/src/store/db/sql-client.js';
 import { isDelivery } from '../../libs/outbox/src/store/queue/claimed-row.js';
@@ -19,7 +21,8 @@ export interface ClaimWatch {
 interface Sent {
   /** Of the claim; undefined when there was none among the steps. */
   readonly text: string | undefined;
-  readonly isFinalize: boolean;
+  /** Tokens of the claims that it finalizes. */
+  readonly finalizes: readonly unknown[];
   /** Deliveries claimed; undefined while PostgreSQL has not answered. */
   readonly found: number | undefined;
 }
@@ -35,7 +38,9 @@ export function watchClaims(): ClaimWatch {
       const results: readonly StepResult[] | undefined = answer?.type === 'fulfilled' ? answer.value : undefined;
       return {
         text: steps[claiming]?.statement.text,
-        isFinalize: steps.some(({ statement }) => /^outbox-(un)?delivered$/.test(statement.name)),
+        finalizes: steps
+          .filter(({ statement }) => /^outbox-(un)?delivered$/.test(statement.name))
+          .map(({ values }) => values[0]),
         found: answer?.type === 'rejected' ? 0 : results && (results[claiming]?.rows ?? []).filter(isDelivery).length,
       };
     });
@@ -51,10 +56,12 @@ export function watchClaims(): ClaimWatch {
         if (claims().length <= known) throw new Error(`no claim after ${known}`);
       }),
     quiet: () =>
-      eventually(() => {
+      eventually(async () => {
+        // Timers fire in order, so the poll that follows each wake-up has been sent after this one.
+        await wait(gapMs(Number.POSITIVE_INFINITY) + 1);
         const all = sent();
         const fruitful = claims().filter(({ found }) => found !== 0).length;
-        const finalized = all.filter(({ isFinalize }) => isFinalize).length;
+        const finalized = new Set(all.flatMap(({ finalizes }) => finalizes)).size;
         if (all.length === 0 || all.some(({ found }) => found === undefined) || fruitful !== finalized)
           throw new Error(`${claims().length} claims, ${fruitful} with deliveries, ${finalized} finalized`);
       }),

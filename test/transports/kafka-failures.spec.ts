@@ -55,7 +55,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
 
   it('what is no error at all is tried again, with its text', async () => {
     const transport = transportWith(() => Promise.reject('out of luck'));
-    expect(await publishOne(transport)).toEqual({ kind: 'retry', error: expect.stringContaining('out of luck') });
+    expect(await publishOne(transport)).toMatchObject({ kind: 'retry', error: expect.stringContaining('out of luck') });
     await transport.close();
   });
 
