@@ -133,7 +133,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
     await channel.deleteExchange(gone);
     const outcomes = await transport.publish([outgoingEvent(), outgoingEvent()], AbortSignal.timeout(10_000));
-    const unconfirmed = { kind: 'retry', error: expect.stringContaining('did not confirm') };
+    const unconfirmed = { kind: 'retry', error: expect.stringContaining('did not confirm'), mayBeOutage: true };
     expect(outcomes).toEqual([unconfirmed, unconfirmed]);
     expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable' });
     await transport.close();
