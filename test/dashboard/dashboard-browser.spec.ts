@@ -83,7 +83,15 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
         'that a destination lags',
         'shipping lags behind',
         'Lagging',
-        async () => change(`set ${old(90_000)}, attempts = 2, available_at = now() + interval '1 minute'`),
+        async () => change(`set ${old(400_000)}, attempts = 2, available_at = now() + interval '1 minute'`),
+      ],
+      [
+        'that every attempt fails, and why',
+        'Deliveries to shipping are failing',
+        'Last error: HTTP 500',
+        async () =>
+          change(`set attempts = 3, last_error = 'HTTP 500',
+            history = (select jsonb_agg(jsonb_build_object('at', now(), 'error', 'HTTP 500')) from generate_series(1, 3))`),
       ],
       [
         'that nobody takes the events',
@@ -122,13 +130,16 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await app.database.query("update outbox_destination set progressed_at = now() - interval '75 seconds'");
       await change('set status = 1, holds_key = true where id = (select min(id) from outbox_delivery)');
       const page = await open();
-      expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('Events flow');
+      expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('shipping needs attention');
       expect(await page.locator('#summary').textContent()).toBe(
-        '1 destination, healthy; 1 dead letter waits for a decision.',
+        '0 of 1 destination healthy; 1 dead letter waits for a decision.',
       );
-      expect(await card(page, 'shipping').getByText('Dead').locator('xpath=following-sibling::dd').textContent()).toBe(
-        '1',
-      );
+      expect(
+        await card(page, 'shipping')
+          .getByText('Dead', { exact: true })
+          .locator('xpath=following-sibling::dd')
+          .textContent(),
+      ).toBe('1');
     });
 
     it('how much flows, as a figure and a curve', async () => {

@@ -114,6 +114,7 @@ export {
   BacklogService,
   BlockedKeyService,
   DeadLetterService,
+  type DestinationCondition,
   type DestinationHealth,
   DestinationService,
   type HealthStatus,

@@ -3,6 +3,7 @@ import type { ResolvedOptions } from '../config/index.js';
 import { describeError } from '../errors/index.js';
 import { createOutboxOperations, type OutboxOperations } from '../ops/index.js';
 import { Signal } from '../runtime/index.js';
+import { PostgresBacklogStore, type VitalSignsStore } from '../store/backlog/index.js';
 import { DataSourceClient, type OutboxNames } from '../store/db/index.js';
 import { DatabaseInspection } from '../store/inspection/index.js';
 import { notifyDestinations, wakeUpChannel } from '../store/wake-up/index.js';
@@ -10,6 +11,8 @@ import { notifyDestinations, wakeUpChannel } from '../store/wake-up/index.js';
 /** The services of an outbox without its application. */
 export interface OutboxServices extends OutboxOperations {
   readonly database: DatabaseInspection;
+  /** For `status`, whose thresholds may exceed the bounds of the health service. */
+  readonly vitalSigns: VitalSignsStore;
   /** Resolves when the dispatchers have been told of what they have to do, or could not be. */
   settle(): Promise<void>;
 }
@@ -27,6 +30,7 @@ export function outboxServices(
   return {
     ...createOutboxOperations({ dataSource, names, destinations: [...(options?.destinations.keys() ?? [])], emitted }),
     database: new DatabaseInspection(dataSource),
+    vitalSigns: new PostgresBacklogStore(client, names),
     async settle() {
       if (announced.size === 0) return;
       await notifyDestinations(client, wakeUpChannel(names), [...announced]).catch((error: unknown) =>

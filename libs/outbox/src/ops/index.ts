@@ -18,12 +18,19 @@ export {
   schemaVerdict,
 } from './doctor/index.js';
 export {
-  type DestinationHealth,
-  type HealthStatus,
-  type HealthThresholds,
   type OutboxHealth,
   OutboxHealthService,
 } from './health.service.js';
+export {
+  DEFAULT_THRESHOLDS,
+  type DestinationCondition,
+  type DestinationHealth,
+  type HealthStatus,
+  type HealthThresholds,
+  judgeDestination,
+  type Verdict,
+  worstOf,
+} from './health-verdict.js';
 export { InvalidInput, parseCount, parseDuration, parseId, parseIds, parseTime } from './input/index.js';
 export { OperationLogService } from './operation-log.service.js';
 export {

@@ -1,45 +1,80 @@
-import { bytesInWords, durationInWords, type RelayHealth, relayHealthOf } from '../../ops/index.js';
+import {
+  bytesInWords,
+  DEFAULT_THRESHOLDS,
+  type DestinationCondition,
+  durationInWords,
+  judgeDestination,
+  type RelayHealth,
+  relayHealthOf,
+  type Verdict,
+  worstOf,
+} from '../../ops/index.js';
 import type { DestinationBacklog } from '../../store/backlog/index.js';
 import type { DestinationState } from '../../store/destinations/index.js';
 import type { RelayState } from '../../store/relay/index.js';
 import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type Call, type Shelf } from '../command.js';
-import { table } from '../print/table.js';
+import { table, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 
 interface StatusOptions {
-  readonly maxAge: number;
+  readonly maxAge?: number;
+  readonly stalledAfter?: number;
 }
 
-interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'> {
+interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<Verdict, 'oldestMs'> {
   /** `ok`, or what is wrong, or `paused`. */
   readonly state: readonly string[];
+  readonly failures: number;
   readonly delivered: number;
   readonly progressedAt: Date | undefined;
   readonly pause: DestinationState['pause'];
   readonly error: string | undefined;
 }
 
+/** The values of the JSON field `state` that scripts rely on, in their order. */
+const STATES: readonly (readonly [DestinationCondition, string])[] = [
+  ['paused', 'paused'],
+  ['unreachable', 'unreachable'],
+  ['dead letters', 'dead letters'],
+  ['expired leases', 'leases ended'],
+  ['lagging', 'late'],
+];
+const REPORTED_WHILE_PAUSED: readonly DestinationCondition[] = ['paused', 'dead letters', 'expired leases'];
+
 export function addStatus(shelf: Shelf): void {
-  addCommand(shelf, shelf.program, 'status', 'what waits, how old it is, and what is wrong', status).option(
-    '--max-age <duration>',
-    'an undelivered event that is older is wrong',
-    durationMs,
-    300_000,
-  );
+  addCommand(shelf, shelf.program, 'status', 'show the health and backlog of each destination', status)
+    .option('--max-age <duration>', 'report older undelivered events as lagging (default: 5m)', durationMs)
+    .option(
+      '--stalled-after <duration>',
+      'report due events without any delivery for this long as stopped (default: 1m, or a longer --max-age)',
+      durationMs,
+    );
 }
 
 async function status({ session, options }: Call<StatusOptions>): Promise<Answer> {
-  const { backlog, destinations, relay } = await session.outbox();
-  const rows = merge(await backlog.read(), await destinations.list(), [
-    ...(session.outboxOptions?.destinations.keys() ?? []),
-  ]).map((row) => ({ ...row, state: stateOf(row, options.maxAge) }));
+  const { backlog, destinations, relay, vitalSigns } = await session.outbox();
+  const thresholds = {
+    laggingAfterMs: options.maxAge ?? DEFAULT_THRESHOLDS.laggingAfterMs,
+    stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
+  };
+  const queues = await backlog.read();
+  const states = await destinations.list();
+  const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
+  const rows = (await vitalSigns.readVitalSigns(names))
+    .map((signs) => rowOf(judgeDestination(signs, thresholds, queues), queues, states))
+    .sort((one, other) => (one.destination < other.destination ? -1 : 1));
   const reading = readingOf(await relay.status());
   const isWrong =
     reading?.status === 'down' || rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused'));
   return {
-    data: { isWrong, destinations: rows, ...(reading && { relay: reading }) },
+    data: {
+      isWrong,
+      status: worstOf(reading ? [...rows, reading] : rows),
+      destinations: rows,
+      ...(reading && { relay: reading }),
+    },
     text: reading === undefined ? inWords(rows) : `${inWords(rows)}\n\n${relayInWords(reading)}`,
     isWrong,
   };
@@ -55,64 +90,55 @@ function relayInWords({ status, reasons, reader, unreadBytes = 0, retainedBytes 
   return `${who} (unread: ${bytesInWords(unreadBytes)}, held back: ${bytesInWords(retainedBytes)})`;
 }
 
-type Facts = Omit<DestinationStatus, 'state'> & { readonly failures: number };
-
-function merge(
-  backlog: readonly DestinationBacklog[],
+function rowOf(
+  { oldestMs, ...verdict }: Verdict,
+  queues: readonly DestinationBacklog[],
   states: readonly DestinationState[],
-  configured: readonly string[],
-): Facts[] {
-  const names = new Set([...configured, ...states.map((s) => s.destination), ...backlog.map((b) => b.destination)]);
-  return [...names].sort().map((destination) => {
-    const queue = backlog.find((entry) => entry.destination === destination);
-    const state = states.find((entry) => entry.destination === destination);
-    return {
-      destination,
-      pending: queue?.pending ?? 0,
-      processing: queue?.processing ?? 0,
-      expiredLeases: queue?.expiredLeases ?? 0,
-      dead: queue?.dead ?? 0,
-      oldestUndeliveredMs: queue?.oldestUndeliveredMs,
-      failures: state?.failures ?? 0,
-      error: state?.error,
-      delivered: state?.delivered ?? 0,
-      progressedAt: state?.progressedAt,
-      pause: state?.pause,
-    };
-  });
+): DestinationStatus {
+  const queue = queues.find(({ destination }) => destination === verdict.destination);
+  const state = states.find(({ destination }) => destination === verdict.destination);
+  return {
+    ...verdict,
+    pending: queue?.pending ?? 0,
+    processing: queue?.processing ?? 0,
+    expiredLeases: queue?.expiredLeases ?? 0,
+    oldestUndeliveredMs: oldestMs,
+    failures: state?.failures ?? 0,
+    error: state?.error,
+    delivered: state?.delivered ?? 0,
+    progressedAt: state?.progressedAt,
+    pause: state?.pause,
+    state: stateOf(verdict.conditions),
+  };
 }
 
-function stateOf({ pause, failures, dead, expiredLeases, oldestUndeliveredMs = 0 }: Facts, maxAgeMs: number): string[] {
-  const isPaused = pause !== undefined;
-  const words = [
-    isPaused && 'paused',
-    !isPaused && failures > 0 && 'unreachable',
-    dead > 0 && 'dead letters',
-    expiredLeases > 0 && 'leases ended',
-    !isPaused && oldestUndeliveredMs > maxAgeMs && 'late',
-  ].filter((word) => word !== false);
-  return words.length === 0 ? ['ok'] : words;
+/** Conditions that are not in STATES appear only where the result would otherwise be `ok`. */
+function stateOf(conditions: readonly DestinationCondition[]): readonly string[] {
+  if (conditions.length === 0) return ['ok'];
+  const reported = conditions.filter((one) => !conditions.includes('paused') || REPORTED_WHILE_PAUSED.includes(one));
+  const states = STATES.filter(([condition]) => reported.includes(condition)).map(([, state]) => state);
+  return states.length > 0 ? states : reported;
 }
 
 function inWords(rows: readonly DestinationStatus[]): string {
-  if (rows.length === 0) return 'No destination yet: no dispatcher has run, and nothing waits.';
+  if (rows.length === 0) return 'No destinations yet: no dispatcher has run and the queue is empty.';
   const shown = table(rows, [
     ['destination', ({ destination }) => destination],
-    ['state', ({ state }) => state.join(', ')],
+    ['state', ({ conditions }) => conditions.join(', ') || 'ok'],
     [
       'oldest',
       ({ oldestUndeliveredMs }) => (oldestUndeliveredMs === undefined ? '-' : durationInWords(oldestUndeliveredMs)),
     ],
     ['pending', ({ pending }) => pending],
     ['in flight', ({ processing }) => processing],
-    ['leases ended', ({ expiredLeases }) => expiredLeases],
+    ['expired leases', ({ expiredLeases }) => expiredLeases],
     ['dead', ({ dead }) => dead],
     ['delivered', ({ delivered }) => delivered],
     ['last delivery', ({ progressedAt }) => when(progressedAt) ?? '-'],
   ]);
-  const remarks = rows.flatMap(({ destination, pause, error, state }) => [
+  const remarks = rows.flatMap(({ destination, pause, lastError }) => [
     ...(pause ? [`${destination} is paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`] : []),
-    ...(error && state.includes('unreachable') ? [`${destination} cannot be reached: ${error}`] : []),
+    ...(lastError === undefined ? [] : [`Last error of ${destination}: ${lastError}`]),
   ]);
-  return remarks.length === 0 ? shown : `${shown}\n\n${remarks.join('\n')}`;
+  return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(visible).join('\n')}`;
 }

@@ -1,6 +1,6 @@
 import type { DestinationBacklog } from '../../store/backlog/index.js';
 import type { DestinationState } from '../../store/destinations/index.js';
-import type { DestinationHealth } from '../health.service.js';
+import type { DestinationHealth } from '../health-verdict.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 import { type DestinationStatus, statusOf } from './destination-status.js';
@@ -9,6 +9,8 @@ import { type DestinationStatus, statusOf } from './destination-status.js';
 export interface DestinationFigures {
   readonly name: string;
   readonly status: DestinationStatus;
+  readonly reasons: readonly string[];
+  readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
   readonly pending: number;
   /** Of `pending`: tried before. */
@@ -38,11 +40,8 @@ export class DashboardFigures {
    */
   async read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationFigures[]> {
     const { destinations, backlog, health } = this.services;
-    const [states, backlogs, { destinations: checked }] = await Promise.all([
-      destinations.list(),
-      backlog.read(options),
-      health.check(this.limits),
-    ]);
+    const [states, backlogs] = await Promise.all([destinations.list(), backlog.read(options)]);
+    const { destinations: checked } = await health.check(this.limits, backlogs);
     const names = new Set([...states, ...backlogs, ...checked].map(({ destination }) => destination));
     return [...names].sort().map((name) => {
       const isIt = (one: { readonly destination: string }): boolean => one.destination === name;
@@ -60,7 +59,9 @@ export class DashboardFigures {
     const untried = backlog?.attempts.get(0) ?? 0;
     return {
       name,
-      status: statusOf(health, state, backlog, this.limits),
+      status: statusOf(health),
+      reasons: health?.reasons ?? [],
+      lastError: health?.lastError,
       oldestUndeliveredMs: backlog?.oldestUndeliveredMs,
       pending,
       retrying: Math.max(0, pending - untried),

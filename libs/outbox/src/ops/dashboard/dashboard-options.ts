@@ -31,9 +31,9 @@ export interface OutboxDashboardOptions {
   readonly allowedOrigins?: readonly string[];
   /** Pause between two samples of flow and age, in ms; 100 to 60,000, default 5,000. Samples are taken while a page is open. */
   readonly sampleEveryMs?: number;
-  /** A destination lags when its oldest undelivered event is older, in ms; 1,000 to a day, default 60,000. */
+  /** A destination lags when its oldest undelivered event is older, in ms; 1,000 to a week, default 300,000. */
   readonly laggingAfterMs?: number;
-  /** A destination has stopped when work waits for so long, in ms, and nothing is delivered; as above, default 60,000. */
+  /** A destination has stopped when work waits for so long, in ms, and nothing is delivered; 1,000 to a day, default 60,000. */
   readonly stalledAfterMs?: number;
 }
 

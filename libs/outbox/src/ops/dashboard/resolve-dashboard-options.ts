@@ -1,5 +1,6 @@
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
+import { DEFAULT_THRESHOLDS } from '../health-verdict.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
 
 const DAY_MS = 86_400_000;
@@ -31,8 +32,20 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions): Resolv
     operator: options.operator,
     allowedOrigins: (options.allowedOrigins ?? []).map(originOf),
     sampleEveryMs: wholeNumber('sampleEveryMs', options.sampleEveryMs, 5000, 100, 60_000),
-    laggingAfterMs: wholeNumber('laggingAfterMs', options.laggingAfterMs, 60_000, 1000, DAY_MS),
-    stalledAfterMs: wholeNumber('stalledAfterMs', options.stalledAfterMs, 60_000, 1000, DAY_MS),
+    laggingAfterMs: wholeNumber(
+      'laggingAfterMs',
+      options.laggingAfterMs,
+      DEFAULT_THRESHOLDS.laggingAfterMs,
+      1000,
+      7 * DAY_MS,
+    ),
+    stalledAfterMs: wholeNumber(
+      'stalledAfterMs',
+      options.stalledAfterMs,
+      DEFAULT_THRESHOLDS.stalledAfterMs,
+      1000,
+      DAY_MS,
+    ),
   };
 }
 

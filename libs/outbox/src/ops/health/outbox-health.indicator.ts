@@ -1,7 +1,8 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import { describeError } from '../../errors/index.js';
-import { type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { explainHealth, type HealthThresholds } from '../health-verdict.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
 /** What the health endpoint shows beside the status: for each destination that is not well, and for `the relay`, why. */
@@ -12,7 +13,7 @@ interface Details {
 /**
  * Health indicator for `@nestjs/terminus`: down when there is work and nothing progresses, when events come by the WAL
  * and nobody reads it, or when the database cannot be asked;
- * degraded on lag, dead letters, a pause, or a destination that cannot be reached; up otherwise. Before Terminus 12.1 there is no
+ * degraded on lag, dead letters, expired leases, a pause, or a failing or unreachable destination; up otherwise. Before Terminus 12.1 there is no
  * `degraded`, so there it is up with its reasons.
  */
 @Injectable()
@@ -44,7 +45,7 @@ export class OutboxHealthIndicator {
 function detailsOf({ destinations, relay }: OutboxHealth): Details {
   const unwell = destinations.filter(({ status }) => status !== 'up');
   return {
-    ...Object.fromEntries(unwell.map(({ destination, reasons }) => [destination, reasons.join('; ')])),
+    ...Object.fromEntries(unwell.map((health) => [health.destination, explainHealth(health)])),
     ...(relay?.status === 'down' && { 'the relay': relay.reasons.join('; ') }),
   };
 }

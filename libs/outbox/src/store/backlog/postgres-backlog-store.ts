@@ -21,6 +21,9 @@ interface VitalSignsRow {
   readonly destination: string;
   readonly failures: number;
   readonly last_error: string | null;
+  readonly event_error: string | null;
+  readonly failed_attempts: number;
+  readonly expired_leases: number;
   readonly is_paused: boolean;
   readonly progress_ms: number | null;
   readonly oldest_ms: number | null;
@@ -51,6 +54,9 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       destination: row.destination,
       failures: row.failures,
       error: row.last_error ?? undefined,
+      eventError: row.event_error ?? undefined,
+      failedAttempts: row.failed_attempts,
+      expiredLeases: row.expired_leases,
       isPaused: row.is_paused,
       progressMs: row.progress_ms ?? undefined,
       oldestMs: row.oldest_ms ?? undefined,

@@ -3,20 +3,21 @@ import { POLL } from '../db/relay-mode.js';
 import { LANES } from '../queue/lanes.js';
 import { headOf, IS_READY } from '../queue/ordered-rows.js';
 import type { OutboxNames } from '../table-names.js';
+import { queueSample } from './queue-sample.js';
 
 /** Dead letters are counted up to here. */
 const MOST_DEAD_COUNTED = 1000;
 
 /**
  * Of the destinations $1, and of those that dispatchers have served: since when there is work that a dispatcher could take, how
- * old the oldest work is, when something was last delivered, and whether it can be reached; and whether events come by the WAL. Looks at the first entries of indexes
+ * old the oldest work is, when something was last delivered, and whether it can be reached; and whether events come by the WAL. Looks at the ends of indexes
  * only, however long the queue is: `…_unordered`, `…_lane` for each lane, `…_ready`, `…_key` and `…_dead`. Locks nothing.
  *
- * The oldest is that of the first one in each index, so one that has been tried may be older.
+ * In a long queue, a retrying event in the middle of an index may be older than the reported oldest.
  */
 export function readVitalSignsSql(names: OutboxNames): string {
   const { delivery } = names;
-  const first = `(select d.available_at, d.created_at from ${delivery} d
+  const first = `(select d.available_at from ${delivery} d
     where d.destination = n.destination and d.lane is null and d.status = ${PENDING} order by d.available_at, d.id limit 1)`;
   const firstOfLane = `(select d.available_at, d.created_at from ${delivery} d
       where d.destination = n.destination and d.lane = l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
@@ -29,14 +30,16 @@ export function readVitalSignsSql(names: OutboxNames): string {
 )
 select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as reads_wal,
   coalesce(t.failures, 0) as failures, t.last_error, t.paused_at is not null as is_paused,
+  s.expired_leases, s.failed_attempts, s.event_error,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
-  (extract(epoch from clock_timestamp() - least(u.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
+  (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
   (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, ${firstFree})) * 1000)::float8 as due_ms,
   (select count(*) from (
     select from ${delivery} d where d.destination = n.destination and d.status = ${DEAD} limit ${MOST_DEAD_COUNTED}) x)::int as dead
 from named n
 left join ${names.destination} t on t.destination = n.destination
 left join lateral ${first} u on true
+cross join lateral ${queueSample(names)} s
 left join lateral (
   select min(f.created_at) as created_at
   from generate_series(0, ${LANES - 1}) as l(lane)

@@ -4,6 +4,12 @@ export interface VitalSigns {
   /** How many probes have failed in a row; 0 while it can be reached. */
   readonly failures: number;
   readonly error: string | undefined;
+  /** The newest error among the sampled deliveries. */
+  readonly eventError: string | undefined;
+  /** Failed attempts since the last delivery; a lower bound. */
+  readonly failedAttempts: number;
+  /** A lower bound. */
+  readonly expiredLeases: number;
   readonly isPaused: boolean;
   /** Since something was last delivered, in ms; undefined when nothing ever was. */
   readonly progressMs: number | undefined;

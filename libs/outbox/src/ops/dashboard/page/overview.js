@@ -26,13 +26,13 @@ export class Overview {
     Object.assign(state, { operator: undefined, replay: undefined }, overview);
     const nowMs = new Date(overview.at).getTime();
     this.#samples = [...this.#samples, ...samples].filter(({ atMs }) => atMs > nowMs - KEPT_MS);
-    this.#showVerdict(overview.destinations);
+    this.#showVerdict(overview.destinations, overview.relay);
     showRelay(overview.relay);
     this.#showCards(overview.destinations, nowMs);
   }
 
-  #showVerdict(destinations) {
-    const [status, title, summary] = headline(destinations);
+  #showVerdict(destinations, relay) {
+    const [status, title, summary] = headline(destinations, relay);
     const verdict = document.getElementById('verdict');
     if (verdict.dataset.status !== status) {
       verdict.dataset.status = status;

@@ -2,7 +2,8 @@ import { ago, count, duration, moment, several, size } from './format.js';
 import { WORST_FIRST } from './signs.js';
 
 /** The one sentence that whoever is on call reads first. */
-export function headline(destinations) {
+export function headline(destinations, relay) {
+  if (relay?.status === 'down') return ['stopped', 'The WAL relay is down', 'New events are not being queued.'];
   if (destinations.length === 0)
     return [
       'unknown',
@@ -15,6 +16,8 @@ export function headline(destinations) {
   const isGood = status === 'healthy';
   const title = {
     healthy: 'Events flow',
+    degraded: `${list(names)} ${names.length === 1 ? 'needs' : 'need'} attention`,
+    failing: `Deliveries to ${list(names)} are failing`,
     lagging: `${list(names)} ${names.length === 1 ? 'lags' : 'lag'} behind`,
     paused: `${list(names)} ${names.length === 1 ? 'is' : 'are'} paused`,
     stopped: `Nothing moves to ${list(names)}`,
@@ -26,11 +29,17 @@ export function headline(destinations) {
   const rest = isGood
     ? `${several(healthy, 'destination')}, ${destinations.length === 1 ? 'healthy' : 'all healthy'}`
     : `${count(healthy)} of ${several(destinations.length, 'destination')} healthy`;
-  return [isGood && dead > 0 ? 'dead' : status, title, `${rest}; ${deadWords}.`];
+  return [status, title, `${rest}; ${deadWords}.`];
 }
 
 /** Why a destination is in its state, and what to do. */
 export function because(destination) {
+  const { status, lastError } = destination;
+  const showsError = lastError !== undefined && status !== 'unreachable';
+  return `${cause(destination)}${showsError ? ` Last error: ${lastError}` : ''}`;
+}
+
+function cause(destination) {
   const { status, pause, failures, error, resumeAt, progressedAt, pending, processing, expiredLeases } = destination;
   const last = progressedAt === undefined ? 'nothing was delivered yet' : `last delivery ${ago(progressedAt)}`;
   switch (status) {
@@ -38,6 +47,10 @@ export function because(destination) {
       return `Since ${moment(pause.at)} by ${pause.by}: ${pause.reason}`;
     case 'unreachable':
       return `${several(failures, 'probe')} in a row failed${resumeAt === undefined ? '' : `, next one at ${moment(resumeAt)}`}. ${error ?? ''}`;
+    case 'failing':
+      return `All recent attempts failed; ${last}.`;
+    case 'degraded':
+      return `${destination.reasons.join('; ')}; ${last}.`;
     case 'stopped':
       return `${several(pending + expiredLeases, 'event')} wait and nobody takes them; ${last}. Does a dispatcher run?`;
     case 'lagging':

@@ -7,12 +7,15 @@ const SHAPES = {
   paused: 'M9 6v12M15 6v12',
   stopped: 'M7 7h10v10H7z',
   unreachable: 'M7 7l10 10M17 7L7 17',
-  dead: 'M12 5v9M12 18.4v.2',
+  failing: 'M12 5v13M7 13l5 5 5-5',
+  degraded: 'M12 5v9M12 18.4v.2',
   unknown: 'M6 12h12',
 };
 
 export const WORDS = {
   healthy: 'Healthy',
+  degraded: 'Degraded',
+  failing: 'Failing',
   lagging: 'Lagging',
   paused: 'Paused',
   stopped: 'Stopped',
@@ -20,7 +23,7 @@ export const WORDS = {
 };
 
 /** In the order in which they need somebody. */
-export const WORST_FIRST = ['unreachable', 'stopped', 'lagging', 'paused', 'healthy'];
+export const WORST_FIRST = ['unreachable', 'failing', 'stopped', 'lagging', 'degraded', 'paused', 'healthy'];
 
 export function sign(status) {
   const shape = svg('svg', { class: 'sign', viewBox: '0 0 24 24', 'aria-hidden': 'true' });

@@ -1,0 +1,105 @@
+import type { DestinationBacklog, VitalSigns } from '../store/backlog/index.js';
+
+/** From when on a destination is not well. */
+export interface HealthThresholds {
+  /** There is work, and nothing was delivered for so long: down. 1,000 to a day; default 60,000 ms. */
+  readonly stalledAfterMs?: number;
+  /** The oldest event is older than this: degraded. 1,000 to a week; default 300,000 ms. */
+  readonly laggingAfterMs?: number;
+}
+
+/** `degraded`: an operator should check the reasons. `down`: there is work, and nothing is delivered. */
+export type HealthStatus = 'up' | 'degraded' | 'down';
+
+/** A cause of a status other than `up`. `failing`: three or more attempts failed since the last delivery. */
+export type DestinationCondition =
+  | 'paused'
+  | 'unreachable'
+  | 'failing'
+  | 'stopped'
+  | 'lagging'
+  | 'dead letters'
+  | 'expired leases';
+
+/** The health of one destination. */
+export interface DestinationHealth {
+  readonly destination: string;
+  readonly status: HealthStatus;
+  /** Why it is not `up`, in words for the person on call; empty when it is. */
+  readonly reasons: readonly string[];
+  /** The reasons as fixed values, in the same order. `check()` always sets it. */
+  readonly conditions?: readonly DestinationCondition[];
+  /** The circuit breaker's error, or else the newest error of a retrying event or dead letter. */
+  readonly lastError?: string | undefined;
+  /** Age of the oldest event that is not delivered, in ms; undefined when there is none. */
+  readonly oldestMs: number | undefined;
+  /** Number of its dead letters. */
+  readonly dead: number;
+}
+
+export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = { stalledAfterMs: 60_000, laggingAfterMs: 300_000 };
+
+const FAILING_AFTER_ATTEMPTS = 3;
+/** Deliveries are recorded once a second, so a destination with more recent progress may still be delivering. */
+const PROGRESS_DELAY_MS = 2000;
+
+export interface Verdict extends DestinationHealth {
+  readonly conditions: readonly DestinationCondition[];
+}
+
+/** The verdict behind the health check, the dashboard and `outbox status`. Exact counts replace the sampled ones. */
+export function judgeDestination(
+  signs: VitalSigns,
+  { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
+  backlog: readonly DestinationBacklog[],
+): Verdict {
+  const { destination, isPaused, progressMs = Number.POSITIVE_INFINITY, dueMs = 0 } = signs;
+  const counted = backlog.find((entry) => entry.destination === destination);
+  const { dead, expiredLeases } = counted ?? signs;
+  const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
+  const lastError = signs.error ?? signs.eventError;
+  const error = lastError ?? 'reason unknown';
+  const idleMs = Math.min(dueMs, progressMs);
+  const isStalled = !isPaused && idleMs > stalledAfterMs;
+  const found = new Map<DestinationCondition, string>();
+  if (isPaused) found.set('paused', 'paused by hand');
+  if (signs.failures > 0) found.set('unreachable', `cannot be reached: ${error}`);
+  else {
+    if (signs.failedAttempts >= FAILING_AFTER_ATTEMPTS && progressMs > PROGRESS_DELAY_MS) {
+      found.set('failing', `all recent attempts failed: ${error}`);
+    }
+    if (isStalled) {
+      found.set('stopped', `nothing delivered for ${inWords(idleMs)} although there is work: does a dispatcher run?`);
+    }
+  }
+  if ((oldestMs ?? 0) > laggingAfterMs) found.set('lagging', `the oldest event waits for ${inWords(oldestMs ?? 0)}`);
+  if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
+  if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
+  const status = isStalled ? 'down' : found.size > 0 ? 'degraded' : 'up';
+  return {
+    destination,
+    status,
+    conditions: [...found.keys()],
+    reasons: [...found.values()],
+    lastError,
+    oldestMs,
+    dead,
+  };
+}
+
+/** The reasons, followed by the last error unless one of them quotes it. */
+export function explainHealth({ reasons, lastError }: Pick<DestinationHealth, 'reasons' | 'lastError'>): string {
+  const isNew = lastError !== undefined && !reasons.some((reason) => reason.endsWith(`: ${lastError}`));
+  return [...reasons, ...(isNew ? [`last error: ${lastError}`] : [])].join('; ');
+}
+
+export function worstOf(judged: readonly { readonly status: HealthStatus }[]): HealthStatus {
+  const has = (status: HealthStatus): boolean => judged.some((one) => one.status === status);
+  if (has('down')) return 'down';
+  return has('degraded') ? 'degraded' : 'up';
+}
+
+function inWords(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
+}
