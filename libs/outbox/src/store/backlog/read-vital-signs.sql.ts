@@ -19,8 +19,9 @@ export function readVitalSignsSql(names: OutboxNames): string {
   const { delivery } = names;
   const first = `(select d.available_at from ${delivery} d
     where d.destination = n.destination and d.lane is null and d.status = ${PENDING} order by d.available_at, d.id limit 1)`;
+  // A range, because with an equality the planner may walk the primary key for every empty lane.
   const firstOfLane = `(select d.available_at, d.created_at from ${delivery} d
-      where d.destination = n.destination and d.lane = l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
+      where d.destination = n.destination and d.lane >= l.lane and d.lane <= l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
   const firstFree = `(select d.available_at from ${delivery} d
     where d.destination = n.destination and ${IS_READY} and d.available_at <= now()
       and d.id = ${headOf(names, 'd.ordering_key', 'n.destination')}
