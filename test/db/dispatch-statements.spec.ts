@@ -19,9 +19,9 @@ const names = {
   ...inboxTables(),
 };
 
-function inboxTables(): { processed: string; failed: string } {
-  const { processed, failed } = resolveInboxNames({ schema: SCHEMA, table: 'pro"cessed' });
-  return { processed, failed };
+function inboxTables() {
+  const { processed, failed, sequence } = resolveInboxNames({ schema: SCHEMA, table: 'pro"cessed' });
+  return { processed, failed, sequence };
 }
 
 interface Statement {

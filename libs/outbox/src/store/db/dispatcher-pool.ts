@@ -2,7 +2,7 @@ import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
 import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
-import { runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
+import { PLANNER_OFF, runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client.js';
 
 /** The parts of node-postgres that are used here. */
@@ -39,8 +39,8 @@ const STATEMENT_TIMEOUT_MS = 30_000;
  * was empty a moment ago, or full. So plans are made once per connection, and joins or scans of whole tables are not
  * among them. The claim relies on the snapshot that READ COMMITTED takes for each statement.
  */
-export const SESSION_SETTINGS = `set plan_cache_mode = force_generic_plan; set enable_seqscan = off; set enable_bitmapscan = off;
-set enable_hashjoin = off; set enable_mergejoin = off; set jit = off; set default_transaction_isolation = 'read committed'`;
+export const SESSION_SETTINGS = `set plan_cache_mode = force_generic_plan; ${PLANNER_OFF.map((name) => `set ${name} = off;`).join(' ')}
+set default_transaction_isolation = 'read committed'`;
 
 /**
  * A backend that received only a part of a statement holds locks without being idle. Keepalives end it if the peer is
