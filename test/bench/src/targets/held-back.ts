@@ -10,7 +10,7 @@ import type { Bench, Target } from './target.js';
 interface Queue {
   readonly database: BenchDatabase;
   /** Adds the healthy events. */
-  fill(): Promise<void>;
+  fill(events?: number): Promise<void>;
   /** Returns healthy events per second. */
   drain(): Promise<number>;
 }
@@ -23,17 +23,24 @@ export const heldBack: Target = {
     return withQueue(bench, events, (undisturbed) =>
       withQueue(bench, events, async ({ database, fill, drain }) => {
         const comparisons: Comparison[] = [];
-        const measure = async (name: string, prepare = fill, run = drain): Promise<void> => {
+        const measure = async (name: string, prepare = fill, run = drain, count = events): Promise<void> => {
           const { ours, against } = await interleave(
             {
-              ours: { name: 'disturbed', prepare, measure: run },
-              against: { name: 'undisturbed', prepare: undisturbed.fill, measure: undisturbed.drain },
+              ours: { name: 'disturbed', prepare: () => prepare(count), measure: run },
+              against: { name: 'undisturbed', prepare: () => undisturbed.fill(count), measure: undisturbed.drain },
             },
             { ...bench, unit: 'events/s', warmUp: comparisons.length === 0 },
           );
           comparisons.push(compare(name, ours, against, { atLeast: 0.8 }));
         };
-        await measure('pinned xmin', fill, () => withPinnedXmin(database, drain));
+        for (const count of [events, 5 * events]) {
+          await measure(
+            `pinned xmin, ${count / 1000} events per aggregate`,
+            fill,
+            () => withPinnedXmin(database, drain),
+            count,
+          );
+        }
         await measure('one retrying aggregate with half the backlog, first pass', async () => {
           await emptyOutbox(database);
           await holdBack(database, { rows: events, aggregates: 1 });
@@ -69,11 +76,13 @@ async function holdBack(
   );
 }
 
-function withQueue<T>({ server }: Bench, events: number, work: (queue: Queue) => Promise<T>): Promise<T> {
+function withQueue<T>({ server }: Bench, usualEvents: number, work: (queue: Queue) => Promise<T>): Promise<T> {
   return server.withDatabase(async (database) => {
     const transport = new OrderCheckingTransport();
     const library = await startLibrary(database, { destination: { transport } });
-    const fill = async (): Promise<void> => {
+    let events = usualEvents;
+    const fill = async (count = usualEvents): Promise<void> => {
+      events = count;
       await database.query('truncate outbox_event');
       await addBacklog(database, { events, aggregates: 1000 });
       await lookAtTables(database);
