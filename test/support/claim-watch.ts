@@ -33,7 +33,7 @@ export function watchClaims(): ClaimWatch {
 
   const sent = (): Sent[] =>
     execute.mock.calls.map(([steps], index) => {
-      const claiming = steps.findIndex(({ statement }) => statement.name === 'outbox-claim');
+      const claiming = steps.findIndex(({ statement }) => statement.name.startsWith('outbox-claim'));
       const answer = execute.mock.settledResults[index];
       const results: readonly StepResult[] | undefined = answer?.type === 'fulfilled' ? answer.value : undefined;
       return {

@@ -7,6 +7,8 @@ import { headOf, IS_READY, ofAggregate, timeOfUs } from './ordered-rows.js';
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 export const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 
+type Kinds = 'all' | 'unordered';
+
 const LEASE_END = "now() + $3 * interval '1 millisecond'";
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
 const IS_UNORDERED = `d.status = ${PENDING} and d.lane is null`;
@@ -29,16 +31,18 @@ const IS_SUSPECT = `($11::boolean is not null and d.lease_until is not null and 
  *
  * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate limit.
  * One row has the ClaimFacts in its last column; it has no `id` if nothing was taken.
+ *
+ * @param kinds with `unordered`, the statement takes nothing and reports `needsLanes` if an ordered delivery is due.
  */
-export function claimDeliveriesSql(names: OutboxNames): string {
+export function claimDeliveriesSql(names: OutboxNames, kinds: Kinds = 'all'): string {
   return `with token as materialized (
   select (nextval('${names.token.replaceAll("'", "''")}') << 20) | floor(random() * 1048576)::bigint as value,
     case when $8 then set_config('synchronous_commit', 'off', true) end as commit
-), ${gate(names)}, ${candidates(names)}, ${selection(names)}, ${writes(names)}
+), ${gate(names, kinds)}, ${candidates(names, kinds)}, ${selection(names, kinds)}, ${writes(names)}
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
-  case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names)} end as facts
+  case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, kinds)} end as facts
 from (select) as always
 left join claimed c on true
 left join ${names.event} e on e.id = c.event_id`;
@@ -48,8 +52,13 @@ left join ${names.event} e on e.id = c.event_id`;
  * What the pause, the circuit breaker, the rate limit and the lanes allow. `resume_at` is the earliest time for the next
  * publish: that of the probe while the breaker is open, and otherwise that of the rate limit.
  */
-function gate(names: OutboxNames): string {
+function gate(names: OutboxNames, kinds: Kinds): string {
   const isShared = `l.lease_version = ${SHARED_LANE} and l.lease_until >= ${LEASE_END}`;
+  const hasOrdered = `(select d.id ${due(names, IS_READY)} order by d.available_at, d.id limit 1) is not null`;
+  const lanes = `select bit_or(1::bigint << l.lane) filter (where ${isShared}) as lanes,
+      bool_or(l.lease_until is null or l.lease_until < case when l.lease_version = ${SHARED_LANE} then ${LEASE_END} else now() end) as needs_lanes
+    from ${names.lane} l
+    where l.destination = $1 and ${hasOrdered}`;
   return `gate as materialized (
   select coalesce(u.failures > 0, false) as is_probe, t.paused_at is not null as is_paused,
     t.paused_at is null and (u.failures is not null or (t.failures = 0 and $12::float8 is null)) as is_open,
@@ -60,10 +69,7 @@ function gate(names: OutboxNames): string {
   left join (select failures, greatest(resume_at, now() - $13::float8 * interval '1 millisecond') as rate_at from ${names.destination}
     where destination = $1 and paused_at is null and case when failures > 0 then resume_at <= now() else $12::float8 is not null end
     for update) u on true
-  cross join (select bit_or(1::bigint << l.lane) filter (where ${isShared}) as lanes,
-      bool_or(l.lease_until is null or l.lease_until < case when l.lease_version = ${SHARED_LANE} then ${LEASE_END} else now() end) as needs_lanes
-    from ${names.lane} l
-    where l.destination = $1 and (select d.id ${due(names, IS_READY)} order by d.available_at, d.id limit 1) is not null) s
+  cross join (${kinds === 'all' ? lanes : `select null::bigint as lanes, ${hasOrdered} as needs_lanes`}) s
   where t.destination = $1
 )`;
 }
@@ -74,7 +80,7 @@ function due(names: OutboxNames, kind: string): string {
 }
 
 /** The oldest due deliveries of each kind, locked, and which of them can start a chain. */
-function candidates(names: OutboxNames): string {
+function candidates(names: OutboxNames, kinds: Kinds): string {
   const walk = (kind: string, filter: string): string =>
     `select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, ${IS_SUSPECT} as is_suspect, ${IS_SPENT} as is_spent
     ${due(names, kind)} and ${IS_FREE} and ($11::boolean or not ${IS_SUSPECT}) and ${filter}
@@ -87,14 +93,15 @@ function candidates(names: OutboxNames): string {
   return `seen as materialized (
   select u.*, true as is_head, 0::bigint as behind from (${walk(IS_UNORDERED, '(select is_open and not needs_lanes from gate)')}) u
   union all
-  select o.*, case when o.id = min(o.id) over same_key then o.id = ${headOf(names, 'o.ordering_key')} else false end,
+  select * from (select o.*, case when o.id = min(o.id) over same_key then o.id = ${headOf(names, 'o.ordering_key')} else false end,
     count(*) over same_key - 1
-  from (${walk(IS_READY, `${inSharedLane} and ${isAlone}`)}) o window same_key as (partition by o.ordering_key)
+  from (${walk(IS_READY, `${inSharedLane} and ${isAlone}`)}) o window same_key as (partition by o.ordering_key)) w
+  where ${kinds === 'all'}
 )`;
 }
 
 /** Heads, then their followers without a gap. Followers sort last and by id, so every limit leaves a prefix of a chain. */
-function selection(names: OutboxNames): string {
+function selection(names: OutboxNames, kinds: Kinds): string {
   const leads = '(has_waiters or behind > 0) and not is_suspect and not is_spent';
   return `head as materialized (
   select * from seen where is_head and (not is_suspect or id = (select min(id) from seen where is_head and is_suspect))
@@ -106,13 +113,13 @@ function selection(names: OutboxNames): string {
   from (select * from (
     select p.*, sum(payload_bytes) over (partition by ordering_key is null order by available_at, id rows unbounded preceding) - payload_bytes as bytes_before
     from (select id, ordering_key, payload_bytes, available_at from head
-      union all (select f.id, h.ordering_key, f.payload_bytes, 'infinity' from head h cross join lateral (
+      union all select * from (select f.id, h.ordering_key, f.payload_bytes, 'infinity'::timestamptz from head h cross join lateral (
         select n.id, n.payload_bytes, bool_and((select true from ${names.delivery} d
           where d.id = n.id and d.status = ${PENDING} and ${IS_FREE} and (d.available_at <= now() or not d.holds_key)
             and not ${IS_SUSPECT} and not ${IS_SPENT} for update skip locked) is not null) over (order by n.id) as is_unbroken
         from (select k.id, k.payload_bytes ${ofAggregate(names, 'h.ordering_key')} and k.id > h.id order by k.ordering_key, k.id
           limit (select greatest(h.behind, (followers + chains - 1) / chains) from room)) n) f
-        where ${leads} and f.is_unbroken order by f.id limit (select followers from room))) p
+        where ${leads} and f.is_unbroken order by f.id limit (select followers from room)) c where ${kinds === 'all'}) p
   ) s where bytes_before < $6::bigint order by available_at, id limit (select allowance from gate)) t
 )`;
 }
@@ -142,7 +149,7 @@ function writes(names: OutboxNames): string {
 )`;
 }
 
-function facts(names: OutboxNames): string {
+function facts(names: OutboxNames, kinds: Kinds): string {
   const firstWaiting = (kind: string): string =>
     `(select d.available_at from ${names.delivery} d
         where d.destination = $1 and ${kind} and d.available_at > now() order by d.available_at, d.id limit 1)`;
@@ -154,8 +161,8 @@ function facts(names: OutboxNames): string {
       select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
       from (select ordering_key, available_at, is_head, id in (select unnest(ids) from taken) as is_taken from seen) s
       group by ordering_key is null having count(*) >= least($4::int, $9::int) or not bool_and(is_taken)) r),
-    'blocked', (select json_build_object('keys', array_agg(ordering_key::text), 'fromUs', extract(epoch from min(available_at)) * 1000000)
-      from seen where not is_head and ordering_key not in (select ordering_key from seen where is_head and behind > 0) having count(*) > 0),
+    'blocked', case when ${kinds === 'all'} then (select json_build_object('keys', array_agg(ordering_key::text), 'fromUs', extract(epoch from min(available_at)) * 1000000)
+      from seen where not is_head and ordering_key not in (select ordering_key from seen where is_head and behind > 0) having count(*) > 0) end,
     'nextDueMs', case when c.id is null then extract(epoch from least(${firstWaiting(IS_UNORDERED)}, ${firstWaiting(IS_READY)}) - now()) * 1000 end)
     from gate g)`;
 }

@@ -23,6 +23,7 @@ const CLAIM_TRIES = 3;
 
 export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly claiming: Statement;
+  private readonly claimingUnordered: Statement;
   private readonly renewing: Statement;
   private readonly sharingLanes: Statement;
   private readonly settingAside: Statement;
@@ -30,6 +31,8 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly undelivered: Statement;
   /** By destination: what was in the way of the last claim. The next claim clears it first. */
   private readonly obstacles = new Map<string, ClaimFacts>();
+  /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
+  private readonly withOrder = new Set<string>();
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
@@ -37,6 +40,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     completion: Completion,
   ) {
     this.claiming = { name: 'outbox-claim', text: claimDeliveriesSql(names) };
+    this.claimingUnordered = { name: 'outbox-claim-unordered', text: claimDeliveriesSql(names, 'unordered') };
     this.renewing = { name: 'outbox-renew', text: renewLeasesSql(names) };
     this.sharingLanes = { name: 'outbox-share-lanes', text: shareLanesSql(names) };
     this.settingAside = { name: 'outbox-set-aside', text: setAsideSql(names) };
@@ -107,7 +111,8 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
-    await this.client.query(refundFollowersSql(this.names), [destination, keys]);
+    const statement = { name: 'outbox-refund-followers', text: refundFollowersSql(this.names) };
+    await this.client.execute([{ statement, values: [destination, bigints(keys)] }]);
   }
 
   async findUntried(destination: string, position: number): Promise<number | undefined> {
@@ -132,10 +137,12 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
       const values = [destination, blocked.fromUs, examined, bigints(blocked.keys)];
       steps.push({ statement: this.settingAside, values });
     }
-    steps.push({ statement: this.claiming, values: claimValues(request, { isAlone: writes.length === 0 }) });
+    const statement = this.withOrder.has(destination) ? this.claiming : this.claimingUnordered;
+    steps.push({ statement, values: claimValues(request, { isAlone: writes.length === 0 }) });
     const results = await this.client.execute(steps);
     const rows = results.at(-1)?.rows ?? [];
     const facts = factsOf(rows);
+    if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
     const madeProgress = !blocked || results.at(-2)?.count !== 0;
     return { results: results.slice(needsLanes ? 1 : 0), answer: toAnswer(destination, rows, facts, { madeProgress }) };
