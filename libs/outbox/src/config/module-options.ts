@@ -105,6 +105,8 @@ export interface RouteOptions {
   readonly events: readonly (EventClass | string)[];
   /** Names of destinations. An empty list keeps the event in the log only, for CDC or replay. */
   readonly to: readonly string[];
+  /** Applies the route only if it returns true. Called during emit; an event that matches no route stays in the event log. */
+  when?(event: object, headers: Readonly<Record<string, string>>): boolean;
 }
 
 /** Settings of the destinations that `@OnOutboxEvent` listeners get automatically. The transport is an InProcessTransport. */

@@ -1,5 +1,6 @@
 import { ConfigurationError } from '../errors/index.js';
 import { type EventDefinition, requireEventDefinition } from '../event/index.js';
+import { optionalFunction } from './function-option.js';
 import type { RouteOptions } from './module-options.js';
 import type { RouteTable } from './resolved-options.js';
 
@@ -11,19 +12,25 @@ export function resolveRoutes(
 ): RouteTable {
   const destinationsByType = new Map<string, string[]>();
   const definitionsByType = new Map<string, EventDefinition[]>();
+  const routesByType = new Map<string, RouteOptions[]>();
+  const conditionalTypes = new Set<string>();
   if (!Array.isArray(routes)) throw new ConfigurationError('"routes" is no list. Give it as [{ events, to }].');
   for (const [index, route] of routes.entries()) {
     const where = `${label}[${index}]`;
     requireLists(where, route);
+    optionalFunction(`${where}.when`, route.when);
     for (const name of route.to) requireKnown(where, name, destinations);
     for (const event of route.events) {
       const type = typeof event === 'string' ? event : addDefinition(definitionsByType, requireEventDefinition(event));
       const known = destinationsByType.get(type) ?? [];
       destinationsByType.set(type, [...new Set([...known, ...route.to])]);
+      routesByType.set(type, [...new Set([...(routesByType.get(type) ?? []), route])]);
+      if (route.when !== undefined) conditionalTypes.add(type);
     }
   }
   return {
     destinationsOf: (type) => destinationsByType.get(type),
+    conditionalRoutesOf: (type) => (conditionalTypes.has(type) ? routesByType.get(type) : undefined),
     typesTo: (destination) =>
       [...destinationsByType].flatMap(([type, destinations]) => (destinations.includes(destination) ? [type] : [])),
     definitionOf: (type) => definitionsByType.get(type)?.[0],

@@ -70,13 +70,17 @@ function checkListenerOptions(options: ListenerOptions): void {
 function listenerRoutes(listeners: readonly DeclaredListener[], configured: readonly RouteOptions[]): RouteOptions[] {
   const classes = configured.flatMap(({ events }) => events).filter((event) => typeof event !== 'string');
   const defined = new Set(classes.map((event) => requireEventDefinition(event).type));
-  return listeners.map(({ consumer, events }) => ({
-    to: [consumer],
-    events: events.map((event) => {
+  const explicit = resolveRoutes(configured, new Set(configured.flatMap(({ to }) => to)));
+  return listeners.flatMap(({ consumer, events }) =>
+    events.map((event) => {
       const { type } = requireEventDefinition(event);
-      if (defined.has(type)) return type;
+      const isDefined = defined.has(type);
       defined.add(type);
-      return event;
+      // An automatic route would override the `when` of an explicit one.
+      return {
+        events: [isDefined ? type : event],
+        to: explicit.destinationsOf(type)?.includes(consumer) ? [] : [consumer],
+      };
     }),
-  }));
+  );
 }

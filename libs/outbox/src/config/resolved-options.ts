@@ -12,6 +12,7 @@ import type {
   OutboxTableOptions,
   RateLimitOptions,
   Relay,
+  RouteOptions,
   StartUpChecks,
 } from './module-options.js';
 
@@ -70,6 +71,8 @@ export interface ResolvedOptions {
 /** Destinations of each event type; undefined for a type that no route names. */
 export interface RouteTable {
   destinationsOf(type: string): readonly string[] | undefined;
+  /** All routes of a type if any of them has `when`; otherwise undefined. */
+  conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
   /** Types that are routed to a destination. */
   typesTo(destination: string): readonly string[];
   /** Definitions of the event classes that routes name; types given as text have none. */

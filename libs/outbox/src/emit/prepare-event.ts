@@ -15,6 +15,7 @@ import { wallClockMs } from '../runtime/index.js';
 import type { StorableEvent } from '../store/event-log/index.js';
 import type { EmitOptions } from './emit-options.js';
 import { headersJson } from './headers-json.js';
+import { matchRoutes } from './match-routes.js';
 import { validateAsReceived, validateEvent } from './validate-event.js';
 
 const MAX_ID_CHARACTERS = 255;
@@ -46,6 +47,8 @@ export async function prepareEvent(
   const payload = toPayloadJson(event, options.maxPayloadBytes);
   const id = idFor(emit); // before the await, so that the ids of one call ascend
   await validateAsReceived(event, payload.text, definition);
+  const headers = headersJson(event, emit, options, trace);
+  const conditional = options.routes.conditionalRoutesOf(definition.type);
   return {
     id,
     type: definition.type,
@@ -53,10 +56,10 @@ export async function prepareEvent(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
-    headers: headersJson(event, emit, options, trace),
+    headers,
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
-    destinations,
+    destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
   };
 }
 

@@ -1,0 +1,17 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { ROOT } from './pages.js';
+
+/** Imports the first TypeScript block below a heading of a page in docs/. */
+export async function loadExample<Exports>(page: string, heading: string): Promise<Exports> {
+  const section = readFileSync(join(ROOT, 'docs', page), 'utf8').split(`# ${heading}\n`)[1] ?? '';
+  const code = /^```ts.*\n([\s\S]*?)^```$/m.exec(section)?.[1];
+  if (code === undefined) throw new Error(`${page} has no example under "${heading}".`);
+  const compilerOptions = { target: ts.ScriptTarget.ES2022, experimentalDecorators: true, emitDecoratorMetadata: true };
+  mkdirSync(join(ROOT, '.tmp'), { recursive: true });
+  const folder = mkdtempSync(join(ROOT, '.tmp/example-'));
+  const file = join(folder, 'example.js');
+  writeFileSync(file, ts.transpileModule(code, { compilerOptions }).outputText);
+  return import(file).finally(() => rmSync(folder, { recursive: true }));
+}
