@@ -21,12 +21,18 @@ import { Arrivals, structuredEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
 const arrivals = new Arrivals<HeldEvent>();
+const custom = new Arrivals<object>();
 
 @Controller()
 class Receiver {
   @EventPattern<string>('order.placed')
   onPlaced(@Payload() event: object): void {
     arrivals.add(structuredEvent(JSON.stringify(event)));
+  }
+
+  @EventPattern<string>('custom')
+  onCustom(@Payload() value: object): void {
+    custom.add(value);
   }
 
   @MessagePattern('order.asked')
@@ -77,6 +83,16 @@ describe('ClientProxyTransport', () => {
       },
     );
     expect(await publishOne(transport, outgoingEvent({ type: 'nobody.listens' }))).toMatchObject({ kind: 'retry' });
+    await transport.close();
+  });
+
+  it('sends the result of encode with the event id, and never without it', async () => {
+    const event = outgoingEvent({ type: 'custom' });
+    const value = { eventId: event.envelope.id };
+    const transport = new ClientProxyTransport({ client: tcp(port), encode: () => value });
+    expect(await publishOne(transport, outgoingEvent({ type: 'custom' }))).toMatchObject({ kind: 'dead' });
+    expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
+    expect(await custom.take(1)).toEqual([value]);
     await transport.close();
   });
 

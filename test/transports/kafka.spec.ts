@@ -5,11 +5,13 @@ import { type KafkaMessage, logLevel } from 'kafkajs';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
+import { eventually } from '../support/eventually.js';
 import { installedServer } from '../support/installed-server.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
-import { followTopic } from '../support/kafka-reader.js';
+import { followTopic, readTopic } from '../support/kafka-reader.js';
 import { KafkaWire } from '../support/kafka-wire.js';
 import { itKeepsTheContract } from './contract.js';
+import { BINARY, publishEncoded } from './encoded-events.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -72,6 +74,24 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
     },
     KAFKA_TIMEOUT_MS,
   );
+
+  it('sends the result of encode with the event id', async () => {
+    const topic = 'custom';
+    await cluster.administer((admin) => admin.createTopics({ topics: [{ topic }], waitForLeaders: false }));
+    await eventually(() => cluster.administer((admin) => admin.fetchTopicOffsets(topic)));
+    const id = await publishEncoded(
+      (encode) => new KafkaTransport({ kafka: { brokers: cluster.brokers }, topic: () => topic, encode }),
+      [{ body: Buffer.alloc(1_000_001) }],
+      { ...BINARY, headers: { tenant: 'a b', ce_id: 'replaced' } },
+    );
+    const [record] = await readTopic(cluster, topic);
+    expect(record?.value).toEqual(BINARY.body);
+    expect(
+      Object.entries(record?.headers ?? {})
+        .flat()
+        .map(String),
+    ).toEqual(['content-type', BINARY.contentType, 'tenant', 'a b', 'ce_id', id]);
+  });
 
   it('a replayed event has the time of publishing as its timestamp, from which retention counts', async () => {
     const transport = open();

@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { type JetStreamManager, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { decodeHeaderValue } from '../../libs/outbox/src/inbox/cloud-event/prefixed-attributes.js';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { nats } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
+import { BINARY, publishEncoded } from './encoded-events.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -67,6 +68,23 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     },
     (count) => arrivals.take(count),
   );
+
+  it('sends the result of encode with the event id', async () => {
+    const custom = `custom-${name}`;
+    await manager.streams.add({ name: custom, subjects: [custom], storage: 'memory' });
+    onTestFinished(async () => void (await manager.streams.delete(custom)));
+    const id = await publishEncoded(
+      (encode) => new NatsTransport({ ...options, subject: () => custom, encode }),
+      [{ body: Buffer.alloc(2_000_000) }],
+    );
+    const stored = await manager.streams.getMessage(custom, { seq: 1 });
+    expect(Buffer.from(stored?.data ?? [])).toEqual(BINARY.body);
+    expect(['ce-id', 'content-type', 'tenant'].map((key) => stored?.header.get(key))).toEqual([
+      id,
+      BINARY.contentType,
+      'a b',
+    ]);
+  });
 
   it('a second copy counts as delivered and is told to be a duplicate', async () => {
     const transport = new NatsTransport(options);

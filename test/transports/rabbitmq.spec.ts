@@ -6,6 +6,7 @@ import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract
 import { rabbitmq } from '../support/brokers.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from './contract.js';
+import { BINARY, publishEncoded } from './encoded-events.js';
 import { Arrivals, binaryEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -44,6 +45,19 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     },
     (count) => arrivals.take(count),
   );
+
+  it('sends the result of encode with the event id', async () => {
+    const { queue } = await channel.assertQueue('', { exclusive: true });
+    await channel.bindQueue(queue, exchange, 'custom');
+    const id = await publishEncoded(
+      (encode) => new RabbitmqTransport({ ...options, routingKey: () => 'custom', encode }),
+      [{ headers: { CC: 'a' } }, { headers: { long: 'x'.repeat(70_000) } }],
+    );
+    expect(await channel.get(queue, { noAck: true })).toMatchObject({
+      content: BINARY.body,
+      properties: { messageId: id, contentType: BINARY.contentType, headers: { tenant: 'a b', cloudEvents_id: id } },
+    });
+  });
 
   it('an unroutable event can be dead at once', async () => {
     const transport = new RabbitmqTransport({ ...options, unroutable: 'dead' });

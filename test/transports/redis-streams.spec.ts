@@ -6,6 +6,7 @@ import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract
 import type { BrokerServer } from '../support/broker-server.js';
 import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } from '../support/redis-server.js';
 import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
+import { BINARY, publishEncoded } from './encoded-events.js';
 import { binaryEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -74,6 +75,16 @@ function declareTests(flavour: RedisFlavour): void {
     expect(outcomes.map(({ kind }) => kind)).toEqual(['retry', 'delivered', 'held', 'retry', 'retry']);
     expect(outcomes[0]).toMatchObject({ error: expect.stringContaining('WRONGTYPE') });
     expect(await take(1)).toHaveLength(1);
+  });
+
+  it('sends the result of encode with the event id', async () => {
+    const id = await publishEncoded(
+      (encode) => new RedisStreamsTransport({ redis: server.url, stream: () => 'custom', encode }),
+      [{ headers: { data: 'a' } }],
+    );
+    const fields = (await client.xrangeBuffer('custom', '-', '+')).flatMap(([, values]) => values);
+    expect(fields.pop()).toEqual(BINARY.body);
+    expect(fields.map(String)).toEqual(['content-type', BINARY.contentType, 'tenant', 'a b', 'ce_id', id, 'data']);
   });
 
   it('a stream keeps about as many entries as it is told to', async () => {

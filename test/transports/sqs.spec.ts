@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 import { SQS_EMULATORS, type SqsEmulator } from '../support/sqs-emulators.js';
 import { itKeepsTheContract, throughSilenceableProxy } from './contract.js';
+import { BINARY, publishEncoded } from './encoded-events.js';
 import { structuredEvent } from './held-events.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -77,6 +78,27 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
       },
       (count) => take(queue, count),
     );
+  });
+
+  it('sends the result of encode with the event id', async () => {
+    const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'custom' }));
+    const nine = Object.fromEntries([...'abcdefghi'].map((name) => [name, name]));
+    const id = await publishEncoded(
+      (encode) => new SqsTransport({ queueUrl: QueueUrl, sqs: client, encode }),
+      [BINARY, { body: '' }, { headers: nine }],
+      { ...BINARY, body: '<a>€</a>' },
+    );
+    const { Messages } = await client.send(new ReceiveMessageCommand({ QueueUrl, MessageAttributeNames: ['All'] }));
+    expect(Messages).toMatchObject([
+      {
+        Body: '<a>€</a>',
+        MessageAttributes: {
+          ce_id: { StringValue: id },
+          tenant: { StringValue: 'a b' },
+          'content-type': { StringValue: BINARY.contentType },
+        },
+      },
+    ]);
   });
 
   it('takes more than ten events, and more than one request holds', async () => {

@@ -174,6 +174,8 @@ export type {
   Dead,
   Defer,
   Delivered,
+  EncodedMessage,
+  EventEncoder,
   Held,
   OutgoingEvent,
   PublishOutcome,

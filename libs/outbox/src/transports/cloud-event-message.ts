@@ -1,6 +1,7 @@
 import type { CloudEvent } from 'cloudevents';
 import { describeError } from '../errors/index.js';
 import { envelopeToCloudEvent } from '../event/index.js';
+import type { CustomMessage, PreparedEvent } from './custom-message.js';
 import type { Dead } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 
@@ -9,15 +10,14 @@ export const JSON_TYPE = 'application/json';
 export const STRUCTURED_TYPE = 'application/cloudevents+json; charset=UTF-8';
 
 /** A CloudEvent in binary mode: the payload is the body, and everything else is beside it. */
-export interface CloudEventMessage {
-  /** Every attribute but `datacontenttype`, by its name, as text. */
+export interface CloudEventMessage extends CustomMessage {
+  /** Every attribute but `datacontenttype`, by its name, as text. Only `id` with the `encode` option. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** The payload as JSON; its type is `application/json`. */
-  readonly body: Buffer;
 }
 
 /** An event that CloudEvents cannot express will not become expressible: a dead letter, not a retry. */
-export function toCloudEventMessage({ envelope }: OutgoingEvent, source: string): CloudEventMessage | Dead {
+export function toCloudEventMessage({ envelope, custom }: PreparedEvent, source: string): CloudEventMessage | Dead {
+  if (custom !== undefined) return { ...custom, attributes: { id: envelope.id } };
   return expressed(() => {
     const { data, datacontenttype: _, ...attributes } = envelopeToCloudEvent(envelope, source).toJSON();
     return {
@@ -25,11 +25,20 @@ export function toCloudEventMessage({ envelope }: OutgoingEvent, source: string)
         Object.entries(attributes).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
       ),
       body: Buffer.from(JSON.stringify(data ?? null)),
+      contentType: JSON_TYPE,
+      headers: {},
     };
   });
 }
 
-/** The same in structured mode: the whole event is the body. */
+/** The custom headers and the prefixed attributes, which take precedence. */
+export function prefixedHeaders({ headers, attributes }: CloudEventMessage, prefix: string): Record<string, string> {
+  const all = { ...headers };
+  for (const [name, value] of Object.entries(attributes)) all[`${prefix}${name}`] = value;
+  return all;
+}
+
+/** The event in structured mode: the whole event is the body. */
 export function toStructuredCloudEvent({ envelope }: OutgoingEvent, source: string): string | Dead {
   return expressed(() => envelopeToCloudEvent(envelope, source).toString());
 }

@@ -1,3 +1,4 @@
+export type { EncodedMessage, EventEncoder } from './custom-message.js';
 export { type Blame, FailureStreak } from './failure-streak.js';
 export {
   type Dead,

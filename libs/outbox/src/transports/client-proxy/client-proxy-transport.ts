@@ -1,6 +1,8 @@
 import { lastValueFrom, type Observable } from 'rxjs';
 import { ConfigurationError, describeError } from '../../errors/index.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import type { CustomValue, PreparedEvent } from '../custom-message.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
 import { rejectInvalidTopic } from '../kafka/kafka-topic.js';
 import { Link } from '../link.js';
@@ -9,6 +11,7 @@ import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
+import { toCustomPacket } from './custom-packet.js';
 import { isKafkaClient, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
 
 /** What is used of a `ClientProxy` of `@nestjs/microservices`. */
@@ -32,6 +35,8 @@ export interface ClientProxyTransportOptions {
    * done when a `@MessagePattern` handler has answered, that is, when the event is processed.
    */
   readonly method?: 'emit' | 'send';
+  /** Returns the value or record to send instead of a CloudEvent, or a promise of it. It must contain the event id. */
+  readonly encode?: (event: OutgoingEvent) => unknown;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -46,11 +51,12 @@ export class ClientProxyTransport implements Transport {
   readonly #replacement: (EmittingClient & KafkaClient) | undefined;
   readonly #pattern: (event: OutgoingEvent) => unknown;
   readonly #method: 'emit' | 'send';
+  readonly #encoding: Encoding<CustomValue>;
   readonly #source: string;
   readonly #link: Link<EmittingClient>;
 
   /** @throws ConfigurationError when an option is missing or out of its bounds. */
-  constructor({ client, pattern, method = 'emit', source }: ClientProxyTransportOptions) {
+  constructor({ client, pattern, method = 'emit', encode, source }: ClientProxyTransportOptions) {
     if (typeof client?.emit !== 'function' || typeof client.connect !== 'function') {
       throw new ConfigurationError('ClientProxyTransport: "client" is no ClientProxy of @nestjs/microservices.');
     }
@@ -63,6 +69,9 @@ export class ClientProxyTransport implements Transport {
     this.#client = this.#replacement ?? client;
     this.#pattern = pattern ?? (({ envelope }) => envelope.type);
     this.#method = method;
+    this.#encoding = resolveEncoding('ClientProxyTransport', encode, (value, { envelope }) =>
+      toCustomPacket(value, envelope.id, client),
+    );
     this.#source = requireSource('ClientProxyTransport', source);
     this.#link = new Link({ open: () => this.#open(), close: async () => undefined });
   }
@@ -72,8 +81,10 @@ export class ClientProxyTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, () =>
-      Promise.all(batch.map((event) => untilAborted(this.#publishOne(event), signal, () => unanswered))),
+    return this.#encoding(batch, signal, (events) =>
+      this.#link.publish(events, signal, () =>
+        Promise.all(events.map((event) => untilAborted(this.#publishOne(event), signal, () => unanswered))),
+      ),
     );
   }
 
@@ -88,9 +99,9 @@ export class ClientProxyTransport implements Transport {
   }
 
   /** Never rejects. */
-  async #publishOne(event: OutgoingEvent): Promise<PublishOutcome> {
-    const message = toCloudEventJson(event, this.#source);
-    if (isDead(message)) return message;
+  async #publishOne(event: PreparedEvent<CustomValue>): Promise<PublishOutcome> {
+    const message = event.custom?.value ?? toCloudEventJson(event, this.#source);
+    if (event.custom === undefined && isDead(message)) return message;
     const isKafka = isKafkaClient(this.#client);
     try {
       const pattern = this.#pattern(event);

@@ -1,5 +1,5 @@
 import { wallClockMs } from '../../runtime/index.js';
-import { isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { isDead, prefixedHeaders, toCloudEventMessage } from '../cloud-event-message.js';
 import { groupBy } from '../group-by.js';
 import type { Dead } from '../publish-outcome.js';
 import type { OutgoingEvent } from '../transport.js';
@@ -19,13 +19,12 @@ export interface KafkaRecord extends Omit<KafkaMessage, 'timestamp'> {
 export function toKafkaRecord(event: OutgoingEvent, options: ResolvedKafkaOptions): KafkaRecord | Dead {
   const message = toCloudEventMessage(event, options.source);
   if (isDead(message)) return message;
-  const { attributes, body } = message;
+  const { contentType, body } = message;
   if (body.length > options.maxMessageBytes) {
     return { kind: 'dead', error: `its payload has ${body.length} bytes, the limit is ${options.maxMessageBytes}.` };
   }
   const topic = options.topic(event);
-  const prefixed = Object.entries(attributes).map(([name, value]) => [`ce_${name}`, value] as const);
-  const headers = { 'content-type': JSON_TYPE, ...Object.fromEntries(prefixed) };
+  const headers = { 'content-type': contentType, ...prefixedHeaders(message, 'ce_') };
   return rejectInvalidTopic(topic) ?? { topic, key: event.envelope.aggregateId, value: body, headers };
 }
 

@@ -1,4 +1,6 @@
 import { ConfigurationError } from '../../errors/index.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
@@ -18,6 +20,8 @@ export interface KafkaTransportOptions {
   readonly maxMessageBytes?: number;
   /** Milliseconds that the broker may take to acknowledge a batch; default 30,000, Kafka's own. */
   readonly ackTimeoutMs?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -27,6 +31,7 @@ export interface ResolvedKafkaOptions {
   readonly topic: (event: OutgoingEvent) => string;
   readonly maxMessageBytes: number;
   readonly ackTimeoutMs: number;
+  readonly encoding: Encoding<CustomMessage>;
   readonly source: string;
 }
 
@@ -37,6 +42,7 @@ export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKaf
     topic: options.topic ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
     maxMessageBytes: requireWhole('KafkaTransport', 'maxMessageBytes', options.maxMessageBytes ?? 1_000_000),
     ackTimeoutMs: requireWhole('KafkaTransport', 'ackTimeoutMs', options.ackTimeoutMs ?? 30_000),
+    encoding: resolveEncoding('KafkaTransport', options.encode, toCustomMessage),
     source: requireSource('KafkaTransport', options.source),
   };
 }

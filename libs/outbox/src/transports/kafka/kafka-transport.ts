@@ -41,6 +41,10 @@ export class KafkaTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async () => {
       const { encoded, outcomes } = encodeBatch(batch, (event) => toKafkaRecord(event, this.#options));
       const sending = this.#sendInOrder(splitBySize(encoded, this.#options.maxMessageBytes), outcomes, signal);

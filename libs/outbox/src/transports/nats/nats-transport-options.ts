@@ -1,5 +1,7 @@
 import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { ConfigurationError } from '../../errors/index.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
@@ -15,6 +17,8 @@ export interface NatsTransportOptions {
   readonly subject?: (event: OutgoingEvent) => string;
   /** Milliseconds to wait for the acknowledgement of the stream; default 5,000. */
   readonly ackTimeoutMs?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -23,6 +27,7 @@ export interface ResolvedNatsOptions {
   readonly connect: () => Promise<NatsConnection>;
   readonly subject: (event: OutgoingEvent) => string;
   readonly ackTimeoutMs: number;
+  readonly encoding: Encoding<CustomMessage>;
   readonly source: string;
 }
 
@@ -32,6 +37,7 @@ export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsO
     connect: connector('NatsTransport', options.nats),
     subject: options.subject ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
     ackTimeoutMs: requireWhole('NatsTransport', 'ackTimeoutMs', options.ackTimeoutMs ?? 5000),
+    encoding: resolveEncoding('NatsTransport', options.encode, toCustomMessage),
     source: requireSource('NatsTransport', options.source),
   };
 }

@@ -1,6 +1,6 @@
 import { type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
-import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { type CloudEventMessage, isDead, toCloudEventMessage } from '../cloud-event-message.js';
 import { dedupeId } from '../dedupe-id.js';
 import { encodeBatch, isSilent } from '../encode-batch.js';
 import { Link } from '../link.js';
@@ -48,6 +48,10 @@ export class NatsTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async (link) => {
       const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
       const { encoded, outcomes } = encodedBatch;
@@ -106,9 +110,10 @@ export class NatsTransport implements Transport {
   }
 }
 
-function headersOf({ attributes }: CloudEventMessage): ReturnType<typeof natsHeaders> {
+function headersOf({ attributes, contentType, headers: custom }: CloudEventMessage): ReturnType<typeof natsHeaders> {
   const headers = natsHeaders();
-  headers.set('content-type', JSON_TYPE);
+  for (const [name, value] of Object.entries(custom)) headers.set(name, value);
+  headers.set('content-type', contentType);
   for (const [name, value] of Object.entries(attributes))
     headers.set(`${ATTRIBUTE_PREFIX}${name}`, percentEncode(value));
   return headers;

@@ -1,5 +1,7 @@
 import type { Channel, Options, SocketOptions } from 'amqplib';
 import { ConfigurationError } from '../../errors/index.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
@@ -26,6 +28,8 @@ export interface RabbitmqTransportOptions {
    * is too large RabbitMQ closes the channel, and its neighbours would have to be sent again.
    */
   readonly maxMessageBytes?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -38,6 +42,7 @@ export interface ResolvedRabbitmqOptions {
   readonly topology: (channel: Channel) => Promise<unknown>;
   readonly unroutable: 'retry' | 'dead';
   readonly maxMessageBytes: number;
+  readonly encoding: Encoding<CustomMessage>;
   readonly source: string;
 }
 
@@ -74,6 +79,7 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): Resol
     topology: options.topology ?? (async () => undefined),
     unroutable,
     maxMessageBytes: requireWhole('RabbitmqTransport', 'maxMessageBytes', options.maxMessageBytes ?? 16_777_216),
+    encoding: resolveEncoding('RabbitmqTransport', options.encode, toCustomMessage),
     source: requireSource('RabbitmqTransport', options.source),
   };
 }

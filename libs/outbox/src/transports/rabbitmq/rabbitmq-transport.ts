@@ -1,5 +1,6 @@
 import { describeError } from '../../errors/index.js';
-import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { type CloudEventMessage, isDead, prefixedHeaders, toCloudEventMessage } from '../cloud-event-message.js';
+import { invalidEncoding } from '../custom-message.js';
 import { encodeBatch, isSilent } from '../encode-batch.js';
 import { Link } from '../link.js';
 import { type Dead, delivered, type PublishOutcome, type Unreachable, withCause } from '../publish-outcome.js';
@@ -50,6 +51,10 @@ export class RabbitmqTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async (channel) => {
       const { blockReason } = channel;
       if (blockReason !== undefined) return batch.map(() => blocked(blockReason));
@@ -84,7 +89,10 @@ export class RabbitmqTransport implements Transport {
     if (Buffer.byteLength(routingKey) > MAX_SHORT_STRING_BYTES) {
       return { kind: 'dead', error: `its routing key has more than ${MAX_SHORT_STRING_BYTES} bytes.` };
     }
-    if (Buffer.byteLength(Object.values(message.attributes).join('')) > MAX_HEADER_BYTES) {
+    // RabbitMQ closes the channel unless these are arrays.
+    if ('CC' in message.headers || 'BCC' in message.headers) return invalidEncoding('no header named "CC" or "BCC"');
+    const texts = [...Object.values(message.attributes), ...Object.entries(message.headers).flat()];
+    if (Buffer.byteLength(texts.join('')) > MAX_HEADER_BYTES) {
       return { kind: 'dead', error: `its headers have more than ${MAX_HEADER_BYTES} bytes.` };
     }
     if (message.body.length > maxMessageBytes) {
@@ -93,17 +101,11 @@ export class RabbitmqTransport implements Transport {
     return { ...message, routingKey };
   }
 
-  #send(
-    channel: ConfirmingChannel,
-    { envelope }: OutgoingEvent,
-    { routingKey, attributes, body }: RoutedMessage,
-  ): Promise<Confirmation> {
-    const headers = Object.fromEntries(
-      Object.entries(attributes).map(([name, value]) => [`${ATTRIBUTE_PREFIX}${name}`, value]),
-    );
+  #send(channel: ConfirmingChannel, { envelope }: OutgoingEvent, message: RoutedMessage): Promise<Confirmation> {
+    const { routingKey, contentType, body } = message;
     return channel.publish(this.#options.exchange, routingKey, body, envelope.id, {
-      headers,
-      contentType: JSON_TYPE,
+      headers: prefixedHeaders(message, ATTRIBUTE_PREFIX),
+      contentType,
       persistent: true,
       type: Buffer.byteLength(envelope.type) > MAX_SHORT_STRING_BYTES ? undefined : envelope.type,
       timestamp: Math.floor(envelope.createdAt.getTime() / 1000),

@@ -1,5 +1,7 @@
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { ConfigurationError } from '../../errors/index.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
@@ -17,6 +19,8 @@ export interface RedisStreamsTransportOptions {
   readonly maxLength?: number;
   /** Replicas that must confirm an entry (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
   readonly minReplicas?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -27,6 +31,7 @@ export interface ResolvedRedisStreamsOptions {
   /** 0: streams are not trimmed. */
   readonly maxLength: number;
   readonly minReplicas: number;
+  readonly encoding: Encoding<CustomMessage>;
   readonly source: string;
 }
 
@@ -38,6 +43,7 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
     maxLength:
       options.maxLength === undefined ? 0 : requireWhole('RedisStreamsTransport', 'maxLength', options.maxLength),
     minReplicas: requireWhole('RedisStreamsTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
+    encoding: resolveEncoding('RedisStreamsTransport', options.encode, toCustomMessage),
     source: requireSource('RedisStreamsTransport', options.source),
   };
 }

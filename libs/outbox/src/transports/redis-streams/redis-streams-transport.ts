@@ -1,6 +1,7 @@
 import type { Cluster, Redis } from 'ioredis';
-import { type CloudEventMessage, isDead, JSON_TYPE, toCloudEventMessage } from '../cloud-event-message.js';
+import { type CloudEventMessage, isDead, prefixedHeaders, toCloudEventMessage } from '../cloud-event-message.js';
 import { computedName } from '../computed-name.js';
+import { invalidEncoding } from '../custom-message.js';
 import { type EncodedEvent, encodeBatch } from '../encode-batch.js';
 import { groupBy } from '../group-by.js';
 import { Link } from '../link.js';
@@ -59,6 +60,10 @@ export class RedisStreamsTransport implements Transport {
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#link.publish(batch, signal, async (client) => {
       const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
       const appending = [...groupBy(encoded, ({ message }) => message.stream)].map(([name, entries]) =>
@@ -88,7 +93,10 @@ export class RedisStreamsTransport implements Transport {
     if (isDead(stream)) return stream;
     if (stream === '') return { kind: 'dead', error: 'the "stream" function returned an empty name.' };
     const message = toCloudEventMessage(event, this.#options.source);
-    return isDead(message) ? message : { ...message, stream };
+    if (isDead(message)) return message;
+    return 'data' in message.headers
+      ? invalidEncoding('no header named "data", which holds the body')
+      : { ...message, stream };
   }
 
   /** Notes an outcome for each entry of one stream. Never rejects. */
@@ -134,7 +142,7 @@ export class RedisStreamsTransport implements Transport {
   }
 }
 
-function fieldsOf({ attributes, body }: CloudEventMessage): (string | Buffer)[] {
-  const prefixed = Object.entries(attributes).flatMap(([name, value]) => [`ce_${name}`, value]);
-  return ['content-type', JSON_TYPE, ...prefixed, 'data', body];
+function fieldsOf(message: CloudEventMessage): (string | Buffer)[] {
+  const prefixed = Object.entries(prefixedHeaders(message, 'ce_')).flat();
+  return ['content-type', message.contentType, ...prefixed, 'data', message.body];
 }

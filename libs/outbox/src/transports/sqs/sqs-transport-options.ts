@@ -1,5 +1,7 @@
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs';
 import { ConfigurationError } from '../../errors/index.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 
@@ -14,6 +16,8 @@ export interface SqsTransportOptions {
    * hashed.
    */
   readonly groupId?: (event: OutgoingEvent) => string;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
@@ -24,6 +28,7 @@ export interface ResolvedSqsOptions {
   readonly createClient: () => SQSClient;
   readonly closesClient: boolean;
   readonly groupId: (event: OutgoingEvent) => string;
+  readonly encoding: Encoding<CustomMessage>;
   readonly source: string;
 }
 
@@ -43,6 +48,7 @@ export function resolveSqsOptions(user: string, options: SqsTransportOptions): R
     createClient: () => (isOwn ? new SQSClient({ maxAttempts: 1, ...sqs }) : sqs),
     closesClient: isOwn,
     groupId: options.groupId ?? (({ envelope }) => `${envelope.aggregateType}:${envelope.aggregateId}`),
+    encoding: resolveEncoding('SqsTransport', options.encode, toCustomMessage),
     source: requireSource(user, options.source),
   };
 }

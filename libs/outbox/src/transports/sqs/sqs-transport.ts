@@ -1,5 +1,5 @@
 import { SendMessageBatchCommand, type SendMessageBatchRequestEntry, type SQSClient } from '@aws-sdk/client-sqs';
-import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
+import { isDead } from '../cloud-event-message.js';
 import { computedName } from '../computed-name.js';
 import { dedupeId } from '../dedupe-id.js';
 import { type EncodedEvent, encodeBatch } from '../encode-batch.js';
@@ -9,14 +9,14 @@ import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 import { chunksOf } from './chunks.js';
 import { toGroupId } from './group-id.js';
+import { bytesOf, type SqsContent, toSqsContent } from './sqs-content.js';
 import { entryFailure, maySucceedIndividually, sqsFailure } from './sqs-failure.js';
 import { type ResolvedSqsOptions, resolveSqsOptions, type SqsTransportOptions } from './sqs-transport-options.js';
 
 /** Amazon's limit for a message and for a request: 1 MiB, attributes included. */
 const MAX_BYTES = 1_048_576;
 
-interface SqsMessage {
-  readonly body: string;
+interface SqsMessage extends SqsContent {
   readonly bytes: number;
   /** FIFO queues only. */
   readonly group: string | undefined;
@@ -40,7 +40,11 @@ export class SqsTransport implements Transport {
     this.capabilities = { batch: true, keepsOrderPerKey: false, deduplicates: this.#options.isFifo };
   }
 
-  async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  async #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     this.#client ??= this.#options.createClient();
     const client = this.#client;
     const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
@@ -59,12 +63,10 @@ export class SqsTransport implements Transport {
     const { isFifo, groupId, source } = this.#options;
     const group = isFifo ? computedName('groupId', groupId(event)) : undefined;
     if (isDead(group)) return group;
-    const json = toStructuredCloudEvent(event, source);
-    if (isDead(json)) return json;
-    // JSON.stringify() escapes every other character that SQS forbids.
-    const body = json.replaceAll('\uFFFE', '\\ufffe').replaceAll('\uFFFF', '\\uffff');
-    const bytes = Buffer.byteLength(body) + 2 * STRUCTURED_TYPE.length;
-    if (bytes <= MAX_BYTES) return { body, bytes, group };
+    const content = toSqsContent(event, source);
+    if (isDead(content)) return content;
+    const bytes = bytesOf(content);
+    if (bytes <= MAX_BYTES) return { ...content, bytes, group };
     return { kind: 'dead', error: `it has ${bytes} bytes as a message, the limit of SQS is ${MAX_BYTES}.` };
   }
 
@@ -96,7 +98,9 @@ export class SqsTransport implements Transport {
     const entry = {
       Id: String(index),
       MessageBody: message.body,
-      MessageAttributes: { 'content-type': { DataType: 'String', StringValue: STRUCTURED_TYPE } },
+      MessageAttributes: Object.fromEntries(
+        Object.entries(message.attributes).map(([name, value]) => [name, { DataType: 'String', StringValue: value }]),
+      ),
     };
     if (message.group === undefined) return entry;
     return { ...entry, MessageGroupId: toGroupId(message.group), MessageDeduplicationId: dedupeId(event) };
