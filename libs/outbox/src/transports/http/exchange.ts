@@ -59,7 +59,7 @@ export function exchange(
 }
 
 /** What `AbortSignal.timeout` aborts with. */
-function isTimeout(reason: unknown): boolean {
+export function isTimeout(reason: unknown): boolean {
   return reason instanceof DOMException && reason.name === 'TimeoutError';
 }
 

@@ -1,11 +1,18 @@
 import type { LookupFunction } from 'node:net';
-import { ConfigurationError } from '../../errors/index.js';
-import type { PublishOutcome } from '../publish-outcome.js';
+import type { SecureContext } from 'node:tls';
+import { ConfigurationError, describeError } from '../../errors/index.js';
+import { isDead } from '../cloud-event-message.js';
+import { type Encoding, resolveEncoding } from '../custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
+import type { Dead, PublishOutcome } from '../publish-outcome.js';
 import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 import { AddressPolicy } from './address-policy.js';
+import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
+import type { CredentialOptions, PerEvent } from './credentials.js';
 import { guardedLookup, systemLookup } from './guarded-lookup.js';
+import { type ProxyServer, requireProxyUrl } from './proxy-connector.js';
 import type { HttpResponseHead } from './response-outcome.js';
 import { requireStaticHeaders } from './static-headers.js';
 import { parseTarget, TargetRefusedError } from './target.js';
@@ -14,16 +21,23 @@ import { WebhookSigner } from './webhook-signer.js';
 /** Where events are posted to, how they are signed, and what answers mean. */
 export interface HttpTransportOptions {
   /** Where to POST: http or https, without credentials (use `headers`). A function is asked once per attempt. */
-  readonly url: string | ((event: OutgoingEvent) => string);
+  readonly url: string | ((event: OutgoingEvent) => string | Promise<string>);
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
   /**
    * Standard Webhooks secret: `whsec_` and 24 to 64 bytes as base64. Several, newest first, sign each request with all
-   * of them, so that receivers can change over. Without one, requests are not signed.
+   * of them, so that receivers can change over. Without one, requests are not signed. A function selects the
+   * secret per event; if it returns none, the attempt fails.
    */
-  readonly secret?: string | readonly string[];
-  /** Sent with every request, for example `authorization`. Values are treated as secrets. */
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly secret?: string | readonly string[] | PerEvent<string | readonly string[] | undefined>;
+  /** Sent with every request, for example `authorization`. A function runs per attempt. Values are treated as secrets. */
+  readonly headers?: Readonly<Record<string, string>> | PerEvent<Readonly<Record<string, string>>>;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** A client certificate and trusted authorities, as file contents. */
+  readonly tls?: HttpTlsOptions;
+  /** URL of an HTTP or HTTPS proxy that supports CONNECT, optionally with credentials. */
+  readonly proxy?: string | undefined;
   /** Milliseconds for one whole exchange: DNS, connect, TLS, request, response head and body. Default 10,000. */
   readonly timeoutMs?: number;
   /** Bytes of a response body that are read and thrown away before the connection is destroyed. Default 65,536. */
@@ -48,12 +62,12 @@ export interface HttpTransportOptions {
   readonly lookup?: LookupFunction;
 }
 
-export interface ResolvedHttpOptions {
-  readonly url: URL | ((event: OutgoingEvent) => string);
+export interface ResolvedHttpOptions extends CredentialOptions {
+  readonly url: URL | ((event: OutgoingEvent) => string | Promise<string>);
   readonly source: string;
-  readonly signer: WebhookSigner | undefined;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly timeoutMs: number;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly secureContext: SecureContext | undefined;
+  readonly proxy: ProxyServer | undefined;
   readonly maxResponseBytes: number;
   readonly maxRetryAfterMs: number;
   /** Undefined: an unreachable host means that the destination is unreachable. */
@@ -75,7 +89,13 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
     url: typeof options.url === 'function' ? options.url : fixedTarget(options.url, addressPolicy),
     source: requireSource('HttpTransport', options.source),
     signer: resolveSigner(options),
-    headers: requireStaticHeaders(options.headers ?? {}),
+    headers: typeof options.headers === 'function' ? options.headers : requireStaticHeaders(options.headers ?? {}),
+    encoding: resolveEncoding('HttpTransport', options.encode, toHttpMessage),
+    secureContext: options.tls && requireSecureContext(options.tls),
+    proxy:
+      options.proxy === undefined
+        ? undefined
+        : { url: requireProxyUrl(options.proxy), ca: options.tls?.ca, lookup: options.lookup },
     timeoutMs: wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1),
     maxResponseBytes: wholeOption('maxResponseBytes', options.maxResponseBytes ?? 65_536, 0),
     maxRetryAfterMs: wholeOption('maxRetryAfterMs', options.maxRetryAfterMs ?? 3_600_000, 1),
@@ -90,12 +110,22 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
 }
 
 /** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */
-function resolveSigner(options: HttpTransportOptions): WebhookSigner | undefined {
+function resolveSigner(options: HttpTransportOptions): CredentialOptions['signer'] {
+  if (typeof options.secret === 'function') return options.secret;
   if (options.secret !== undefined) return new WebhookSigner(options.secret);
   if (!('secret' in options)) return undefined;
   throw new ConfigurationError(
     'HttpTransport: "secret" is undefined. Leave the option out to send without a signature.',
   );
+}
+
+function toHttpMessage(result: unknown): CustomMessage | Dead {
+  const message = toCustomMessage(result);
+  try {
+    return isDead(message) ? message : { ...message, headers: requireStaticHeaders(message.headers) };
+  } catch (error) {
+    return { kind: 'dead', error: `the "encode" function returned an invalid header: ${describeError(error)}` };
+  }
 }
 
 function resolvePolicy({ url, ssrfGuard }: HttpTransportOptions): AddressPolicy | undefined {

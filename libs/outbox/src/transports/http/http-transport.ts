@@ -1,13 +1,19 @@
 import { setMaxListeners } from 'node:events';
-import { Agent } from 'undici';
+import { Agent, buildConnector } from 'undici';
 import { wallClockMs } from '../../runtime/index.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
-import type { PublishOutcome } from '../publish-outcome.js';
+import type { PreparedEvent } from '../custom-message.js';
+import { held, type PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
-import { exchange } from './exchange.js';
+import { untilAborted } from '../until-aborted.js';
+import { mayBeCertificateRejection } from './client-tls.js';
+import { CredentialOutages } from './credential-outages.js';
+import { type Credentials, loadCredentials } from './credentials.js';
+import { type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { exchangeOutcome } from './exchange-outcome.js';
 import { HostBreakers } from './host-breakers.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
+import { proxyConnector } from './proxy-connector.js';
 import { parseTarget, TargetRefusedError } from './target.js';
 
 /**
@@ -20,28 +26,46 @@ export class HttpTransport implements Transport {
   readonly #options: ResolvedHttpOptions;
   readonly #agent: Agent;
   readonly #hosts: HostBreakers | undefined;
+  readonly #outages: CredentialOutages;
   readonly #closing = new AbortController();
 
   /** @throws ConfigurationError when an option is missing, out of its bounds or contradicts another one. */
   constructor(options: HttpTransportOptions) {
     this.#options = resolveHttpOptions(options);
-    const { connections, timeoutMs, lookup, unreachableDelayMs } = this.#options;
+    const { connections, timeoutMs, lookup, unreachableDelayMs, secureContext, proxy } = this.#options;
+    this.#outages = new CredentialOutages(unreachableDelayMs);
     this.#hosts = unreachableDelayMs === undefined ? undefined : new HostBreakers(unreachableDelayMs);
     // One listener per socket and exchange is what this signal is for; all of them are removed again.
     setMaxListeners(0, this.#closing.signal);
+    // `signal` reaches every socket, so that close() also ends those that are still connecting.
+    const connect = {
+      timeout: timeoutMs,
+      signal: this.#closing.signal,
+      ...(lookup && { lookup }),
+      ...(secureContext && { secureContext }),
+    };
     this.#agent = new Agent({
       connections,
       // One deadline covers the whole exchange; these two of undici's would only restart with every byte.
       headersTimeout: 0,
       bodyTimeout: 0,
-      // `signal` reaches every socket, so that close() also ends those that are still connecting.
-      connect: { timeout: timeoutMs, signal: this.#closing.signal, ...(lookup === undefined ? {} : { lookup }) },
+      connect:
+        proxy === undefined
+          ? connect
+          : proxyConnector(
+              proxy,
+              this.#options,
+              buildConnector({ ...connect, maxCachedSessions: 0 }),
+              this.#closing.signal,
+            ),
     });
   }
 
   /** Rejects only when a function from the options (`url`, `classify`) throws. */
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return Promise.all(batch.map((event) => this.#publishOne(event, signal)));
+    return this.#options.encoding(batch, signal, (events) =>
+      Promise.all(events.map((event) => this.#publishOne(event, signal))),
+    );
   }
 
   /** Destroys every connection at once: whoever still waits for an answer gets `retry`. */
@@ -51,40 +75,56 @@ export class HttpTransport implements Transport {
   }
 
   async #publishOne(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
-    const target = this.#targetOf(event);
+    const { url } = this.#options;
+    const target = url instanceof URL ? url : await untilAborted(this.#targetOf(url(event)), signal, () => undefined);
+    if (target === undefined)
+      return isTimeout(signal.reason) ? { kind: 'retry', error: 'the "url" function did not finish in time.' } : held;
     if (target instanceof TargetRefusedError) return { kind: 'dead', error: target.message };
-    const post = (): Promise<PublishOutcome> => this.#post(event, target, signal);
+    const post = (): Promise<PublishOutcome> => this.#outages.observe(() => this.#post(event, target, signal));
     return this.#hosts === undefined ? post() : this.#hosts.send(target.origin, event.envelope.id, post);
   }
 
-  async #post(event: OutgoingEvent, target: URL, signal: AbortSignal): Promise<PublishOutcome> {
-    const text = toStructuredCloudEvent(event, this.#options.source);
-    if (isDead(text)) return text;
-    const body = Buffer.from(text);
-    const request = { url: target, headers: this.#headersOf(event, body), body };
-    const result = await exchange(this.#agent, request, this.#options, [signal, this.#closing.signal]);
-    return exchangeOutcome(result, target.origin, this.#options);
+  async #post(event: PreparedEvent, target: URL, signal: AbortSignal): Promise<PublishOutcome> {
+    const content = event.custom?.body ?? toStructuredCloudEvent(event, this.#options.source);
+    if (isDead(content)) return content;
+    const body = Buffer.from(content);
+    const signals = [signal, this.#closing.signal];
+    const credentials = await loadCredentials(this.#options, event, signals);
+    if ('kind' in credentials) {
+      if (signals.some(({ aborted, reason }) => aborted && !isTimeout(reason))) return held;
+      const { mayBeOutage, ...failure } = credentials;
+      return mayBeOutage ? this.#outages.failed(event.envelope.id, failure) : failure;
+    }
+    const request = { url: target, headers: this.#headersOf(event, body, credentials), body };
+    return this.#outcomeOf(event, target, await exchange(this.#agent, request, this.#options, signals));
   }
 
-  #targetOf(event: OutgoingEvent): URL | TargetRefusedError {
-    const { url, addressPolicy } = this.#options;
-    if (url instanceof URL) return url;
-    const text = url(event);
+  #outcomeOf({ envelope }: OutgoingEvent, target: URL, result: ExchangeResult): PublishOutcome {
+    const { secureContext, classify } = this.#options;
+    const outcome = exchangeOutcome(result, target.origin, this.#options);
+    if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
+    if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
+    return this.#outages.failed(envelope.id, {
+      error: `the client certificate may be missing or rejected: ${outcome.error}`,
+    });
+  }
+
+  async #targetOf(text: string | Promise<string>): Promise<URL | TargetRefusedError> {
     try {
-      return parseTarget(text, addressPolicy);
+      return parseTarget(await text, this.#options.addressPolicy);
     } catch (error) {
       if (error instanceof TargetRefusedError) return error;
       throw error;
     }
   }
 
-  #headersOf(event: OutgoingEvent, body: Buffer): Record<string, string> {
-    const { headers, signer } = this.#options;
+  #headersOf(event: PreparedEvent, body: Buffer, { headers, signer }: Credentials): Record<string, string> {
     const { id } = event.envelope;
     const own = {
       'outbox-attempt': String(event.attempt),
+      ...event.custom?.headers,
       ...headers,
-      'content-type': STRUCTURED_TYPE,
+      'content-type': event.custom?.contentType ?? STRUCTURED_TYPE,
       'webhook-id': id,
     };
     return signer === undefined ? own : { ...own, ...signer.sign(id, wallClockMs(), body) };
