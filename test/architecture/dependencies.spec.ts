@@ -26,6 +26,7 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'room-inbox': { 'inbox/planted.ts': importing('../transports/index.js') },
   'room-dispatch': { 'dispatch/planted.ts': importing('../transaction/index.js') },
   'room-ops': { 'ops/planted.ts': importing('../dispatch/index.js') },
+  'room-cqrs': { 'cqrs/planted.ts': importing('../dispatch/index.js') },
   'room-cli': { 'cli/planted.ts': importing('../dispatch/index.js') },
   'room-testing': { 'testing/planted.ts': importing('../ops/index.js') },
   ...Object.fromEntries(

@@ -38,5 +38,6 @@ export const optionalPeers: readonly string[] = Object.keys(library.peerDependen
 export function peersOf(entry: Entry): string[] {
   const own = clients.filter(({ subpath, isLazy }) => !isLazy && `${entry.subpath}/`.startsWith(`./${subpath}/`));
   const names = own.map(({ name }) => name).filter((name) => optionalPeers.includes(name));
+  if (entry.subpath === './bullmq') names.push('ioredis');
   return [...names, ...(entry.subpath.endsWith('/server') ? ['@nestjs/microservices'] : [])].sort();
 }

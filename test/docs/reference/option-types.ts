@@ -2,6 +2,7 @@ import { resolveOptions } from '../../../libs/outbox/src/config/index.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/index.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/ops/dashboard/resolve-dashboard-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/transaction/database-timeout.js';
+import { resolveBullmqOptions } from '../../../libs/outbox/src/transports/bullmq/bullmq-transport-options.js';
 import { ClientProxyTransport } from '../../../libs/outbox/src/transports/client-proxy/index.js';
 import { resolveHttpOptions } from '../../../libs/outbox/src/transports/http/http-transport-options.js';
 import { resolveKafkaOptions } from '../../../libs/outbox/src/transports/kafka/kafka-transport-options.js';
@@ -122,6 +123,11 @@ export const OPTION_TYPES: readonly OptionType[] = [
     name: 'SqsServerOptions',
     where: 'new SqsServer(options)',
     resolve: (written) => settingsOf(new SqsServer({ queueUrl: QUEUE_URL, ...written } as never)),
+  },
+  {
+    name: 'BullmqTransportOptions',
+    where: 'new BullmqTransport(options)',
+    resolve: (written) => resolveBullmqOptions({ redis: 'redis://127.0.0.1', queue: 'a', ...written } as never),
   },
   {
     name: 'ClientProxyTransportOptions',
