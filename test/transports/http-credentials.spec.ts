@@ -90,6 +90,13 @@ it('a function that fails for one event costs an attempt only after a later requ
   expect(kinds).toEqual(['unreachable', 'delivered', 'retry', 'unreachable']);
 });
 
+it('keeps the original error for hooks, outside the serialized outcome', async () => {
+  const error = new Error('hunter2');
+  const outcome = await publishOne(open({ headers: () => Promise.reject(error) }));
+  expect(outcome).toHaveProperty('cause', error);
+  expect(inspect(outcome)).not.toContain('hunter2');
+});
+
 it('a hanging function is aborted, and nothing is sent', async () => {
   const hang = vi.fn().mockReturnValue(new Promise(() => undefined));
   expect(await publishOne(open({ headers: hang, timeoutMs: 5 }))).toMatchObject({ kind: 'unreachable' });

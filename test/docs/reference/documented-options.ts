@@ -35,6 +35,11 @@ export function documentedOptions(api: PublicApi, optionType: OptionType): Docum
 }
 
 function readDeclaration(api: PublicApi, property: ts.Symbol): Pick<DocumentedOption, 'type' | 'isRequired'> {
+  const method = property.declarations?.find(ts.isMethodSignature);
+  if (method !== undefined) {
+    const parameters = method.parameters.map((parameter) => parameter.getText()).join(', ');
+    return { type: `(${parameters}) => ${method.type?.getText()}`, isRequired: method.questionToken === undefined };
+  }
   const declaration = property.declarations?.find(ts.isPropertySignature);
   if (declaration?.type === undefined) throw new Error(`the option ${property.name} has no type of its own`);
   return {

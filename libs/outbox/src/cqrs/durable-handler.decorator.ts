@@ -8,17 +8,13 @@ import { InboxEvent, OnOutboxEvent } from '../inbox/index.js';
 const EVENTS_HANDLER_METADATA = '__eventsHandler__';
 const LISTENER = 'handleOutboxEvent';
 
-interface Handler {
-  handle(event: object): unknown;
-}
-
 /**
  * Delivers outbox events to an `@EventsHandler` class. `handle()` runs in an inbox transaction and is retried if it fails.
  *
  * @param consumer Names the handler's destination and inbox records. Keep it stable.
  * @throws ConfigurationError unless it is placed above an `@EventsHandler` that names an `@OutboxEvent` class.
  */
-export function DurableHandler(consumer: string): (target: Type<Handler>) => void {
+export function DurableHandler(consumer: string): (target: Type<{ handle(event: object): unknown }>) => void {
   return (target) => {
     const [first, ...others] = handledEvents(target).filter((event) => findEventDefinition(event) !== undefined);
     if (first === undefined) {
@@ -30,7 +26,7 @@ export function DurableHandler(consumer: string): (target: Type<Handler>) => voi
     const descriptor: PropertyDescriptor = {
       configurable: true,
       writable: true,
-      value: function handleOutboxEvent(this: Handler, event: object): unknown {
+      value: function handleOutboxEvent(this: InstanceType<typeof target>, event: object): unknown {
         return this.handle(event);
       },
     };

@@ -6,7 +6,7 @@ import type { CustomValue, PreparedEvent } from '../custom-message.js';
 import { dedupeId } from '../dedupe-id.js';
 import { encodeBatch } from '../encode-batch.js';
 import { Link } from '../link.js';
-import { type Dead, delivered, type PublishOutcome } from '../publish-outcome.js';
+import { type Dead, delivered, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { closeClient, openClient } from '../redis-streams/open-client.js';
 import { errorOutcome, needsNewConnection } from '../redis-streams/redis-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
@@ -125,8 +125,6 @@ export class BullmqTransport implements Transport {
 function failureOf(error: unknown, { client }: Connection): PublishOutcome {
   const outcome = errorOutcome(error);
   if (outcome.kind === 'unreachable') return outcome;
-  return {
-    kind: client.status === 'ready' ? 'retry' : 'unreachable',
-    error: `BullMQ did not confirm the job: ${describeError(error)}`,
-  };
+  const kind = client.status === 'ready' ? 'retry' : 'unreachable';
+  return withCause({ kind, error: `BullMQ did not confirm the job: ${describeError(error)}` }, error);
 }

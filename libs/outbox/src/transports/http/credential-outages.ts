@@ -1,4 +1,4 @@
-import type { PublishOutcome, Retry } from '../publish-outcome.js';
+import { type PublishOutcome, withCause } from '../publish-outcome.js';
 import { deferral } from './host-breakers.js';
 
 const MOST_REMEMBERED = 10_000;
@@ -24,11 +24,11 @@ export class CredentialOutages {
     return outcome;
   }
 
-  failed(eventId: string, failure: Omit<Retry, 'kind' | 'mayBeOutage'>): PublishOutcome {
-    if (this.delayMs !== undefined) return deferral(failure.error, this.delayMs);
+  failed(eventId: string, error: string, cause: unknown): PublishOutcome {
+    if (this.delayMs !== undefined) return withCause(deferral(error, this.delayMs), cause);
     const previous = this.failedAt.get(eventId) ?? this.begun;
     if (this.failedAt.size >= MOST_REMEMBERED) this.failedAt.clear();
     this.failedAt.set(eventId, this.begun);
-    return { ...failure, kind: this.lastDelivered > previous ? 'retry' : 'unreachable' };
+    return withCause({ kind: this.lastDelivered > previous ? 'retry' : 'unreachable', error }, cause);
   }
 }

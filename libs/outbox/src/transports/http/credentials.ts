@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../../errors/index.js';
-import type { Retry } from '../publish-outcome.js';
+import { type Retry, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';
 import { requireStaticHeaders } from './static-headers.js';
@@ -48,7 +48,10 @@ export async function loadCredentials(
   } catch (error) {
     if (running === undefined && error instanceof ConfigurationError) return { kind: 'retry', error: error.message };
     const problem = waiting.signal.aborted ? 'did not finish in time' : `failed (${codeOf(error)})`;
-    return { kind: 'retry', error: `the "${running ?? 'headers'}" function ${problem}.`, mayBeOutage: true };
+    return withCause(
+      { kind: 'retry', error: `the "${running ?? 'headers'}" function ${problem}.`, mayBeOutage: true },
+      error,
+    );
   } finally {
     clearTimeout(timer);
     for (const signal of signals) signal.removeEventListener('abort', abort);

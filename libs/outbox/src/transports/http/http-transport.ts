@@ -92,8 +92,8 @@ export class HttpTransport implements Transport {
     const credentials = await loadCredentials(this.#options, event, signals);
     if ('kind' in credentials) {
       if (signals.some(({ aborted, reason }) => aborted && !isTimeout(reason))) return held;
-      const { mayBeOutage, ...failure } = credentials;
-      return mayBeOutage ? this.#outages.failed(event.envelope.id, failure) : failure;
+      const { mayBeOutage, error, cause } = credentials;
+      return mayBeOutage ? this.#outages.failed(event.envelope.id, error, cause) : credentials;
     }
     const request = { url: target, headers: this.#headersOf(event, body, credentials), body };
     return this.#outcomeOf(event, target, await exchange(this.#agent, request, this.#options, signals));
@@ -104,9 +104,11 @@ export class HttpTransport implements Transport {
     const outcome = exchangeOutcome(result, target.origin, this.#options);
     if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
     if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
-    return this.#outages.failed(envelope.id, {
-      error: `the client certificate may be missing or rejected: ${outcome.error}`,
-    });
+    return this.#outages.failed(
+      envelope.id,
+      `the client certificate may be missing or rejected: ${outcome.error}`,
+      outcome.cause,
+    );
   }
 
   async #targetOf(text: string | Promise<string>): Promise<URL | TargetRefusedError> {
