@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
-import type { AddressInfo, LookupFunction } from 'node:net';
+import { type AddressInfo, isIP, type LookupFunction, Socket } from 'node:net';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ConfigurationError } from '../../libs/outbox/src/errors/index.js';
 import { AddressPolicy } from '../../libs/outbox/src/transports/http/address-policy.js';
 import { publishOne } from './transport-events.js';
@@ -14,6 +14,18 @@ describe('HttpTransport with the SSRF guard', () => {
   let requests: number;
   let redirectTo: { status: number; location: string } | undefined;
   let transports: HttpTransport[];
+
+  // If the guard fails, the test must fail without a packet leaving this machine.
+  beforeAll(() => {
+    const { connect } = Socket.prototype;
+    const isOutside = (host = '') => isIP(host) !== 0 && host !== '127.0.0.1' && host !== '::1';
+    const spy = vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket, ...args: unknown[]) {
+      const block = () => this.destroy(new Error('the guard let an outside address through'));
+      this.on('lookup', (_, address) => isOutside(address) && block());
+      return isOutside(Object(args.flat()[0]).host) ? block() : Reflect.apply(connect, this, args);
+    });
+    return () => spy.mockRestore();
+  });
 
   beforeEach(async () => {
     connections = 0;
