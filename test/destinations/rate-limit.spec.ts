@@ -1,3 +1,4 @@
+import { OutboxHealthService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveDestination } from '../../libs/outbox/src/config/resolve-destination.js';
@@ -25,6 +26,16 @@ describe('a rate limit', () => {
       `select max((select count(*) from claimed b where b.at >= a.at and b.at < a.at + '499 ms'))::int as most from claimed a`,
     );
     expect(row?.most).toBeLessThanOrEqual(50);
+  });
+
+  it('is not reported as a stopped dispatcher', async () => {
+    await queue.emitUnordered(2);
+    await queue.database.query("update outbox_delivery set available_at = now() - interval '2 minutes'");
+    const health = queue.module.get(OutboxHealthService);
+    expect(await health.check()).toMatchObject({ status: 'down' });
+    const rateLimit = { limit: 1, intervalMs: 3_600_000 };
+    await new BareDispatcher({ store: queue.openStore(), transport: new MemoryTransport(), rateLimit }).dispatchOnce();
+    expect(await health.check()).toMatchObject({ status: 'up' });
   });
 
   it('does not make dispatchOnce wait, and a waiting drain ends with its dispatcher', async () => {

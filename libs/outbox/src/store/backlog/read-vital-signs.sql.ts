@@ -13,7 +13,8 @@ const MOST_DEAD_COUNTED = 1000;
  * old the oldest work is, when something was last delivered, and whether it can be reached; and whether events come by the WAL. Looks at the ends of indexes
  * only, however long the queue is: `…_unordered`, `…_lane` for each lane, `…_ready`, `…_key` and `…_dead`. Locks nothing.
  *
- * In a long queue, a retrying event in the middle of an index may be older than the reported oldest.
+ * In a long queue, a retrying event in the middle of an index may be older than the reported oldest. Nothing is due
+ * while a destination waits for its rate limit.
  */
 export function readVitalSignsSql(names: OutboxNames): string {
   const { delivery } = names;
@@ -34,7 +35,8 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as r
   s.expired_leases, s.failed_attempts, s.event_error,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
-  (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, ${firstFree})) * 1000)::float8 as due_ms,
+  case when t.failures = 0 and t.resume_at > now() - interval '1 second' then null else
+    (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, ${firstFree})) * 1000)::float8 end as due_ms,
   (select count(*) from (
     select from ${delivery} d where d.destination = n.destination and d.status = ${DEAD} limit ${MOST_DEAD_COUNTED}) x)::int as dead
 from named n
