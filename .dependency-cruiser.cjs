@@ -63,6 +63,7 @@ const STORE_SUBJECTS = {
   'store/replay': ['audit', 'queue'],
   'store/retention': ['partitions'],
   'store/scheduled': ['event-log'],
+  'store/search': ['audit', 'dead-letters', 'queue', 'scheduled'],
   'store/testing': ['scheduled'],
   'store/wake-up': [],
 };

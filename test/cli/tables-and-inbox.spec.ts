@@ -78,6 +78,21 @@ describe('the program outbox', { timeout: 120_000 }, () => {
       const { code, out } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes'], { APP: 'yes' });
       expect([code, out]).toEqual([1, '1 processed, 1 failed again.\n']);
       expect([await effects(), await parked()]).toEqual([1, 1]);
+      expect(await database.query('select action, affected from outbox_delivery_operation')).toEqual([
+        { action: 'inbox-redrive', affected: 1 },
+      ]);
+    });
+
+    it('groups and discards them in a database without an outbox', async () => {
+      await database.query(
+        "drop table outbox_delivery_operation; delete from outbox_schema_version where component = 'outbox'",
+      );
+      expect((await here('failures')).out).toContain('2 parked at shipping');
+      expect(await here('inbox', 'discard', '1', '--yes')).toMatchObject({
+        code: 0,
+        err: expect.stringContaining('Not recorded'),
+      });
+      expect(await parked()).toBe(1);
     });
 
     it('cannot redrive without the application, and says so', async () => {

@@ -209,7 +209,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await page.getByRole('dialog').getByText('attempt 3 failed').waitFor();
       await page.getByRole('button', { name: 'Redrive …' }).click();
       await page.getByRole('dialog').getByText('1 dead letter').waitFor();
-      await page.getByRole('dialog').getByLabel('Pace').selectOption('10 a second');
+      await page.getByRole('dialog').getByLabel('Rate').selectOption('10 per second');
       await confirm(page, 'Redrive');
       expect(await states()).toEqual(['waiting', 'dead']);
       expect(await operations()).toMatchObject([{ action: 'redrive', details: { spacingMs: 100 }, affected: 1 }]);
@@ -234,10 +234,10 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await app.dispatcher.drain();
       app.shipping.clear();
       const page = await open({ section: 'replay' });
-      await page.getByRole('button', { name: 'Show what it would send' }).click();
+      await page.getByRole('button', { name: 'Preview' }).click();
       await page.getByText('Name at least one condition').waitFor();
       await page.getByLabel('Destination', { exact: true }).selectOption('shipping');
-      await page.getByRole('button', { name: 'Show what it would send' }).click();
+      await page.getByRole('button', { name: 'Preview' }).click();
       await page.getByRole('button', { name: 'Replay 2 events' }).click();
       expect(await operations()).toEqual([]);
       await page.getByRole('dialog').getByText('2 events').waitFor();
@@ -304,9 +304,9 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     expect(await operations()).toMatchObject([{ action: 'pause', by: 'anna', reason: 'the receiver moves' }]);
     // The message comes before what is shown is drawn anew.
     await expect.poll(() => focusedName(page)).toBe('Resume shipping');
-    await tabTo(page, 'Changes by hand');
+    await tabTo(page, 'Audit log');
     await page.keyboard.press('Enter');
-    await page.getByRole('table', { name: 'Changes by hand' }).waitFor();
+    await page.getByRole('table', { name: 'Audit log' }).waitFor();
     await tabTo(page, 'Resume shipping');
     await page.keyboard.press('Enter');
     await tabTo(page, 'Reason');
@@ -358,7 +358,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       text: markup,
     });
     await page.keyboard.press('Escape');
-    await page.getByRole('link', { name: 'Changes by hand' }).click();
+    await page.getByRole('link', { name: 'Audit log' }).click();
     await page.getByRole('cell', { name: markup }).first().waitFor();
     expect(await page.locator('body img, body script').count()).toBe(0);
   });
@@ -390,7 +390,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     await app.database.query('analyze outbox_event, outbox_delivery');
     const query = vi.spyOn(app.app.get(DataSource), 'query');
     const page = await open();
-    expect(await page.locator('nav .badge').first().textContent()).toBe('100,000');
+    expect(await page.locator('nav .badge:not(:empty)').textContent()).toBe('100,000');
     const shown = async (): Promise<number[]> =>
       (await page.getByRole('button', { name: /^Show dead letter/ }).allTextContents()).map(Number);
     const first = await shown();

@@ -46,6 +46,22 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
   });
   beforeEach(() => dataSource.query('delete from processed_events_failed'));
 
+  it('are grouped and selected by cause', async () => {
+    for (const error of ['no stock of sku-1', 'no stock of sku-22', 'timeout'])
+      await store.park({ ...FAILURE, messageId: error, error }, MESSAGE);
+    await store.count({ ...FAILURE, error: 'no stock of sku-3' });
+    const groups = await store.groups();
+    expect(groups).toMatchObject([
+      { consumer: 'shipping', pattern: 'no stock of *', count: 2 },
+      { pattern: 'timeout', count: 1 },
+    ]);
+    expect(await store.remove({ cause: '000000000000' })).toBe(0);
+    expect(await store.remove({ cause: groups[0]?.cause, consumer: 'other' })).toBe(0);
+    expect(await store.remove({ cause: groups[0]?.cause, ids: ['0'] })).toBe(0);
+    expect(await store.remove({ cause: groups[0]?.cause })).toBe(2);
+    expect(await store.list({}, 10)).toMatchObject([{ error: 'timeout' }]);
+  });
+
   it('are counted for each consumer and message', async () => {
     expect(await store.count(FAILURE)).toBe(1);
     expect(await store.count(FAILURE)).toBe(2);

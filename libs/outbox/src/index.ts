@@ -117,6 +117,7 @@ export {
   type DestinationCondition,
   type DestinationHealth,
   DestinationService,
+  EventLogService,
   type HealthStatus,
   type HealthThresholds,
   type KeptPartition,
@@ -143,6 +144,7 @@ export {
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
 export type { ManualChange, Operation } from './store/audit/index.js';
 export type { DestinationBacklog } from './store/backlog/index.js';
+export type { FailureCause } from './store/db/index.js';
 export type {
   AttemptRecord,
   BlockedKey,
@@ -152,7 +154,13 @@ export type {
   DeadLetterFilter,
 } from './store/dead-letters/index.js';
 export type { DestinationState } from './store/destinations/index.js';
-export type { ConsumerBacklog, ParkedMessage, ParkedMessageFilter, RawMessage } from './store/inbox/index.js';
+export type {
+  ConsumerBacklog,
+  ParkedGroup,
+  ParkedMessage,
+  ParkedMessageFilter,
+  RawMessage,
+} from './store/inbox/index.js';
 export {
   type InboxMigrationOptions,
   type InboxSchemaOptions,
@@ -169,6 +177,17 @@ export type { LogPartition, PartitionContents } from './store/partitions/index.j
 export type { DestinationTally, LostEvents, RelayState } from './store/relay/index.js';
 export type { ReplayFilter, ReplayPreview } from './store/replay/index.js';
 export type { PrunedRows } from './store/retention/index.js';
+export type {
+  EventDelivery,
+  EventFilter,
+  EventPage,
+  EventState,
+  EventTimeline,
+  FailureGroup,
+  FoundEvent,
+  RetryFilter,
+  TimelineStep,
+} from './store/search/index.js';
 export { type CurrentManager, type IsolationLevel, outsideTransaction } from './transaction/index.js';
 export type {
   Dead,

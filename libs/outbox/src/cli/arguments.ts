@@ -12,7 +12,9 @@ export const moment: (text: string) => Date = optionParser(parseTime);
 /** Applications choose these values, and any text is valid, so they cannot be cleaned up like other input. */
 export function strayCharacterWarnings(options: object): string[] {
   return Object.entries(options)
-    .filter(([name]) => ['aggregateId', 'aggregateType', 'type', 'consumer', 'correlationId'].includes(name))
+    .filter(([name]) =>
+      ['aggregateId', 'aggregateType', 'type', 'consumer', 'correlationId', 'causationId'].includes(name),
+    )
     .filter(([, value]) => /^$|^[\s"'“‘]|[\s"'”’]$|\p{Cf}/u.test(String(value)))
     .map(([, value]) => `Warning: ${JSON.stringify(value)} is matched exactly, including any quotes and whitespace.`);
 }

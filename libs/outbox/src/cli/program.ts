@@ -2,6 +2,8 @@ import { Command } from 'commander';
 import type { Shelf } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addDoctor } from './commands/doctor.js';
+import { addEvents } from './commands/events.js';
+import { addFailures } from './commands/failures.js';
 import { addInbox } from './commands/inbox.js';
 import { addInit } from './commands/init.js';
 import { addKeys } from './commands/keys.js';
@@ -51,6 +53,8 @@ const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
   addInit,
   addStatus,
   addDoctor,
+  addEvents,
+  addFailures,
   addDeadLetters,
   addKeys,
   addReplay,

@@ -43,6 +43,7 @@ export interface ResolvedInboxOptions {
 const MIB = 1_048_576;
 const HOUR_SECONDS = 3600;
 const DAY_MS = 86_400_000;
+export const DEFAULT_DEDUPE_WINDOW_MS = 30 * DAY_MS;
 const MIGRATE_MODES: readonly MigrateMode[] = ['verify', 'auto', 'off'];
 
 /**
@@ -112,7 +113,7 @@ function resolveRetention(options: InboxRetentionOptions | undefined): ResolvedI
 function resolveDedupeWindow(
   options: InboxModuleOptions,
 ): Pick<ResolvedInboxOptions, 'dedupeWindowMs' | 'longestRedeliveryMs'> {
-  const dedupeWindowMs = number(options, 'dedupeWindowMs', 30 * DAY_MS, 1, 3650 * DAY_MS);
+  const dedupeWindowMs = number(options, 'dedupeWindowMs', DEFAULT_DEDUPE_WINDOW_MS, 1, 3650 * DAY_MS);
   const longestRedeliveryMs = number(options, 'longestRedeliveryMs', 14 * DAY_MS, 0, 3650 * DAY_MS);
   if (dedupeWindowMs > longestRedeliveryMs) return { dedupeWindowMs, longestRedeliveryMs };
   throw new ConfigurationError(

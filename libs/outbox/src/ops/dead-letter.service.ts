@@ -51,6 +51,12 @@ export class DeadLetterService {
     return this.store.count(filter);
   }
 
+  /** When the oldest selected event was emitted. Compare it with the consumers' dedupe window before a redrive. */
+  async oldestEmittedAt(filter: DeadLetterFilter = {}): Promise<Date | undefined> {
+    checkDeliveryIds(filter.ids);
+    return this.store.oldestEmittedAt(filter);
+  }
+
   /** One dead letter with its event and its attempts; undefined when there is none of this id, or none any more. */
   async show(id: string): Promise<DeadLetterDetails | undefined> {
     checkDeliveryIds([id]);

@@ -1,6 +1,7 @@
 export { BacklogService } from './backlog.service.js';
 export { BlockedKeyService } from './blocked-key.service.js';
 export { DeadLetterService, type RedriveOptions } from './dead-letter.service.js';
+export { dedupeWarning } from './dedupe-warning.js';
 export { DestinationService } from './destination.service.js';
 export {
   bytesInWords,
@@ -17,6 +18,7 @@ export {
   type Finding,
   schemaVerdict,
 } from './doctor/index.js';
+export { EVENT_NOT_FOUND, EventLogService } from './events/event-log.service.js';
 export {
   type OutboxHealth,
   OutboxHealthService,
@@ -31,7 +33,7 @@ export {
   type Verdict,
   worstOf,
 } from './health-verdict.js';
-export { InvalidInput, parseCount, parseDuration, parseId, parseIds, parseTime } from './input/index.js';
+export { InvalidInput, parseCause, parseCount, parseDuration, parseId, parseIds, parseTime } from './input/index.js';
 export { OperationLogService } from './operation-log.service.js';
 export {
   createOutboxOperations,
@@ -40,6 +42,7 @@ export {
   type OutboxOperations,
 } from './operations.js';
 export { OutboxGauges } from './outbox-gauges.js';
+export { parkedDetails } from './parked-details.js';
 export {
   type KeptPartition,
   type LockOptions,

@@ -9,10 +9,12 @@ import { PostgresLogConversion, PostgresPartitionStore } from '../store/partitio
 import { PostgresRelayControl } from '../store/relay/index.js';
 import { PostgresReplayStore } from '../store/replay/index.js';
 import { PostgresRetentionStore } from '../store/retention/index.js';
+import { PostgresSearchStore, SearchIndex, withoutJit } from '../store/search/index.js';
 import { BacklogService } from './backlog.service.js';
 import { BlockedKeyService } from './blocked-key.service.js';
 import { DeadLetterService } from './dead-letter.service.js';
 import { DestinationService } from './destination.service.js';
+import { EventLogService } from './events/event-log.service.js';
 import { OutboxHealthService } from './health.service.js';
 import { OperationLogService } from './operation-log.service.js';
 import { PartitionService } from './partition.service.js';
@@ -26,6 +28,7 @@ export const OPERATOR_SERVICES = {
   blockedKeys: BlockedKeyService,
   deadLetters: DeadLetterService,
   destinations: DestinationService,
+  events: EventLogService,
   operations: OperationLogService,
   health: OutboxHealthService,
   partitions: PartitionService,
@@ -59,12 +62,19 @@ export function createOutboxOperations(
   const client = new DataSourceClient(dataSource);
   const backlog = new PostgresBacklogStore(client, names);
   const relay = new PostgresRelayControl(dataSource, names);
+  // A concurrent build waits for every open transaction, and blocks no writer meanwhile.
+  const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
   return {
     backlog: new BacklogService(backlog),
     blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
     destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
+    events: new EventLogService(
+      new PostgresSearchStore(withoutJit(dataSource), names),
+      new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
+      emitted,
+    ),
     health: new OutboxHealthService(backlog, destinations, relay),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,
@@ -76,9 +86,13 @@ export function createOutboxOperations(
 
 export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {
   const client = new DataSourceClient(dataSource);
-  const turns = new Turns(dataSource, `partitions of ${names.event}`);
+  const turns = partitionTurns(dataSource, names);
   return new PartitionService(
     new PostgresPartitionStore(client, names, turns),
     new PostgresLogConversion(client, names, turns),
   );
+}
+
+function partitionTurns(dataSource: DataSource, names: OutboxNames): Turns {
+  return new Turns(dataSource, `partitions of ${names.event}`);
 }

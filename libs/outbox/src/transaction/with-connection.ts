@@ -7,12 +7,16 @@ import { inExclusiveTurn } from './exclusive-turn.js';
 import { plainManager } from './plain-transaction.js';
 
 /** Lends `work` a connection of the application's pool that is outside any transaction, with deadlines. */
-export function withConnection<T>(dataSource: DataSource, work: (runner: QueryRunner) => Promise<T>): Promise<T> {
+export function withConnection<T>(
+  dataSource: DataSource,
+  work: (runner: QueryRunner) => Promise<T>,
+  lockLimitMs = 0,
+): Promise<T> {
   const lend = (): Promise<T> =>
     outsideTransaction(async () => {
       const runner = await checkOut(dataSource);
       try {
-        return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)));
+        return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)), lockLimitMs);
       } finally {
         await runner.release();
       }

@@ -16,10 +16,12 @@ import {
   withRecordedChange,
   withTimes,
 } from '../command.js';
+import { type DedupeWindowOptions, warnAboutAge, withDedupeWindow } from '../dedupe-window.js';
 import { counted } from '../print/counted.js';
 import { givenOf, requireKnownDestination, requireSelection } from '../selection.js';
 import type { OutboxServices } from '../services.js';
 import { deadLetterDetails, deadLetterTable } from './dead-letter-words.js';
+import { withCause } from './failures.js';
 
 interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
   readonly all?: boolean;
@@ -32,8 +34,10 @@ export function addDeadLetters(shelf: Shelf): void {
     '--payload',
     'its headers and payload too, which may be confidential',
   );
-  withRate(
-    withAll(withRecordedChange(withFilter(addCommand(shelf, group, 'redrive [ids...]', 'try them again', redrive)))),
+  withDedupeWindow(
+    withRate(
+      withAll(withRecordedChange(withFilter(addCommand(shelf, group, 'redrive [ids...]', 'try them again', redrive)))),
+    ),
   ).option('--limit <count>', 'the oldest ones, at most so many', wholeNumber(1, 2_147_483_647));
   withAll(
     withRecordedChange(withFilter(addCommand(shelf, group, 'discard [ids...]', 'give them up for good', discard))),
@@ -41,7 +45,7 @@ export function addDeadLetters(shelf: Shelf): void {
 }
 
 function withFilter(command: Command): Command {
-  return withTimes(withAggregate(command), 'created').option('--type <type>', 'of this event type');
+  return withTimes(withCause(withAggregate(command)), 'created').option('--type <type>', 'of this event type');
 }
 
 async function list({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {
@@ -63,12 +67,15 @@ async function show({ session, options, args }: Call<{ readonly payload?: boolea
   return { data, text: deadLetterDetails(data) };
 }
 
-type Change = FilterOptions & RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
+type Change = DedupeWindowOptions &
+  FilterOptions &
+  RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
 
 async function redrive(call: Call<Change>): Promise<Answer> {
   const { options, terminal } = call;
   const change = changeBy(options);
   const { filter, count, deadLetters } = await selected(call);
+  warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
   const { limit, perSecond } = options;
   const chosen = Math.min(count, limit ?? count);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} a second`;
@@ -116,6 +123,7 @@ function filterOf(options: FilterOptions, ids: readonly string[]): DeadLetterFil
     aggregateId,
     createdBefore,
     createdAfter,
+    cause: options.cause,
     ids: ids.length === 0 ? undefined : parseIds(ids, 'row'),
   }) as DeadLetterFilter; // nothing in it is undefined
 }

@@ -2,39 +2,46 @@ import type { INestApplicationContext } from '@nestjs/common';
 import type { Command } from 'commander';
 import { outboxToken } from '../../config/index.js';
 import { describeError } from '../../errors/index.js';
-import { ParkedMessageService } from '../../inbox/index.js';
-import { parseIds } from '../../ops/index.js';
+import { ParkedMessageService, type RedriveResult } from '../../inbox/index.js';
+import { OperationLogService, parkedDetails, parseIds } from '../../ops/index.js';
+import { PostgresOperationStore } from '../../store/audit/index.js';
+import { DataSourceClient } from '../../store/db/index.js';
 import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import type { Answer } from '../answer.js';
-import { approved, type ChangeOptions } from '../approve.js';
+import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';
-import { addCommand, type Call, type Shelf, withAll, withChange, withLimit } from '../command.js';
+import { addCommand, type Call, type Shelf, withAll, withLimit, withRecordedChange } from '../command.js';
+import { warnAboutAge } from '../dedupe-window.js';
 import { counted } from '../print/counted.js';
 import { table } from '../print/table.js';
 import { when } from '../print/when.js';
 import { givenOf, requireSelection } from '../selection.js';
+import { withCause } from './failures.js';
 
 const MOST = 10_000;
 
 interface FilterOptions {
   readonly consumer?: string;
+  readonly cause?: string;
 }
 
-type InboxChange = FilterOptions & ChangeOptions & { readonly all?: boolean };
+type InboxChange = FilterOptions & RecordedChangeOptions & { readonly all?: boolean };
 
 export function addInbox(shelf: Shelf): void {
   const group = shelf.program.command('inbox').description('messages that a consumer could not process');
   withLimit(withConsumer(addCommand(shelf, group, 'parked', 'show them, oldest first', parked)));
   withAll(
-    withChange(
+    withRecordedChange(
       withConsumer(addCommand(shelf, group, 'redrive [ids...]', 'process them now, by the application', redrive)),
     ),
   );
-  withAll(withChange(withConsumer(addCommand(shelf, group, 'discard [ids...]', 'drop them for good', discard))));
+  withAll(
+    withRecordedChange(withConsumer(addCommand(shelf, group, 'discard [ids...]', 'drop them for good', discard))),
+  );
 }
 
 function withConsumer(command: Command): Command {
-  return command.option('--consumer <name>', 'of this consumer');
+  return withCause(command).option('--consumer <name>', 'of this consumer');
 }
 
 async function parked({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {
@@ -56,15 +63,18 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
     );
   }
   await session.requireConfiguredDatabase();
-  const { filter, count } = await selected(call);
-  const says = `Process ${counted(count, 'parked message')} now.`;
-  return approved({ says, data: { selected: count } }, options, terminal, async () => {
+  const { filter, messages } = await selected(call);
+  warnAboutAge(
+    call,
+    messages.map(({ parkedAt }) => parkedAt),
+  );
+  const says = `Process ${counted(messages.length, 'parked message')} now.`;
+  return approved({ says, data: { selected: messages.length } }, options, terminal, async () => {
     const application = await started(app);
     try {
       const token = outboxToken(ParkedMessageService, undefined);
-      const result = await application
-        .get<ParkedMessageService>(token, { strict: false })
-        .redrive({ ...filter, limit: MOST });
+      const service = application.get<ParkedMessageService>(token, { strict: false });
+      const result = await audited(call, 'inbox-redrive', messages, () => service.redrive({ ...filter, limit: MOST }));
       const { processed, failed } = result;
       return {
         data: result,
@@ -79,10 +89,10 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
 
 async function discard(call: Call<InboxChange>): Promise<Answer> {
   const { options, terminal } = call;
-  const { filter, count, failed } = await selected(call);
-  const says = `Discard ${counted(count, 'parked message')}: they will never be processed.`;
-  return approved({ says, data: { selected: count } }, options, terminal, async () => {
-    const discarded = await failed.remove(filter);
+  const { filter, messages, failed } = await selected(call);
+  const says = `Discard ${counted(messages.length, 'parked message')}: they will never be processed.`;
+  return approved({ says, data: { selected: messages.length } }, options, terminal, async () => {
+    const discarded = await audited(call, 'inbox-discard', messages, () => failed.remove(filter));
     return { data: { discarded }, text: `${counted(discarded, 'parked message')} discarded.` };
   });
 }
@@ -90,7 +100,7 @@ async function discard(call: Call<InboxChange>): Promise<Answer> {
 /** @throws UsageError when that would be everything; Failure when it is nothing. */
 async function selected({ session, options, args }: Call<InboxChange>): Promise<{
   readonly filter: ParkedMessageFilter;
-  readonly count: number;
+  readonly messages: readonly ParkedMessage[];
   readonly failed: Awaited<ReturnType<typeof session.inbox>>['failed'];
 }> {
   const given = filterOf(options, args);
@@ -99,7 +109,27 @@ async function selected({ session, options, args }: Call<InboxChange>): Promise<
   const messages = await failed.list(given, MOST);
   if (messages.length === 0) throw new Failure('no parked message matches. Nothing was changed.');
   // Those that were counted, and none that is parked while somebody thinks about the answer.
-  return { filter: { ids: messages.map(({ id }) => id) }, count: messages.length, failed };
+  return { filter: { ids: messages.map(({ id }) => id) }, messages, failed };
+}
+
+/** `--reason` is optional here, because existing scripts do not pass it. */
+async function audited<T extends number | RedriveResult>(
+  { session, options, terminal }: Call<InboxChange>,
+  action: 'inbox-redrive' | 'inbox-discard',
+  messages: readonly ParkedMessage[],
+  work: () => Promise<T>,
+): Promise<T> {
+  const change = changeBy({ ...options, reason: options.reason ?? 'no reason given' });
+  const dataSource = await session.dataSource();
+  const log = new OperationLogService(
+    new PostgresOperationStore(new DataSourceClient(dataSource), session.outboxNames),
+  );
+  const { result, isRecorded } =
+    dataSource.options.type === 'postgres'
+      ? await log.recordInboxChange(action, parkedDetails(messages), change, work)
+      : { result: await work(), isRecorded: false };
+  if (!isRecorded) terminal.say('Not recorded in the audit log, which needs write access to the outbox tables.');
+  return result;
 }
 
 async function started(app: () => Promise<INestApplicationContext>): Promise<INestApplicationContext> {
@@ -111,8 +141,8 @@ async function started(app: () => Promise<INestApplicationContext>): Promise<INe
   }
 }
 
-function filterOf({ consumer }: FilterOptions, ids: readonly string[]): ParkedMessageFilter {
-  return givenOf({ consumer, ids: ids.length === 0 ? undefined : parseIds(ids, 'row') });
+function filterOf({ consumer, cause }: FilterOptions, ids: readonly string[]): ParkedMessageFilter {
+  return givenOf({ consumer, cause, ids: ids.length === 0 ? undefined : parseIds(ids, 'row') });
 }
 
 function inWords(messages: readonly ParkedMessage[]): string {

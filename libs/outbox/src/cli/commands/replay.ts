@@ -14,13 +14,14 @@ import {
   withRecordedChange,
   withTimes,
 } from '../command.js';
+import { type DedupeWindowOptions, warnAboutAge, withDedupeWindow } from '../dedupe-window.js';
 import { counted } from '../print/counted.js';
 import { table } from '../print/table.js';
 import { when } from '../print/when.js';
 import { type ProgressOptions, progressOn } from '../progress.js';
 import { givenOf, requireKnownDestination, requireSelection } from '../selection.js';
 
-interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions {
+interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, DedupeWindowOptions {
   readonly all?: boolean;
   readonly perSecond?: number;
   readonly atMost?: number;
@@ -28,7 +29,7 @@ interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, Prog
 
 export function addReplay(shelf: Shelf): void {
   const command = addCommand(shelf, shelf.program, 'replay [event-ids...]', 'send delivered events again', replay);
-  withRate(withAll(withRecordedChange(withTimes(withAggregate(command), 'emitted'))))
+  withRate(withAll(withRecordedChange(withTimes(withAggregate(withDedupeWindow(command)), 'emitted'))))
     .option('--type <type>', 'of this event type')
     .option('--include-discarded', 'also send discarded dead letters')
     .option('--at-most <count>', 'refuse to send more (default: 100000)', wholeNumber(1, 1_000_000))
@@ -47,6 +48,10 @@ async function replay({ session, options, args, terminal }: Call<ReplayCommandOp
   const preview = await services.replays.preview(filter);
   const total = preview.reduce((sum, { count }) => sum + count, 0);
   if (total === 0) throw new Failure('no delivered event matches. Nothing was changed.');
+  warnAboutAge(
+    { session, options, terminal },
+    preview.map(({ oldest }) => oldest),
+  );
   const says = `Send ${counted(total, 'event')} again.`;
   return approved({ says, details: inWords(preview), data: { preview } }, options, terminal, async () => {
     const progress = progressOn(terminal, options);

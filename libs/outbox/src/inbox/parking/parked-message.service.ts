@@ -1,7 +1,7 @@
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { peekJson } from '../../event/index.js';
-import type { FailedMessageStore, ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
+import type { FailedMessageStore, ParkedGroup, ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import { readMessage } from '../broker/read-message.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import { isNestPacket } from '../sources/nest-client-source.js';
@@ -31,6 +31,11 @@ export class ParkedMessageService {
    */
   async list(filter: ParkedMessageFilter & { readonly limit?: number } = {}): Promise<readonly ParkedMessage[]> {
     return this.store.list(filter, wholeNumber('limit', filter.limit, 100, 1, 10_000));
+  }
+
+  /** Parked messages by consumer and cause, largest group first. */
+  failures(): Promise<readonly ParkedGroup[]> {
+    return this.store.groups();
   }
 
   /**

@@ -26,7 +26,8 @@ export interface InboxPruneOptions {
 export class InboxRetentionService {
   constructor(
     private readonly retention: ProcessedEventRetention,
-    private readonly dedupeWindowMs: number,
+    /** How long this inbox recognizes a processed event. */
+    readonly dedupeWindowMs: number,
   ) {}
 
   /**

@@ -29,6 +29,8 @@ export interface OutboxDashboardOptions {
    * replaces Host and a browser that does not send Sec-Fetch-Site (one on plain http).
    */
   readonly allowedOrigins?: readonly string[];
+  /** The consumers' shortest dedupe window in ms. Sending older events again shows a warning. Default: that of this application's inbox, or 30 days. */
+  readonly dedupeWindowMs?: number;
   /** Pause between two samples of flow and age, in ms; 100 to 60,000, default 5,000. Samples are taken while a page is open. */
   readonly sampleEveryMs?: number;
   /** A destination lags when its oldest undelivered event is older, in ms; 1,000 to a week, default 300,000. */

@@ -1,7 +1,7 @@
 import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
 import { ApplicationConfig } from '@nestjs/core';
 import { outboxToken } from '../../config/index.js';
-import { InboxBacklogService, ParkedMessageService } from '../../inbox/index.js';
+import { InboxBacklogService, InboxRetentionService, ParkedMessageService } from '../../inbox/index.js';
 import { OPERATOR_SERVICES } from '../index.js';
 import { DashboardFigures } from './dashboard-figures.js';
 import { DashboardHistory } from './dashboard-history.js';
@@ -68,21 +68,27 @@ export class OutboxDashboardModule {
   }
 }
 
-function servicesOf({ dataSource, inboxDataSource = dataSource }: OutboxDashboardOptions): Provider {
+function servicesOf({ dataSource, inboxDataSource = dataSource, dedupeWindowMs }: OutboxDashboardOptions): Provider {
   const optional = (token: InjectionToken) => ({ token, optional: true });
   return {
     provide: SERVICES,
     useFactory: (
       backlog: InboxBacklogService | undefined,
       parked: ParkedMessageService | undefined,
+      retention: InboxRetentionService | undefined,
       ...services: unknown[]
     ) => ({
       ...Object.fromEntries(Object.keys(OPERATOR_SERVICES).map((name, index) => [name, services[index]])),
-      inbox: backlog === undefined || parked === undefined ? undefined : { backlog, parked },
+      inbox:
+        backlog === undefined || parked === undefined
+          ? undefined
+          : { backlog, parked, dedupeWindowMs: retention?.dedupeWindowMs },
+      dedupeWindowMs: dedupeWindowMs ?? retention?.dedupeWindowMs,
     }),
     inject: [
       optional(outboxToken(InboxBacklogService, inboxDataSource)),
       optional(outboxToken(ParkedMessageService, inboxDataSource)),
+      optional(outboxToken(InboxRetentionService, inboxDataSource)),
       ...Object.values(OPERATOR_SERVICES).map((service) => outboxToken(service, dataSource)),
     ],
   };

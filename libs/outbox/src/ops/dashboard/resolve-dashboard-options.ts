@@ -21,6 +21,7 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions): Resolv
       'the dashboard option "decorators" must be an array of decorators, such as [Public()].',
     );
   }
+  wholeNumber('dedupeWindowMs', options.dedupeWindowMs, 1, 1, 3650 * DAY_MS);
   const path = options.path?.replace(/^\/|\/$/g, '');
   if (typeof path !== 'string' || !PATH.test(path)) {
     throw new ConfigurationError(

@@ -4,11 +4,17 @@ import type { SqlClient, SqlRow } from './sql-client.js';
 
 /** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */
 export class DataSourceClient implements SqlClient {
-  constructor(private readonly dataSource: DataSource) {}
+  constructor(
+    private readonly dataSource: DataSource,
+    /** Lets a statement wait for a lock longer than the database timeout. */
+    private readonly lockLimitMs = 0,
+  ) {}
 
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    const raw: unknown = await withConnection(this.dataSource, (runner) =>
-      this.dataSource.query(text, [...values], runner),
+    const raw: unknown = await withConnection(
+      this.dataSource,
+      (runner) => this.dataSource.query(text, [...values], runner),
+      this.lockLimitMs,
     );
     return { rows: rowsOf(raw) };
   }

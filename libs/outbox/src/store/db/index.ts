@@ -3,6 +3,7 @@ export { ApplicationPool, applicationPoolSize } from './application-pool.js';
 export { DataSourceClient } from './data-source-client.js';
 export { detectPooler, type PostgresConnection } from './detect-pooler.js';
 export { DispatcherPool } from './dispatcher-pool.js';
+export type { FailureCause } from './failure-cause.js';
 export type { SqlClient, SqlRow, SqlSteps } from './sql-client.js';
 export { isCanceled, isLockTimeout } from './sql-state.js';
 export { ownTables } from './table-ownership.js';

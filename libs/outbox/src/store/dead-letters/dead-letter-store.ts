@@ -50,6 +50,8 @@ export interface DeadLetterFilter {
   readonly type?: string;
   readonly aggregateType?: string;
   readonly aggregateId?: string;
+  /** The cause of a group of `EventLogService.failures()`. */
+  readonly cause?: string;
   /** By the time at which the delivery was written. */
   readonly createdBefore?: Date;
   readonly createdAfter?: Date;
@@ -66,6 +68,7 @@ export interface RedriveRequest {
 /** Contract: shows dead letters only. */
 export interface DeadLetterReader {
   count(filter: DeadLetterFilter): Promise<number>;
+  oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined>;
   show(id: string): Promise<DeadLetterDetails | undefined>;
 }
 

@@ -1,11 +1,12 @@
 import { operationId, recordOperation } from '../audit/record-operation.js';
 import { DEAD, PENDING } from '../db/delivery-state.js';
+import { hasCause } from '../db/failure-cause.js';
 import { withRedrive } from '../queue/attempt-history.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
  * Each null for all: $1 destination, $2 delivery ids, $3 event type, $4 aggregate type, $5 aggregate id, $6 created before,
- * $7 created after. Rides `…_dead` (destination, id).
+ * $7 created after. The last parameter of each statement is the cause. Rides `…_dead` (destination, id).
  */
 const SELECTED = `d.status = ${DEAD} and ($1::text is null or d.destination = $1) and ($2::bigint[] is null or d.id = any ($2::bigint[]))
   and ($3::text is null or e.type = $3) and ($4::text is null or e.aggregatetype = $4)
@@ -21,7 +22,7 @@ const OPERATION = { actor: '$9', reason: '$10', details: '$11' };
 export function listDeadLettersSql(names: OutboxNames): string {
   return `select ${COLUMNS}
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-where ${SELECTED} and ($9::bigint is null or d.id > $9)
+where ${SELECTED} and ($9::bigint is null or d.id > $9) and ${hasCause('$10')}
 order by d.id limit $8`;
 }
 
@@ -29,7 +30,14 @@ order by d.id limit $8`;
 export function countDeadLettersSql(names: OutboxNames): string {
   return `select count(*)::int as total
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-where ${SELECTED}`;
+where ${SELECTED} and ${hasCause('$8')}`;
+}
+
+/** When the oldest of their events was emitted; null if there is none. Locks nothing. */
+export function oldestDeadLetterSql(names: OutboxNames): string {
+  return `select min(least(e.created_at, d.created_at)) as oldest
+from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+where ${SELECTED} and ${hasCause('$8')}`;
 }
 
 /** Dead letter $1 with its event and what was tried. Locks nothing; zero rows mean that it is none, or none any more. */
@@ -49,7 +57,7 @@ where d.id = $1 and d.status = ${DEAD}`;
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
   return `with ${operationId(names)}, selected as materialized (
-  ${selectedForChange(names)}
+  ${selectedForChange(names, '$13')}
 ), numbered as (
   select id, row_number() over (order by id) - 1 as place from selected
 ), changed as (
@@ -67,7 +75,7 @@ select destination, count(*)::int as count from changed group by destination`;
 /** Gives dead letters up for good, the oldest $8 at most; their keys are free. Locks those rows. One row for each destination. */
 export function discardDeadLettersSql(names: OutboxNames): string {
   return `with ${operationId(names)}, selected as materialized (
-  ${selectedForChange(names)}
+  ${selectedForChange(names, '$12')}
 ), changed as (
   delete from ${names.delivery} d using selected s where d.id = s.id and d.status = ${DEAD}
   returning d.id, d.event_id, d.destination, d.attempts
@@ -78,8 +86,8 @@ export function discardDeadLettersSql(names: OutboxNames): string {
 select destination, count(*)::int as count from changed group by destination`;
 }
 
-function selectedForChange(names: OutboxNames): string {
+function selectedForChange(names: OutboxNames, cause: string): string {
   return `select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-  where ${SELECTED}
+  where ${SELECTED} and ${hasCause(cause)}
   order by d.id limit $8 for update of d`;
 }

@@ -15,6 +15,7 @@ import {
   countDeadLettersSql,
   discardDeadLettersSql,
   listDeadLettersSql,
+  oldestDeadLetterSql,
   redriveDeadLettersSql,
   showDeadLetterSql,
 } from './dead-letters.sql.js';
@@ -63,14 +64,20 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
       ...valuesOf(filter),
       limit,
       after ?? null,
+      filter.cause,
     ]);
     // The columns are those of the statement; a test prepares it against the migrated schema.
     return (rows as unknown as readonly DeadLetterRow[]).map(toDeadLetter);
   }
 
   async count(filter: DeadLetterFilter): Promise<number> {
-    const { rows } = await this.client.query(countDeadLettersSql(this.names), valuesOf(filter));
+    const { rows } = await this.client.query(countDeadLettersSql(this.names), [...valuesOf(filter), filter.cause]);
     return Number(rows[0]?.total);
+  }
+
+  async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
+    const { rows } = await this.client.query(oldestDeadLetterSql(this.names), [...valuesOf(filter), filter.cause]);
+    return (rows[0]?.oldest as Date | null) ?? undefined; // a timestamptz
   }
 
   async show(id: string): Promise<DeadLetterDetails | undefined> {
@@ -86,7 +93,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     { limit, spacingMs } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
     const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
-    const values = [...valuesOf(filter), limit, ...operationValues(change, details), spacingMs];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, details), spacingMs, filter.cause];
     return changedIn((await this.client.query(redriveDeadLettersSql(this.names), values)).rows);
   }
 
@@ -95,7 +102,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     change: ManualChange,
     limit = EVERYTHING_AT_ONCE.limit,
   ): Promise<ChangedDeliveries> {
-    const values = [...valuesOf(filter), limit, ...operationValues(change, filter)];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, filter), filter.cause];
     return changedIn((await this.client.query(discardDeadLettersSql(this.names), values)).rows);
   }
 }

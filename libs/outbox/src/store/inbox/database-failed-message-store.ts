@@ -1,10 +1,12 @@
 import type { EntityManager } from 'typeorm';
+import { classify } from '../db/failure-cause.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { InboxNames } from '../table-names.js';
 import type {
   FailedMessageKey,
   FailedMessageStore,
   MessageFailure,
+  ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
   RawMessage,
@@ -13,6 +15,7 @@ import {
   countFailureSql,
   deferMessageOnSqliteSql,
   deferMessageSql,
+  listParkedErrorsSql,
   listParkedOnSqliteSql,
   listParkedSql,
   parkMessageOnSqliteSql,
@@ -31,6 +34,7 @@ interface Dialect {
   readonly countOf: (names: InboxNames) => string;
   readonly park: (names: InboxNames) => string;
   readonly list: (names: InboxNames) => string;
+  readonly errors: (names: InboxNames) => string;
   readonly remove: (names: InboxNames) => string;
   readonly prune: (names: InboxNames) => string;
   readonly bindIds: (ids: readonly string[]) => unknown;
@@ -43,6 +47,7 @@ const POSTGRES: Dialect = {
   countOf: readFailureCountSql,
   park: parkMessageSql,
   list: listParkedSql,
+  errors: listParkedErrorsSql,
   remove: removeParkedSql,
   prune: pruneFailuresSql,
   bindIds: (ids) => ids,
@@ -55,6 +60,7 @@ const SQLITE: Dialect = {
   countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
   park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
   list: listParkedOnSqliteSql,
+  errors: (names) => withQuestionMarks(listParkedErrorsSql(names)),
   remove: removeParkedOnSqliteSql,
   prune: pruneFailuresOnSqliteSql,
   bindIds: (ids) => JSON.stringify(ids),
@@ -103,12 +109,32 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   }
 
   async list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]> {
-    const rows = await this.query(this.dialect.list(this.names), [...this.filterValues(filter), limit]);
+    const rows = await this.query(this.dialect.list(this.names), [...(await this.filterValues(filter)), limit]);
     return rows.map(toParkedMessage);
   }
 
+  async groups(): Promise<readonly ParkedGroup[]> {
+    const groups = new Map<string, ParkedGroup>();
+    for await (const row of this.parkedErrors()) {
+      const [consumer, example] = [String(row.consumer_name), String(row.last_error)];
+      const { cause, pattern } = classify(example);
+      const parkedAt = new Date(row.parked_at as string | Date); // text on SQLite
+      const { count, oldest } = groups.get(cause + consumer) ?? { count: 0, oldest: parkedAt };
+      groups.set(cause + consumer, {
+        state: 'parked',
+        consumer,
+        cause,
+        pattern,
+        example,
+        count: count + 1,
+        oldest: parkedAt < oldest ? parkedAt : oldest,
+      });
+    }
+    return [...groups.values()].sort((one, other) => other.count - one.count);
+  }
+
   async remove(filter: ParkedMessageFilter): Promise<number> {
-    return (await this.query(this.dialect.remove(this.names), this.filterValues(filter))).length;
+    return (await this.query(this.dialect.remove(this.names), await this.filterValues(filter))).length;
   }
 
   async prune(olderThanMs: number, batchSize: number): Promise<number> {
@@ -120,8 +146,25 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
     return (await this.client.query(sql, values)).rows;
   }
 
-  private filterValues({ consumer, ids }: ParkedMessageFilter): unknown[] {
-    return [consumer ?? null, ids === undefined ? null : this.dialect.bindIds(ids)];
+  private async *parkedErrors(): AsyncGenerator<SqlRow> {
+    for (let after: unknown = 0; after !== undefined; ) {
+      const rows = await this.query(this.dialect.errors(this.names), [after]);
+      yield* rows;
+      after = rows.at(-1)?.id;
+    }
+  }
+
+  private async filterValues({ consumer, ids, cause }: ParkedMessageFilter): Promise<unknown[]> {
+    const selected = cause === undefined ? ids : await this.idsWith(cause.toLowerCase(), ids);
+    return [consumer ?? null, selected === undefined ? null : this.dialect.bindIds(selected)];
+  }
+
+  private async idsWith(cause: string, among: readonly string[] | undefined): Promise<readonly string[]> {
+    const ids = new Set<string>();
+    for await (const row of this.parkedErrors()) {
+      if (classify(String(row.last_error)).cause === cause) ids.add(String(row.id));
+    }
+    return among?.filter((id) => ids.has(id)) ?? [...ids];
   }
 }
 

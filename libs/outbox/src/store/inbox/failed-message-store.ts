@@ -1,4 +1,6 @@
 import type { EntityManager } from 'typeorm';
+import type { FailureCause } from '../db/failure-cause.js';
+
 /** A message as it came, for whoever has to look at it, and for processing it once more. */
 export interface RawMessage {
   /** Where it came from, for people: the queue, or topic, partition and offset. */
@@ -34,6 +36,14 @@ export interface ParkedMessage extends MessageFailure, RawMessage {
 export interface ParkedMessageFilter {
   readonly consumer?: string | undefined;
   readonly ids?: readonly string[] | undefined;
+  /** The cause of a group of `ParkedMessageService.failures()`. */
+  readonly cause?: string | undefined;
+}
+
+/** Parked messages of one consumer that share a cause. */
+export interface ParkedGroup extends FailureCause {
+  readonly state: 'parked';
+  readonly consumer: string;
 }
 
 /**
@@ -51,6 +61,8 @@ export interface FailedMessageStore {
   park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
   /** Oldest first. */
   list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]>;
+  /** Largest first. */
+  groups(): Promise<readonly ParkedGroup[]>;
   /** @returns how many parked messages were removed. */
   remove(filter: ParkedMessageFilter): Promise<number>;
   /** Forgets failures that are older and were not parked. @returns how many. */

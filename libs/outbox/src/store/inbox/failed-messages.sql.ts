@@ -68,6 +68,11 @@ export function listParkedOnSqliteSql({ failed }: InboxNames): string {
   return `select ${PARKED_COLUMNS} from ${failed} where ${PARKED_ON_SQLITE} order by id limit ?3`;
 }
 
+/** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
+export function listParkedErrorsSql({ failed }: InboxNames): string {
+  return `select id, consumer_name, last_error, parked_at from ${failed} where parked_at is not null and id > $1 order by id limit 2000`;
+}
+
 /** Removes parked messages, selected as above; a row for each. Locks them. */
 export function removeParkedSql({ failed }: InboxNames): string {
   return `with removed as (delete from ${failed} where ${PARKED} returning 1 as removed) select removed from removed`;

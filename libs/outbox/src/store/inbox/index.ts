@@ -2,6 +2,7 @@ export { type InboxDatabase, inboxDatabaseOf } from './choose-inbox-database.js'
 export type {
   FailedMessageStore,
   MessageFailure,
+  ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
   RawMessage,

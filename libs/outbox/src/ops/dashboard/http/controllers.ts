@@ -3,6 +3,7 @@ import { BlockedKeyController } from './blocked-key.controller.js';
 import { DeadLetterController } from './dead-letter.controller.js';
 import { decorateController } from './decorate-controller.js';
 import { DestinationController } from './destination.controller.js';
+import { EventController } from './event.controller.js';
 import { InboxController } from './inbox.controller.js';
 import { OverviewController } from './overview.controller.js';
 import { PageController } from './page.controller.js';
@@ -13,6 +14,7 @@ import { SameOriginGuard } from './same-origin.guard.js';
 const API: readonly (readonly [string, Type])[] = [
   ['api', OverviewController],
   ['api/destinations', DestinationController],
+  ['api/events', EventController],
   ['api/dead-letters', DeadLetterController],
   ['api/blocked-keys', BlockedKeyController],
   ['api/replay', ReplayController],

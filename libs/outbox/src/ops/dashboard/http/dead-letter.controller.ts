@@ -1,5 +1,6 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import type { DeadLetterDetails } from '../../../store/dead-letters/index.js';
+import { dedupeWarning } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { DEAD_LETTER_FILTER, deadLetterFilter } from './filters.js';
@@ -32,7 +33,9 @@ export class DeadLetterController {
   @Post('count')
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = deadLetterFilter(Fields.of(body, DEAD_LETTER_FILTER));
-    this.replies.json(response, { count: await this.services.deadLetters.count(filter) });
+    const { deadLetters, dedupeWindowMs } = this.services;
+    const [count, oldest] = await Promise.all([deadLetters.count(filter), deadLetters.oldestEmittedAt(filter)]);
+    this.replies.json(response, { count, warning: dedupeWarning([oldest], dedupeWindowMs) });
   }
 
   @Get(':id')
@@ -79,5 +82,5 @@ function atMost(fields: Fields): number {
 
 function some(count: number): number {
   if (count > 0) return count;
-  throw new ConflictException('Nothing matches any more, so nothing was changed. Look again.');
+  throw new ConflictException('Nothing matches any more, so nothing was changed. Refresh the page.');
 }

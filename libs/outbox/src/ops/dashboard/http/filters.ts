@@ -1,10 +1,14 @@
 import type { BlockedKeyFilter, DeadLetterFilter } from '../../../store/dead-letters/index.js';
 import type { ReplayFilter } from '../../../store/replay/index.js';
+import type { EventFilter } from '../../../store/search/index.js';
+import { eventState } from '../../events/check-event-filter.js';
+import { parseCause, parseId } from '../../input/index.js';
 import type { Fields } from './fields.js';
 
 export const DEAD_LETTER_FILTER = [
   'destination',
   'ids',
+  'cause',
   'type',
   'aggregateType',
   'aggregateId',
@@ -24,11 +28,38 @@ export const REPLAY_FILTER = [
 
 export const BLOCKED_KEY_FILTER = ['destination', 'aggregateType', 'aggregateId'] as const;
 
+export const RETRY_FILTER = ['eventId', 'destination', 'cause'] as const;
+
+export const EVENT_FILTER = [
+  ...RETRY_FILTER,
+  'aggregateType',
+  'aggregateId',
+  'type',
+  'state',
+  'correlationId',
+  'causationId',
+  'emittedBefore',
+  'emittedAfter',
+] as const;
+
+export function eventFilter(fields: Fields): EventFilter {
+  const [eventId, state, cause] = ['eventId', 'state', 'cause'].map((name) => fields.text(name));
+  return {
+    ...replayFilter(fields),
+    eventId: eventId && parseId(eventId, 'event'),
+    state: state === undefined ? undefined : eventState(state),
+    cause: cause && parseCause(cause),
+    correlationId: fields.text('correlationId'),
+    causationId: fields.text('causationId'),
+  };
+}
+
 export function deadLetterFilter(fields: Fields): DeadLetterFilter {
   return {
     ...blockedKeyFilter(fields),
     ids: fields.ids('ids'),
     type: fields.text('type'),
+    cause: fields.text('cause'),
     createdBefore: fields.date('createdBefore'),
     createdAfter: fields.date('createdAfter'),
   };

@@ -13,14 +13,16 @@ import {
   Res,
 } from '@nestjs/common';
 import { logLine } from '../../../runtime/index.js';
+import { dedupeWarning, parkedDetails } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 
 const LONGEST_LIST = 100;
+const LARGEST_REDRIVE = 1000;
 
-/** The consuming side of this application. Its tables may be in another database, so the record of a change is a line of the log. */
+/** The consuming side of this application. Changes go into the outbox's audit log and the application's log. */
 export class InboxController {
   private readonly logger = new Logger('OutboxDashboard');
 
@@ -53,31 +55,45 @@ export class InboxController {
     this.replies.json(response, { payload: message.body.toString('utf8'), headers: message.headers });
   }
 
+  @Post('preview')
+  async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.of(body, ['ids', 'consumer', 'cause']);
+    const { parked, dedupeWindowMs } = this.inbox();
+    const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
+    const messages = await parked.list({ ...filter, limit: LARGEST_REDRIVE });
+    const times = messages.map(({ parkedAt }) => parkedAt);
+    this.replies.json(response, { ids: messages.map(({ id }) => id), warning: dedupeWarning(times, dedupeWindowMs) });
+  }
+
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = this.asked(body, request);
-    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length });
+    const { ids, change, details } = await this.asked(body, request);
+    const { result } = await this.services.operations.recordInboxChange('inbox-redrive', details, change, () =>
+      this.inbox().parked.redrive({ ids, limit: ids.length }),
+    );
+    const { processed, failed } = result;
     this.note('parked messages redriven by hand', change, { processed: processed.length, failed: failed.length });
-    if (processed.length + failed.length === 0) throw new ConflictException('Not parked any more. Look again.');
     this.replies.json(response, { count: processed.length, failed: failed.length });
   }
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = this.asked(body, request);
-    const count = await this.inbox().parked.discard({ ids });
+    const { ids, change, details } = await this.asked(body, request);
+    const { result: count } = await this.services.operations.recordInboxChange('inbox-discard', details, change, () =>
+      this.inbox().parked.discard({ ids }),
+    );
     this.note('parked messages discarded by hand', change, { count });
-    if (count === 0) throw new ConflictException('Not parked any more. Look again.');
     this.replies.json(response, { count });
   }
 
-  private asked(body: unknown, request: unknown) {
+  private async asked(body: unknown, request: unknown) {
     const fields = Fields.of(body, ['ids', ...CHANGE]);
-    const ids = fields.ids('ids');
-    if (ids === undefined || !ids.every((id) => /^\d+$/.test(id))) {
-      throw new BadRequestException('"ids" must name parked messages by their numbers.');
-    }
-    return { ids, change: this.operator.changeOf(request, fields) };
+    const ids = parkedIds(fields);
+    if (ids === undefined) throw new BadRequestException('"ids" is missing.');
+    const change = this.operator.changeOf(request, fields);
+    const messages = await this.inbox().parked.list({ ids, limit: ids.length });
+    if (messages.length === 0) throw new ConflictException('Not parked any more. Refresh the page.');
+    return { ids, change, details: parkedDetails(messages) };
   }
 
   private note(phrase: string, change: { by: string; reason: string }, counts: Record<string, number>): void {
@@ -89,4 +105,10 @@ export class InboxController {
     if (inbox === undefined) throw new NotFoundException('This application has no inbox.');
     return inbox;
   }
+}
+
+function parkedIds(fields: Fields): readonly string[] | undefined {
+  const ids = fields.ids('ids');
+  if (ids === undefined || ids.every((id) => /^\d+$/.test(id))) return ids;
+  throw new BadRequestException('"ids" must name parked messages by their numbers.');
 }

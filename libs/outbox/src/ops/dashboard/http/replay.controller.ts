@@ -1,4 +1,5 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
+import { dedupeWarning } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
 import { Fields } from './fields.js';
@@ -18,7 +19,9 @@ export class ReplayController {
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = replayFilter(Fields.of(body, REPLAY_FILTER));
-    this.replies.json(response, { destinations: await this.services.replays.preview(filter) });
+    const destinations = await this.services.replays.preview(filter);
+    const times = destinations.map(({ oldest }) => oldest);
+    this.replies.json(response, { destinations, warning: dedupeWarning(times, this.services.dedupeWindowMs) });
   }
 
   @Post()
@@ -30,7 +33,8 @@ export class ReplayController {
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
     };
     const replay = await this.run.start(replayFilter(fields), change, limits);
-    if (replay.total === 0) throw new ConflictException('Nothing matches any more, so nothing is sent. Look again.');
+    if (replay.total === 0)
+      throw new ConflictException('Nothing matches any more, so nothing is sent. Refresh the page.');
     this.replies.json(response, { replay });
   }
 

@@ -17,7 +17,7 @@ import { askedName, rememberName, state } from './state.js';
  */
 export function openAction({ title, verb, isDangerous = false, describe, fields = [], perform, onDone }) {
   const { dialog, body, close } = openDialog(title);
-  const reach = el('div', { class: 'reach', role: 'status' }, el('p', {}, 'Looking what this would reach …'));
+  const reach = el('div', { class: 'reach', role: 'status' }, el('p', {}, 'Loading …'));
   const name =
     state.operator === undefined
       ? el('input', { name: 'by', required: true, maxlength: 200, autocomplete: 'name' })
@@ -33,11 +33,11 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
     { onsubmit: submit },
     reach,
     ...fields,
-    name && field('Your name', name, 'Written down with the change.'),
+    name && field('Your name', name, 'Recorded in the audit log.'),
     field(
       'Reason',
       reason,
-      state.operator === undefined ? undefined : `Written down with the change, by ${state.operator}.`,
+      state.operator === undefined ? undefined : `Recorded in the audit log as ${state.operator}.`,
     ),
     problem,
     el('footer', {}, button('Cancel', { onclick: close }), confirm),
@@ -50,6 +50,7 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
     try {
       described = await describe();
       reach.replaceChildren(...described.lines.map((line) => (typeof line === 'string' ? el('p', {}, line) : line)));
+      if (described.warning) reach.append(el('p', { class: 'warning', role: 'alert' }, described.warning));
       confirm.disabled = !described.isPossible;
     } catch (error) {
       reach.replaceChildren();
@@ -61,7 +62,7 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
     event.preventDefault();
     if (confirm.disabled) return;
     if (reason.value.trim() === '') {
-      problem.textContent = 'Say why: it is written down with the change.';
+      problem.textContent = 'Enter a reason for the audit log.';
       reason.focus();
       return;
     }

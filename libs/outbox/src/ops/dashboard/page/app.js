@@ -2,6 +2,8 @@ import { showTrouble } from './announce.js';
 import { BlockedKeys } from './blocked-keys.js';
 import { DeadLetters } from './dead-letters.js';
 import { el, setText } from './dom.js';
+import { Events } from './events.js';
+import { Failures } from './failures.js';
 import { count } from './format.js';
 import { Inbox } from './inbox.js';
 import { Operations } from './operations.js';
@@ -11,6 +13,8 @@ import { state } from './state.js';
 
 const EVERY_MS = 5000;
 const SECTIONS = {
+  events: Events,
+  failures: Failures,
   'dead-letters': DeadLetters,
   'blocked-aggregates': BlockedKeys,
   replay: Replay,
@@ -74,7 +78,7 @@ function drawNavigation() {
 }
 
 async function open(byHand) {
-  const asked = location.hash.slice(1);
+  const [asked] = location.hash.slice(1).split('?');
   const name = links.has(asked) ? asked : 'dead-letters';
   const { section, link } = links.get(name);
   for (const other of links.values()) other.link.removeAttribute('aria-current');

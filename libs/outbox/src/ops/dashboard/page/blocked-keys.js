@@ -25,7 +25,14 @@ export class BlockedKeys {
       );
       return;
     }
-    const columns = ['Aggregate', 'Destination', { title: 'Waiting', isNumber: true }, 'Held by', 'Error', 'Act'];
+    const columns = [
+      'Aggregate',
+      'Destination',
+      { title: 'Waiting', isNumber: true },
+      'Blocked by',
+      'Error',
+      'Actions',
+    ];
     this.element.replaceChildren(
       table(
         'Blocked aggregates',
@@ -75,7 +82,7 @@ export class BlockedKeys {
       }),
       perform: async (change) => {
         await post('blocked-keys/release', { destination, aggregateType, aggregateId, ...change });
-        return `${aggregateType} ${aggregateId} goes on.`;
+        return `${aggregateType} ${aggregateId} released.`;
       },
       onDone: this.#onDone,
     });

@@ -6,9 +6,9 @@ import { several } from './format.js';
 
 const RATES = [
   ['', 'all at once'],
-  ['1', '1 a second'],
-  ['10', '10 a second'],
-  ['100', '100 a second'],
+  ['1', '1 per second'],
+  ['10', '10 per second'],
+  ['100', '100 per second'],
 ];
 
 /** Says how many dead letters a change reaches, and makes it. @param {'redrive' | 'discard'} verb */
@@ -19,24 +19,25 @@ export function openDeadLetterAction(verb, filter, onDone) {
     title: isRedrive ? 'Redrive dead letters' : 'Discard dead letters',
     verb: isRedrive ? 'Redrive' : 'Discard',
     isDangerous: !isRedrive,
-    fields: isRedrive ? [field('Pace', pace)] : [],
+    fields: isRedrive ? [field('Rate', pace)] : [],
     describe: async () => {
       const reached = await post('dead-letters/count', filter);
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
       return {
         count: reached.count,
+        warning: isRedrive && reached.warning,
         isPossible: reached.count > 0,
         lines: [
           el(
             'p',
             {},
-            isRedrive ? 'This tries again ' : 'This gives up for good ',
+            isRedrive ? 'This redrives ' : 'This permanently discards ',
             el('strong', {}, several(reached.count, 'dead letter')),
             `${what}.`,
           ),
           isRedrive
-            ? 'Under the same event ids, from the first attempt on. One that blocks its aggregate goes first, its followers after it.'
-            : 'The events stay in the log. What waits behind them goes on without them.',
+            ? 'Event ids stay the same and attempts restart. A blocked aggregate resumes in order.'
+            : 'The events stay in the log. Blocked aggregates resume without them.',
         ],
       };
     },

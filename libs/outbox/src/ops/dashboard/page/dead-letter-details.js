@@ -1,6 +1,7 @@
 import { get } from './api.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
+import { time } from './event-parts.js';
 import { count, moment, several } from './format.js';
 import { hiddenPayload } from './payload.js';
 import { table } from './table.js';
@@ -26,7 +27,7 @@ function parts(letter) {
     el('h3', {}, 'Attempts'),
     letter.history.length === 0
       ? el('p', { class: 'minor' }, 'No history was kept.')
-      : table('History of attempts', ['When', 'What', 'Error'], letter.history.map(entry)),
+      : table('History of attempts', ['Time', 'Result', 'Error'], letter.history.map(entry)),
     el('h3', {}, 'Payload and headers'),
     letter.payloadCharacters === undefined
       ? el('p', { class: 'minor' }, 'The event is not in the log any more.')
@@ -44,22 +45,18 @@ function facts(letter) {
     ['Event', `${type ?? '?'}  ${eventId}`],
     [
       'Aggregate',
-      `${aggregateType ?? '?'} ${aggregateId ?? '?'}${sequence === undefined ? '' : `, number ${sequence}`}`,
+      `${aggregateType ?? '?'} ${aggregateId ?? '?'}${sequence === undefined ? '' : `, sequence ${sequence}`}`,
     ],
     ['Emitted', emittedAt === undefined ? '?' : moment(emittedAt)],
     ['Attempts', count(attempts)],
-    ['Holds back', letter.blocksKey ? `${several(letter.followers, 'event')} of the same aggregate` : 'nothing'],
+    ['Blocks', letter.blocksKey ? `${several(letter.followers, 'event')} of the same aggregate` : 'nothing'],
     ['Last error', error ?? ''],
   ];
 }
 
 function entry({ at, attempt, error, redrivenBy }) {
   return {
-    cells: [
-      moment(at),
-      attempt === undefined ? `sent again by ${redrivenBy}` : `attempt ${attempt} failed`,
-      error ?? '',
-    ],
+    cells: [time(at), attempt === undefined ? `sent again by ${redrivenBy}` : `attempt ${attempt} failed`, error ?? ''],
   };
 }
 

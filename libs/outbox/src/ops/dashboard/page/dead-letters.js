@@ -2,6 +2,7 @@ import { get } from './api.js';
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { openDeadLetter } from './dead-letter-details.js';
 import { button, el } from './dom.js';
+import { aggregateLink, eventsLink } from './event-parts.js';
 import { FilterForm } from './filter-form.js';
 import { count, moment } from './format.js';
 import { nothing, table } from './table.js';
@@ -14,15 +15,15 @@ export class DeadLetters {
     [
       ['destination', 'Destination'],
       ['type', 'Event type'],
-      ['aggregateType', 'Aggregate'],
+      ['aggregateType', 'Aggregate type'],
       ['aggregateId', 'Aggregate id'],
-      ['createdAfter', 'Written from'],
-      ['createdBefore', 'Written before'],
+      ['createdAfter', 'Queued from'],
+      ['createdBefore', 'Queued before'],
     ],
     'Filter',
     () => this.#firstPage(),
   );
-  #actions = el('div', { class: 'actions', role: 'group', 'aria-label': 'Acts on dead letters' });
+  #actions = el('div', { class: 'actions', role: 'group', 'aria-label': 'Dead letter actions' });
   #list = el('div', {});
   #pager = el('div', { class: 'pager' });
   #filter = {};
@@ -68,7 +69,7 @@ export class DeadLetters {
           ? nothing('Nothing matches', 'No dead letter fulfils all conditions of the filter.')
           : nothing(
               'No dead letters',
-              'Nothing was given up. An event comes here when its last attempt has failed, or when a destination refuses it for good.',
+              'An event appears here when its last attempt fails or a destination rejects it permanently.',
             )
         : this.#table(),
     );
@@ -102,16 +103,17 @@ export class DeadLetters {
           onclick: () => openDeadLetter(letter.id, (verb) => this.#act(verb, { ids: [letter.id] })),
         }),
         letter.destination,
+        letter.type === undefined ? 'No longer in the log' : eventsLink(letter.type, { show: letter.eventId }),
         el(
           'div',
           {},
-          el('div', {}, letter.type ?? 'event not in the log any more'),
-          el('div', { class: 'minor' }, [letter.aggregateType, letter.aggregateId].filter(Boolean).join(' ')),
+          letter.aggregateId === undefined ? 'Unknown' : aggregateLink(letter),
+          ' ',
+          letter.blocksKey && el('span', { class: 'tag' }, 'blocked'),
         ),
         el('div', { class: 'error-text' }, letter.error ?? ''),
         count(letter.attempts),
         el('time', { datetime: letter.createdAt }, moment(letter.createdAt)),
-        letter.blocksKey ? el('span', { class: 'tag' }, 'blocks') : '',
       ],
     }));
     const columns = [
@@ -119,10 +121,10 @@ export class DeadLetters {
       'Id',
       'Destination',
       'Event',
+      'Aggregate',
       'Error',
       { title: 'Attempts', isNumber: true },
-      'Written',
-      'Aggregate',
+      'Queued',
     ];
     return table('Dead letters', columns, rows);
   }
@@ -148,7 +150,7 @@ export class DeadLetters {
     const buttons = [
       ...acts(`selected (${count(chosen.length)})`, { ids: chosen }, chosen.length > 0),
       ...acts('all that match', this.#filter, some && isFiltered),
-      button('Look again', { class: 'quiet', onclick: () => this.refresh() }),
+      button('Refresh', { class: 'quiet', onclick: () => this.refresh() }),
     ];
     // The buttons are the same five; only their words and states change, and the focus stays.
     if (this.#actions.childElementCount === buttons.length) {

@@ -48,10 +48,10 @@ export class DestinationCard {
       el(
         'dl',
         { class: 'figures' },
-        number('pending', 'Waiting'),
+        number('pending', 'Pending'),
         number('retrying', 'Retrying'),
-        number('processing', 'Under way'),
-        number('expiredLeases', 'Lease lost'),
+        number('processing', 'In flight'),
+        number('expiredLeases', 'Lease expired'),
         number('dead', 'Dead'),
       ),
     );
@@ -103,10 +103,10 @@ export class DestinationCard {
       describe: async () => ({
         isPossible: true,
         lines: isPaused
-          ? [`All dispatchers go on with it within a second. ${waiting}`, `Paused by ${pause.by}: ${pause.reason}`]
+          ? [`Delivery resumes within a second. ${waiting}`, `Paused by ${pause.by}: ${pause.reason}`]
           : [
-              `No dispatcher takes anything more for it, in all processes, until somebody resumes it. ${waiting}`,
-              `What is under way (${count(processing)}) is finished. New events are stored as ever.`,
+              `Delivery stops in all processes until it is resumed. ${waiting}`,
+              `Deliveries in flight (${count(processing)}) finish. New events are still stored.`,
             ],
       }),
       perform: async (change) => {

@@ -1,4 +1,5 @@
 import { button, el, field } from './dom.js';
+import { STATE_LABELS } from './event-parts.js';
 import { state } from './state.js';
 
 /** Fields of a filter; what is empty does not count. */
@@ -37,6 +38,17 @@ export class FilterForm {
     );
   }
 
+  /** @param {Record<string, string>} filter as `read` returns it */
+  write(filter) {
+    for (const [name, [, input]] of this.#inputs) {
+      const value = filter[name] ?? '';
+      input.value = input.type === 'datetime-local' ? localTime(value) : value;
+      // A link may name a destination that has been removed since.
+      if (input.tagName === 'SELECT' && input.value !== value)
+        input.append(el('option', { value, selected: true }, value));
+    }
+  }
+
   /** @returns {Record<string, string>} times in UTC */
   read() {
     const given = [...this.#inputs].flatMap(([name, [, input]]) => {
@@ -48,7 +60,16 @@ export class FilterForm {
   }
 }
 
+function localTime(text) {
+  const date = new Date(text);
+  return new Date(date - date.getTimezoneOffset() * 60_000).toJSON()?.slice(0, -1) ?? '';
+}
+
 function inputFor(name) {
+  if (name === 'state') {
+    const options = Object.entries(STATE_LABELS).map(([value, label]) => el('option', { value }, label));
+    return el('select', { name }, el('option', { value: '' }, 'all'), ...options);
+  }
   if (name === 'destination') {
     const options = state.destinations.map((one) => el('option', { value: one.name }, one.name));
     return el('select', { name }, el('option', { value: '' }, 'all'), ...options);
@@ -58,6 +79,7 @@ function inputFor(name) {
     name,
     type: isTime ? 'datetime-local' : 'text',
     maxlength: isTime ? undefined : 255,
+    step: isTime ? 'any' : undefined,
     autocomplete: 'off',
   });
 }
@@ -73,8 +95,8 @@ const LABELS = {
   type: 'type',
   aggregateType: 'aggregate',
   aggregateId: 'aggregate id',
-  createdAfter: 'written from',
-  createdBefore: 'written before',
+  createdAfter: 'queued from',
+  createdBefore: 'queued before',
   emittedAfter: 'emitted from',
   emittedBefore: 'emitted before',
 };

@@ -41,7 +41,7 @@ export class Inbox {
         ? nothing('No message is parked', 'A message of a broker is parked when its handler has failed too often.')
         : table(
             'Parked messages',
-            ['Id', 'Consumer', 'Event', 'Error', { title: 'Attempts', isNumber: true }, 'Parked', 'Act'],
+            ['Id', 'Consumer', 'Event', 'Error', { title: 'Attempts', isNumber: true }, 'Parked', 'Actions'],
             parked.map((message) => this.#row(message)),
           ),
       hasMore ? el('p', { class: 'minor' }, 'The oldest 100 are shown.') : '',
@@ -83,11 +83,11 @@ export class Inbox {
       isDangerous: !isRedrive,
       describe: async () => ({
         isPossible: true,
+        warning: isRedrive && (await post('inbox/preview', { ids: [id] })).warning,
         lines: [
           isRedrive
             ? `Message ${id} (${eventType ?? '?'}) is processed by "${consumer}" now, in this process, as if it had just come.`
-            : `Message ${id} (${eventType ?? '?'}) is removed for good; "${consumer}" never processes it.`,
-          'Who and why is written to the log of the application.',
+            : `Message ${id} (${eventType ?? '?'}) is deleted permanently; "${consumer}" never processes it.`,
         ],
       }),
       perform: async (change) => {

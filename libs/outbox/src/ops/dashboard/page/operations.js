@@ -1,11 +1,12 @@
 import { get } from './api.js';
 import { el } from './dom.js';
-import { count, moment } from './format.js';
+import { time } from './event-parts.js';
+import { count } from './format.js';
 import { nothing, table } from './table.js';
 
 /** Who changed what by hand, and why. */
 export class Operations {
-  title = 'Changes by hand';
+  title = 'Audit log';
 
   constructor() {
     this.element = el('div', {});
@@ -15,13 +16,10 @@ export class Operations {
     const { operations } = await get('operations');
     this.element.replaceChildren(
       operations.length === 0
-        ? nothing(
-            'Nothing was changed by hand',
-            'Every redrive, discard, release, replay, pause and resume is written down here with who and why.',
-          )
+        ? nothing('The audit log is empty', 'Operator actions are recorded here with a name and a reason.')
         : table(
-            'Changes by hand',
-            ['When', 'Who', 'What', 'Reason', 'Asked for', { title: 'Reached', isNumber: true }],
+            'Audit log',
+            ['Time', 'Operator', 'Action', 'Reason', 'Details', { title: 'Affected', isNumber: true }],
             operations.map(row),
           ),
     );
@@ -32,5 +30,14 @@ function row({ at, by, action, reason, details, affected }) {
   const asked = Object.entries(details).map(
     ([name, value]) => `${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}`,
   );
-  return { cells: [moment(at), by, action, reason, el('div', { class: 'minor' }, asked.join(', ')), count(affected)] };
+  return {
+    cells: [
+      time(at),
+      by,
+      action,
+      reason,
+      el('div', { class: 'minor error-text', title: asked.join(', ') }, asked.join(', ')),
+      count(affected),
+    ],
+  };
 }

@@ -24,9 +24,11 @@ export function hiddenPayload(path, size) {
 
 function pretty(text) {
   try {
-    return JSON.stringify(JSON.parse(text), undefined, 2);
+    // Keeps the digits of numbers that a double cannot hold.
+    const exact = (_key, value, context) => (typeof value === 'number' ? JSON.rawJSON(context.source) : value);
+    return JSON.stringify(JSON.parse(text, exact), undefined, 2);
   } catch {
-    // No JSON: shown as it came.
+    // No JSON, or a browser without rawJSON: shown as it came.
     return String(text);
   }
 }

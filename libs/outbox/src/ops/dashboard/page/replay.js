@@ -15,12 +15,12 @@ export class Replay {
     [
       ['destination', 'Destination'],
       ['type', 'Event type'],
-      ['aggregateType', 'Aggregate'],
+      ['aggregateType', 'Aggregate type'],
       ['aggregateId', 'Aggregate id'],
       ['emittedAfter', 'Emitted from'],
       ['emittedBefore', 'Emitted before'],
     ],
-    'Show what it would send',
+    'Preview',
     () => this.#preview(),
   );
   #progress = el('div', { role: 'status' });
@@ -34,7 +34,7 @@ export class Replay {
       el(
         'p',
         { class: 'lead' },
-        'Sends events from the log again that were delivered, under their ids: a consumer with an inbox has to forget them first, or it answers that they are duplicates.',
+        'Sends delivered events again with their original ids. A consumer with an inbox skips those that are still in its dedupe window.',
       ),
       this.#progress,
       this.#form.element,
@@ -54,9 +54,12 @@ export class Replay {
       return;
     }
     const { queued, total, by, reason, error } = replay;
-    const words = { running: 'Replay runs', done: 'Replay done', stopped: 'Replay stopped', failed: 'Replay failed' }[
-      replay.state
-    ];
+    const words = {
+      running: 'Replay running',
+      done: 'Replay done',
+      stopped: 'Replay stopped',
+      failed: 'Replay failed',
+    }[replay.state];
     const text = `${words}: ${count(queued)} of ${count(total)} queued, by ${by}: ${reason}${error === undefined ? '' : `. ${error}`}`;
     if (this.#progress.firstElementChild?.getAttribute('data-text') === text) return;
     this.#progress.replaceChildren(
@@ -120,12 +123,13 @@ export class Replay {
       title: 'Replay delivered events',
       verb: 'Replay',
       isDangerous: true,
-      fields: [field('How many a second', pace)],
+      fields: [field('Events per second', pace)],
       describe: async () => {
-        const { destinations } = await post('replay/preview', filter);
+        const { destinations, warning } = await post('replay/preview', filter);
         const total = sum(destinations);
         return {
           total,
+          warning,
           isPossible: total > 0,
           lines: [
             el('p', {}, 'This sends ', el('strong', {}, several(total, 'event')), ` again${inWords(filter)}:`),

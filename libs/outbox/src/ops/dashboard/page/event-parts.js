@@ -1,0 +1,66 @@
+// @ts-check
+import { el } from './dom.js';
+import { moment } from './format.js';
+import { table } from './table.js';
+
+/** @import { EventState, FoundEvent } from '../../../store/search/event-views.js' */
+/**
+ * A value of the server after JSON serialization.
+ * @template T
+ * @typedef {T extends Date | bigint ? string : T extends object ? { [K in keyof T]: Json<T[K]> } : T} Json
+ */
+
+/** @type {Record<EventState, string>} */
+export const STATE_LABELS = {
+  scheduled: 'Scheduled',
+  unread: 'Unread',
+  pending: 'Pending',
+  waiting: 'Waiting',
+  'in-flight': 'In flight',
+  retrying: 'Retrying',
+  dead: 'Dead',
+  discarded: 'Discarded',
+  delivered: 'Delivered',
+};
+
+/** @param {EventState | 'parked'} state */
+export const stateTag = (state) =>
+  el('span', { class: 'state', 'data-state': state }, state === 'parked' ? 'Parked' : STATE_LABELS[state]);
+
+/** @param {string} at */
+export const time = (at) => el('time', { datetime: at, title: at }, moment(at));
+
+/**
+ * @param {string} text
+ * @param {Record<string, string>} query a search filter, or `show` with an event id
+ */
+export const eventsLink = (text, query) => el('a', { href: `#events?${new URLSearchParams(query)}` }, text);
+
+/** @param {{ aggregateType: string, aggregateId: string }} event */
+export const aggregateLink = ({ aggregateType, aggregateId }) =>
+  eventsLink(`${aggregateType} ${aggregateId}`, { aggregateType, aggregateId });
+
+/** @param {readonly string[]} notes */
+export const notice = (notes) => (notes.length === 0 ? '' : el('p', { class: 'notice' }, notes.join(' ')));
+
+/**
+ * @param {string} label
+ * @param {readonly Json<FoundEvent>[]} events
+ */
+export function eventTable(label, events) {
+  const rows = events.map((event) => ({
+    cells: [
+      time(event.emittedAt),
+      el('div', {}, eventsLink(event.type, { show: event.id }), el('div', { class: 'minor' }, event.id)),
+      aggregateLink(event),
+      el(
+        'div',
+        { class: 'deliveries' },
+        ...event.deliveries.map(({ destination, state, error }) =>
+          el('div', {}, stateTag(state), ` ${destination}`, error && el('div', { class: 'minor error-text' }, error)),
+        ),
+      ),
+    ],
+  }));
+  return table(label, ['Emitted', 'Event', 'Aggregate', 'Destinations'], rows);
+}

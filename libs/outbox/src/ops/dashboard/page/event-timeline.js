@@ -1,0 +1,83 @@
+// @ts-check
+import { openDeadLetterAction } from './dead-letter-action.js';
+import { button, el } from './dom.js';
+import { openCancel, openRetry } from './event-actions.js';
+import { aggregateLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
+import { hiddenPayload } from './payload.js';
+
+/** @typedef {import('./event-parts.js').Json<import('../../../store/search/event-views.js').EventTimeline>} Timeline */
+
+/**
+ * @param {Timeline} event
+ * @param {() => unknown} onDone
+ * @returns {(Node | string)[]}
+ */
+export function timeline(event, onDone) {
+  const { id, correlationId = id, causationId } = event;
+  const aggregate = aggregateLink(event);
+  /** @type {[string, Node | string | undefined][]} */
+  const facts = [
+    ['Type', event.type],
+    ['Event id', id],
+    ['Aggregate', aggregate],
+    ['Sequence', event.sequence],
+    ['Emitted', time(event.emittedAt)],
+    ['Correlation id', eventsLink(correlationId, { correlationId })],
+    ['Caused by', causationId && eventsLink(causationId, { show: causationId })],
+  ];
+  const cancel = () => openCancel(event, () => location.replace(aggregate.href));
+  return [
+    el(
+      'dl',
+      { class: 'facts' },
+      ...facts.flatMap(([title, value]) => (value ? [el('dt', {}, title), el('dd', {}, value)] : [])),
+    ),
+    el(
+      'div',
+      { class: 'actions' },
+      button('Refresh', { onclick: onDone }),
+      event.dueAt && button('Cancel event', { class: 'danger-quiet', onclick: cancel }),
+    ),
+    notice(event.notes),
+    ...event.deliveries.map((delivery) => deliverySection(event, delivery, onDone)),
+    el('h3', {}, 'Caused events'),
+    event.caused.length === 0
+      ? el('p', { class: 'minor' }, 'None found in this outbox.')
+      : eventTable('Caused events', event.caused),
+    el('h3', {}, 'Payload and headers'),
+    hiddenPayload(`events/${id}/payload`, 'It may be confidential'),
+  ];
+}
+
+/**
+ * @param {Timeline} event
+ * @param {Timeline['deliveries'][number]} delivery
+ * @param {() => unknown} onDone
+ */
+function deliverySection(event, { id, destination, state, waitsBehind }, onDone) {
+  const steps = event.steps
+    .filter((step) => step.destination === destination)
+    .map(({ at, text, error }) =>
+      el(
+        'li',
+        {},
+        el('span', { class: 'minor' }, at && time(at)),
+        el('div', {}, text, error && el('p', { class: 'problem' }, error)),
+      ),
+    );
+  return el(
+    'section',
+    { class: 'timeline', 'aria-label': `Delivery to ${destination}` },
+    el(
+      'header',
+      {},
+      el('strong', {}, destination),
+      stateTag(state),
+      state === 'retrying' &&
+        button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }, onDone) }),
+      state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }, onDone) }),
+      waitsBehind && eventsLink('Show the blocking event', { show: waitsBehind }),
+    ),
+    el('ol', {}, ...steps),
+  );
+}

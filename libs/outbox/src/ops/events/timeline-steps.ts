@@ -1,0 +1,57 @@
+import type { EventDelivery, FoundEvent, TimelineStep } from '../../store/search/index.js';
+
+type Step = Omit<TimelineStep, 'destination'>;
+
+/** The history of one delivery, as the CLI and the dashboard show it. @param head the event that it waits behind. */
+export function timelineSteps(event: FoundEvent, delivery: EventDelivery, head?: FoundEvent): TimelineStep[] {
+  const { destination, history = [], heldBecause } = delivery;
+  const steps: Step[] = [
+    { at: event.emittedAt, text: 'Emitted' },
+    ...((history[0]?.attempt ?? 1) > 1 ? [{ text: 'Earlier attempts were not kept' }] : []),
+    ...history.map(({ at, attempt, error, redrivenBy }) =>
+      attempt === undefined
+        ? { at, text: `Queued again by ${redrivenBy}` }
+        : { at, text: `Attempt ${attempt} failed`, error },
+    ),
+    ...unrecordedError(delivery),
+    ...(heldBecause === undefined ? [] : [{ text: `The destination is ${heldBecause}` }]),
+    currentStep(event, delivery, head),
+  ];
+  return steps.map((step) => ({ destination, ...step }));
+}
+
+/** Deferrals and outages use no attempt and leave no history. The history also truncates long errors. */
+function unrecordedError({ error, history = [] }: EventDelivery): Step[] {
+  const recorded = history.findLast((entry) => entry.error !== undefined)?.error;
+  return error === undefined || error === recorded ? [] : [{ text: 'Last error', error }];
+}
+
+function currentStep({ dueAt }: FoundEvent, delivery: EventDelivery, head: FoundEvent | undefined): Step {
+  const { state, attempts, nextAttemptAt, finishedAt, history } = delivery;
+  switch (state) {
+    case 'scheduled':
+      return { at: dueAt, text: 'Due' };
+    case 'unread':
+      return { text: 'The relay has not yet confirmed reading it from the WAL' };
+    case 'pending':
+      return { at: nextAttemptAt, text: 'Ready for a dispatcher' };
+    case 'waiting': {
+      const held = head?.deliveries.find(({ destination }) => destination === delivery.destination);
+      const what = held === undefined ? '' : ` (${head?.type}, ${held.state})`;
+      return { text: `Waits behind ${delivery.waitsBehind}${what}`, error: held?.error };
+    }
+    case 'in-flight':
+      return { text: 'In flight' };
+    case 'retrying':
+      return { at: nextAttemptAt, text: 'Next retry' };
+    case 'dead':
+      return { text: `Dead letter ${delivery.id}` };
+    case 'discarded':
+      return { at: finishedAt, text: 'Discarded; see the audit log. Its errors were not kept' };
+    case 'delivered': {
+      if (finishedAt === undefined) return { text: 'Delivered. The time and the attempts were not kept' };
+      const lost = history === undefined && attempts !== 1 ? '. Earlier errors were not kept' : '';
+      return { at: finishedAt, text: `Delivered on attempt ${attempts}${lost}` };
+    }
+  }
+}

@@ -1,0 +1,109 @@
+import type { FailureCause } from '../db/failure-cause.js';
+import type { AttemptRecord } from '../dead-letters/dead-letter-store.js';
+
+export const EVENT_STATES = [
+  'scheduled',
+  'unread',
+  'pending',
+  'waiting',
+  'in-flight',
+  'retrying',
+  'dead',
+  'discarded',
+  'delivered',
+] as const;
+
+/** The state of an event at one destination. */
+export type EventState = (typeof EVENT_STATES)[number];
+
+/** Selects events. All given conditions must hold. */
+export interface EventFilter {
+  readonly eventId?: string;
+  readonly aggregateType?: string;
+  readonly aggregateId?: string;
+  readonly type?: string;
+  readonly destination?: string;
+  /** At `destination`, or at any destination if none is given. */
+  readonly state?: EventState;
+  /** The cause of a failure group. */
+  readonly cause?: string;
+  /** Also matches the event with this id, which started the chain. */
+  readonly correlationId?: string;
+  readonly causationId?: string;
+  /** Inclusive. */
+  readonly emittedAfter?: Date;
+  /** Exclusive. */
+  readonly emittedBefore?: Date;
+}
+
+/** What is known about an event at one destination. */
+export interface EventDelivery {
+  readonly destination: string;
+  readonly state: EventState;
+  /** The delivery id, while the delivery is in the queue. Dead letters are redriven by it. */
+  readonly id?: string;
+  /** Undefined if it was not kept. */
+  readonly attempts?: number;
+  readonly error?: string;
+  /** The last 20 failed attempts and redrives, oldest first. Undefined if they were not kept. */
+  readonly history?: readonly AttemptRecord[];
+  readonly nextAttemptAt?: Date;
+  /** When it was delivered or discarded. Undefined if it was not kept. */
+  readonly finishedAt?: Date;
+  /** The id of the event that holds the aggregate. */
+  readonly waitsBehind?: string;
+  /** Why the destination receives nothing at present: a pause or an open circuit breaker. */
+  readonly heldBecause?: string;
+}
+
+/** A logged or scheduled event, without its payload and headers. */
+export interface FoundEvent {
+  readonly id: string;
+  readonly type: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  readonly sequence?: bigint;
+  readonly emittedAt: Date;
+  /** Set while the event is scheduled. */
+  readonly dueAt?: Date;
+  readonly correlationId?: string;
+  readonly causationId?: string;
+  readonly deliveries: readonly EventDelivery[];
+}
+
+/** One page of a search, newest first. */
+export interface EventPage {
+  readonly events: readonly FoundEvent[];
+  /** Pass it as `after` to get the next page. */
+  readonly next?: string;
+  /** Set if the search was limited to 24 hours because no index serves the filter. */
+  readonly searchedFrom?: Date;
+  /** What the search did not cover. */
+  readonly notes: readonly string[];
+}
+
+/** One line of a timeline. */
+export interface TimelineStep {
+  readonly destination: string;
+  /** Undefined for a current condition, and for a time that was not kept. */
+  readonly at?: Date;
+  readonly text: string;
+  readonly error?: string;
+}
+
+/** An event with its history and the events that its handlers emitted. */
+export interface EventTimeline extends FoundEvent {
+  readonly steps: readonly TimelineStep[];
+  readonly caused: readonly FoundEvent[];
+  /** What the timeline does not cover. */
+  readonly notes: readonly string[];
+}
+
+/** Retrying events or dead letters of one destination that share a cause. */
+export interface FailureGroup extends FailureCause {
+  readonly state: 'retrying' | 'dead';
+  readonly destination: string;
+}
+
+/** Selects retrying deliveries. All given conditions must hold. */
+export type RetryFilter = Pick<EventFilter, 'eventId' | 'destination' | 'cause'>;

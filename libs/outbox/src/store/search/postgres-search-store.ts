@@ -1,0 +1,105 @@
+import type { EventHeaders } from '../../event/index.js';
+import { type ChangedDeliveries, changedIn, type ManualChange, operationValues } from '../audit/manual-change.js';
+import type { SqlClient } from '../db/sql-client.js';
+import { readAccess } from '../scheduled/read-access.js';
+import type { OutboxNames } from '../table-names.js';
+import { cancelScheduledSql, countRetryingSql, groupFailuresSql, retryNowSql } from './event-actions.sql.js';
+import type { EventFilter, FailureGroup, FoundEvent, RetryFilter } from './event-views.js';
+import { readPayloadSql, type SearchScope, searchEventsSql } from './search-events.sql.js';
+
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
+
+export interface SearchRequest {
+  readonly limit: number;
+  /** The cursor of the last event of the previous page: its time and id, joined by `_`. */
+  readonly after?: string;
+  /** Bounds the log, but not the scheduled events. */
+  readonly from?: Date;
+  readonly readsScheduled: boolean;
+}
+
+/** The table that a search starts from. Only the log needs an index or a time bound. */
+export function startOf({ state, cause }: EventFilter): SearchScope['start'] {
+  if (state === 'scheduled') return 'scheduled';
+  if (state === 'discarded') return 'archive';
+  if (state === 'delivered' || state === 'unread') return 'log';
+  return state === undefined && cause === undefined ? 'log' : 'queue';
+}
+
+/** An operator's reads of events across the log, the queue and the schedule, and the actions on what they find. */
+export class PostgresSearchStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  scheduledAccess(): Promise<{ isGranted: boolean; isUsed: boolean }> {
+    return readAccess(this.client, this.names);
+  }
+
+  async search(
+    filter: EventFilter,
+    { limit, after, from, readsScheduled }: SearchRequest,
+  ): Promise<{ cursor: string; event: FoundEvent }[]> {
+    const [afterTime, afterId] = after?.split('_') ?? [];
+    const values = [
+      filter.eventId,
+      filter.aggregateType,
+      filter.aggregateId,
+      filter.type,
+      filter.destination,
+      filter.state,
+      filter.cause,
+      filter.correlationId,
+      filter.correlationId?.match(UUID)?.[0],
+      filter.causationId,
+      filter.emittedAfter,
+      filter.emittedBefore,
+      afterTime,
+      afterId,
+      limit,
+      from,
+    ];
+    const { rows } = await this.client.query(
+      searchEventsSql(this.names, { start: startOf(filter), readsScheduled }),
+      values,
+    );
+    return rows.map((row) => ({ cursor: String(row.cursor), event: JSON.parse(String(row.event), revive) }));
+  }
+
+  async payload(id: string): Promise<{ payload: string; headers: EventHeaders } | undefined> {
+    const { scheduled, event } = this.names;
+    // In the order in which an event moves, so that one that becomes due meanwhile is still found.
+    for (const table of (await this.scheduledAccess()).isGranted ? [scheduled, event] : [event]) {
+      const [row] = (await this.client.query(readPayloadSql(this.names, table), [id])).rows;
+      if (row !== undefined) return { payload: String(row.payload), headers: JSON.parse(String(row.headers)) };
+    }
+    return undefined;
+  }
+
+  async failures(destination: string | undefined, limit: number): Promise<readonly FailureGroup[]> {
+    const { rows } = await this.client.query(groupFailuresSql(this.names), [destination, limit]);
+    return rows as unknown as readonly FailureGroup[]; // the statement names its columns after the fields
+  }
+
+  async countRetrying({ eventId, destination, cause }: RetryFilter): Promise<number> {
+    const { rows } = await this.client.query(countRetryingSql(this.names), [eventId, destination, cause]);
+    return Number(rows[0]?.total);
+  }
+
+  async retryNow(filter: RetryFilter, change: ManualChange): Promise<ChangedDeliveries> {
+    const values = [...operationValues(change, filter), filter.eventId, filter.destination, filter.cause];
+    return changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
+  }
+
+  async cancel(eventId: string, change: ManualChange): Promise<boolean> {
+    const values = [...operationValues(change, { eventId }), eventId];
+    return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
+  }
+}
+
+function revive(key: string, value: unknown): unknown {
+  if (key === 'sequence') return BigInt(String(value));
+  return TIMES.has(key) ? new Date(String(value)) : value;
+}

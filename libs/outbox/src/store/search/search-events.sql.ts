@@ -1,0 +1,97 @@
+import { DONE, PENDING } from '../db/delivery-state.js';
+import { hasCause } from '../db/failure-cause.js';
+import { isUnread } from '../db/unread.js';
+import { headOf } from '../queue/ordered-rows.js';
+import type { OutboxNames } from '../table-names.js';
+import { headerKey, queueState } from './expressions.js';
+
+/** Where a search starts, and whether the role may read scheduled events. */
+export interface SearchScope {
+  readonly start: 'log' | 'queue' | 'archive' | 'scheduled';
+  readonly readsScheduled: boolean;
+}
+
+const hasHeader = (header: string, parameter: string): string =>
+  `${headerKey(header)} = left(${parameter}, 255) and headers ->> '${header}' = ${parameter}`;
+
+const SELECTED = `($1::uuid is null or e.id = $1) and ($2::text is null or e.aggregatetype = $2)
+  and ($3::text is null or e.aggregateid = $3) and ($4::text is null or e.type = $4)
+  and ($5::text is null or $5 = any (e.destinations))
+  and ($8::text is null or ${hasHeader('correlation-id', '$8')} or e.id = $9::uuid)
+  and ($10::text is null or ${hasHeader('causation-id', '$10')})
+  and ($11::timestamptz is null or e.created_at >= $11) and ($12::timestamptz is null or e.created_at < $12)
+  and ($13::timestamptz is null or e.created_at <= $13 and (e.created_at < $13 or e.id < $14::uuid))`;
+
+const COLUMNS = `e.id, e.type, e.aggregatetype, e.aggregateid, e.created_at, e.destinations,
+  e.headers ->> 'correlation-id' as correlation_id, e.headers ->> 'causation-id' as causation_id`;
+
+const NEWEST = 'order by created_at desc, id desc limit $15';
+
+/**
+ * Up to $15 events with their deliveries, newest first. Each null for all: $1 id, $2 aggregate type, $3 aggregate id, $4 type,
+ * $5 destination, $6 state, $7 cause, $8 correlation id, $9 the same if it is a UUID, $10 causation id, $11 emitted from,
+ * $12 emitted before, $13 and $14 the cursor, $16 a lower time bound for the log alone.
+ * Locks nothing. Uses the search index, the primary key or the BRIN index on `created_at`, so it must be planned for its values.
+ */
+export function searchEventsSql(
+  names: OutboxNames,
+  { start, readsScheduled }: SearchScope = { start: 'queue', readsScheduled: true },
+): string {
+  const inState = `($6::text is null or exists (select ${deliveries(names)}
+    where ($5::text is null or t.destination = $5) and ${state(names)} = $6))`;
+  const started = {
+    log: inState,
+    archive: `e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
+    queue: `e.id in (select d.event_id from ${names.delivery} d
+      where d.status <> ${DONE} and ($5::text is null or d.destination = $5)
+        and ($6::text is null or ${queueState(names)} = $6) and ${hasCause('$7')})`,
+    scheduled: `$6::text <> 'scheduled'`,
+  }[start];
+  const scheduled = `union all (select ${COLUMNS}, null, null, e.due_at from ${names.scheduled} e
+    where ${SELECTED} and coalesce($6, 'scheduled') = 'scheduled' and $7::text is null ${NEWEST})`;
+  return `with found as materialized (
+  select * from ((select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at from ${names.event} e
+    where ${SELECTED} and ($16::timestamptz is null or e.created_at >= $16)
+      and ${started} ${start === 'queue' ? '' : 'and $7::text is null'} ${NEWEST})
+  ${readsScheduled ? scheduled : ''}) candidates ${NEWEST}
+)
+select to_char(e.created_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z_"') || e.id as cursor,
+  json_strip_nulls(json_build_object('id', e.id, 'type', e.type, 'aggregateType', e.aggregatetype, 'aggregateId', e.aggregateid,
+    'sequence', e.sequence::text, 'emittedAt', e.created_at, 'dueAt', e.due_at,
+    'correlationId', e.correlation_id, 'causationId', e.causation_id,
+    'deliveries', (select coalesce(json_agg(${delivery(names)} order by t.destination), '[]') ${deliveries(names)})))::text as event
+from found e order by e.created_at desc, e.id desc`;
+}
+
+/** The payload and headers of event $1, by primary key. Locks nothing. No row if the table does not have it. */
+export function readPayloadSql(names: OutboxNames, table = names.event): string {
+  return `select coalesce(payload::text, 'null') as payload, headers::text from ${table} where id = $1`;
+}
+
+/** The limits keep both lookups on their indexes, whatever the statistics of the queue are. */
+function deliveries(names: OutboxNames): string {
+  return `from unnest(e.destinations) as t(destination)
+    left join lateral (select * from ${names.delivery} where event_id = e.id and destination = t.destination limit 1) d on true
+    left join lateral (select attempts, done_at, outcome from ${names.archive}
+      where event_id = e.id and destination = t.destination and d.id is null order by done_at desc limit 1) a on true`;
+}
+
+function state(names: OutboxNames): string {
+  return `case when d.id is not null then ${queueState(names)} when a.outcome is not null then a.outcome
+    when ${isUnread(names, 'e')} then 'unread' else 'delivered' end`;
+}
+
+function delivery(names: OutboxNames): string {
+  const isIdle = `d.status = ${PENDING} and (d.lease_until is null or d.lease_until <= now())`;
+  return `json_build_object('destination', t.destination, 'id', d.id::text,
+    'state', case when e.due_at is not null then 'scheduled' else ${state(names)} end,
+    'attempts', coalesce(d.attempts, a.attempts), 'error', case when d.status <> ${DONE} then d.last_error end,
+    'history', case when d.id is not null then coalesce(d.history, '[]') end,
+    'nextAttemptAt', case when ${queueState(names)} in ('pending', 'retrying') then d.available_at end,
+    'finishedAt', coalesce(d.done_at, a.done_at),
+    'waitsBehind', (select h.event_id from ${names.delivery} h
+      where ${isIdle} and h.id = ${headOf(names, 'd.ordering_key', 'd.destination')} and h.id < d.id),
+    'heldBecause', (select case when s.paused_at is not null then concat('paused by ', s.paused_by, ': ', s.pause_reason)
+        when s.failures > 0 then concat_ws(': ', 'unreachable', s.last_error) end
+      from ${names.destination} s where ${isIdle} and s.destination = t.destination))`;
+}
