@@ -24,7 +24,7 @@ in the configuration that their documentation recommends for throughput.`,
     text: `Queues in PostgreSQL tend to slow down as they are used: finished rows have to be skipped until vacuum takes them away, and a
 long transaction anywhere in the database keeps vacuum from doing so. Each of these situations is made on purpose and compared
 with the same work without it.`,
-    ids: ['P3', 'P9', 'P10', 'P13', 'scheduled', 'SOAK'],
+    ids: ['P3', 'P9', 'P10', 'P13', 'scheduled', 'event-search', 'SOAK'],
   },
   {
     title: 'How soon after the commit?',

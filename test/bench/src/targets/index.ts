@@ -1,4 +1,5 @@
 import { emitOverhead } from './emit-overhead.js';
+import { eventSearch } from './event-search.js';
 import { heldBack } from './held-back.js';
 import { rawLoop } from './p1-raw-loop.js';
 import { peers } from './p2-peers.js';
@@ -34,6 +35,7 @@ export const targets: readonly Target[] = [
   emit,
   emitOverhead,
   scheduled,
+  eventSearch,
   wakeUpThroughput,
   ordered,
   redisStream,
