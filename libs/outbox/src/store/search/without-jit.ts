@@ -9,7 +9,7 @@ export function withoutJit(dataSource: DataSource): SqlClient {
     query: (text, values) =>
       outsideTransaction(() =>
         runOwnTransaction(dataSource, 'READ COMMITTED', async (manager) => {
-          await manager.query('set local jit = off');
+          await manager.query("select set_config('jit', 'off', true), set_config('lock_timeout', '30s', true)");
           return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
         }),
       ),

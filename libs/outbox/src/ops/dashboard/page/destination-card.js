@@ -48,7 +48,7 @@ export class DestinationCard {
       el(
         'dl',
         { class: 'figures' },
-        number('pending', 'Pending'),
+        number('pending', 'Queued'),
         number('retrying', 'Retrying'),
         number('processing', 'In flight'),
         number('expiredLeases', 'Lease expired'),
