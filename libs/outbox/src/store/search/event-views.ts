@@ -1,7 +1,7 @@
 import type { FailureCause } from '../db/failure-cause.js';
 import type { AttemptRecord } from '../dead-letters/dead-letter-store.js';
 
-export const EVENT_STATES = [
+export const EVENT_STATES: readonly EventState[] = [
   'scheduled',
   'unread',
   'pending',
@@ -11,10 +11,19 @@ export const EVENT_STATES = [
   'dead',
   'discarded',
   'delivered',
-] as const;
+];
 
 /** The state of an event at one destination. */
-export type EventState = (typeof EVENT_STATES)[number];
+export type EventState =
+  | 'scheduled'
+  | 'unread'
+  | 'pending'
+  | 'waiting'
+  | 'in-flight'
+  | 'retrying'
+  | 'dead'
+  | 'discarded'
+  | 'delivered';
 
 /** Selects events. All given conditions must hold. */
 export interface EventFilter {
