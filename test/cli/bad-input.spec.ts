@@ -92,7 +92,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['a file that is not there', undefined, 'does not exist'],
     ['no default export', 'export const config = {};', 'has no default export'],
     ['no data source', 'export default { outbox: {} };', 'has no "dataSource"'],
-    ['an unknown key', 'export default { dataSource: {}, outbocks: {} };', 'has "outbocks", which means nothing'],
+    ['an unknown key', 'export default { dataSource: {}, outbocks: {} };', 'has "outbocks", which is not an option'],
     ['an error of its own', 'throw new Error("no such variable");', 'does not load: Error: no such variable'],
     ['a syntax error', 'export default {', 'does not load: '],
   ])('a configuration file with %s', async (name, content, sentence) => {
@@ -114,17 +114,22 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['an unknown id', ['dead-letters', 'show', '999999'], 1, 'there is no dead letter 999999'],
     ['an id that is none', ['dead-letters', 'redrive', '1;drop', ...BECAUSE], 2, 'is not a valid id'],
     ['an unknown id', ['dead-letters', 'redrive', '999999', ...BECAUSE], 1, 'no dead letter matches'],
-    ['an unknown destination', ['dead-letters', 'list', '--destination', 'mars'], 2, '"mars" is no destination'],
-    ['an unknown destination', ['pause', 'mars', ...BECAUSE], 2, 'Known are: inventory, shipping.'],
-    ['an unknown destination', ['replay', '--destination', 'mars', ...BECAUSE], 2, '"mars" is no destination'],
+    ['an unknown destination', ['dead-letters', 'list', '--destination', 'mars'], 2, '"mars" is not a destination'],
+    ['an unknown destination', ['pause', 'mars', ...BECAUSE], 2, 'Known destinations: inventory, shipping.'],
+    ['an unknown destination', ['replay', '--destination', 'mars', ...BECAUSE], 2, '"mars" is not a destination'],
     ['a filter that matches nothing', ['dead-letters', 'discard', '--type', 'x', ...BECAUSE], 1, 'no dead letter'],
     ['a filter that matches nothing', ['keys', 'release', '--aggregate-id', 'x', ...BECAUSE], 1, 'no aggregate'],
     ['a filter that matches nothing', ['replay', NOWHERE, ...BECAUSE], 1, 'no delivered event matches'],
-    ['a filter that is everything', ['dead-letters', 'redrive', ...BECAUSE], 2, 'that would be everything'],
-    ['a filter that is everything', ['dead-letters', 'discard', ...BECAUSE], 2, 'that would be everything'],
-    ['a filter that is everything', ['keys', 'release', ...BECAUSE], 2, 'that would be everything'],
-    ['a filter that is everything', ['replay', ...BECAUSE], 2, 'that would be everything'],
-    ['--all with a filter', ['replay', '--all', '--type', 'x', ...BECAUSE], 2, '--all and a condition contradict'],
+    ['a filter that is everything', ['dead-letters', 'redrive', ...BECAUSE], 2, 'no filter given'],
+    ['a filter that is everything', ['dead-letters', 'discard', ...BECAUSE], 2, 'no filter given'],
+    ['a filter that is everything', ['keys', 'release', ...BECAUSE], 2, 'no filter given'],
+    ['a filter that is everything', ['replay', ...BECAUSE], 2, 'no filter given'],
+    [
+      '--all with a filter',
+      ['replay', '--all', '--type', 'x', ...BECAUSE],
+      2,
+      '--all cannot be combined with a filter',
+    ],
     ['more than is allowed', ['replay', '--all', '--at-most', '1', ...BECAUSE], 2, 'selects more than 1 deliveries'],
     ['no reason', ['dead-letters', 'redrive', '--all', '--yes'], 2, '--reason is missing'],
     ['no reason', ['pause', 'shipping', '--yes'], 2, '--reason is missing'],
@@ -139,7 +144,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['a limit out of bounds', ['operations', '--limit', '0'], 2, 'must be a whole number from 1 to 10000'],
     ['a time that is none', ['dead-letters', 'list', '--created-before', 'tuesday'], 2, 'must be a time'],
     ['a duration that is none', ['retention', 'run', '--older-than', '30'], 2, 'must be a number with a unit'],
-    ['no age', ['retention', 'run', '--yes', '--url', NO_SERVER], 2, 'how old?'],
+    ['no age', ['retention', 'run', '--yes', '--url', NO_SERVER], 2, 'no retention period.'],
   ])('%s: %j', async (_, args, code, sentence) => {
     const before = await fingerprint();
     const result = await outbox(args, { env: orders.env });
@@ -174,7 +179,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     const no = await outbox(args, { env: orders.env, answers: false });
     expect([no.code, no.out]).toEqual([1, '']);
     expect(no.err).toContain(
-      'Discard 3 dead letters: they will never be delivered. Go on?\noutbox: Nothing was changed.',
+      'Discard 3 dead letters: they will never be delivered. Continue?\noutbox: Nothing was changed.',
     );
     const yes = await outbox(args, { env: orders.env, answers: true });
     expect([yes.code, yes.out]).toEqual([0, '3 dead letters discarded.\n']);

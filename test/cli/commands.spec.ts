@@ -82,7 +82,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     expect((await run('keys', 'blocked')).out).toContain(orders.blockedOrder);
     const released = await json('keys', 'release', '--aggregate-id', orders.blockedOrder, ...BECAUSE, '--yes');
     expect(released).toEqual({ released: 1 });
-    expect((await run('keys', 'blocked')).out).toBe('No aggregate is held back.\n');
+    expect((await run('keys', 'blocked')).out).toBe('No blocked aggregates.\n');
   });
 
   it('a replay shows first what it would send, then sends it and says how far it is', async () => {
@@ -100,8 +100,8 @@ describe('the program outbox', { timeout: 180_000 }, () => {
   it('a paused destination is shown as such, and goes on when it is resumed', async () => {
     expect((await run('pause', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory is paused.\n');
     expect((await run('pause', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory was already paused.\n');
-    expect((await run('status')).out).toMatch(/^inventory is paused since .+ by ada: the address was mended$/m);
-    expect((await run('resume', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory goes on.\n');
+    expect((await run('status')).out).toMatch(/^inventory has been paused since .+ by ada: the address was mended$/m);
+    expect((await run('resume', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory is resumed.\n');
   });
 
   it('retention removes what was delivered everywhere, and nothing else', async () => {
@@ -116,7 +116,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     const before = await deadIds();
     for (const command of ['redrive', 'discard']) {
       const { code, out } = await run('dead-letters', command, '--all', '--dry-run');
-      expect([code, out]).toEqual([0, expect.stringMatching(/^Would do: /)]);
+      expect([code, out]).toEqual([0, expect.stringMatching(/^Dry run: /)]);
     }
     expect(await deadIds()).toEqual(before);
   });
@@ -134,7 +134,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     for (const args of [...changes, ['retention', 'run', '--older-than', '0s']]) {
       const { code, out, err } = await run(...args);
       expect({ args, code, out }).toEqual({ args, code: 2, out: '' });
-      expect(err).toContain('There is nobody to ask: say --yes to do it. Nothing was changed.');
+      expect(err).toContain('Pass --yes to confirm without a terminal. Nothing was changed.');
     }
     expect(await deadIds()).toEqual(before);
     expect(await json('operations')).toEqual({ operations: [] });

@@ -253,7 +253,7 @@ describe('the doctor, asked for Debezium', () => {
 
     const session = await sender();
     await session.query(`CREATE_REPLICATION_SLOT ${SLOT} TEMPORARY LOGICAL pgoutput`);
-    expect(await ask('slot')).toMatchObject({ status: 'problem', found: expect.stringContaining('goes with') });
+    expect(await ask('slot')).toMatchObject({ status: 'problem', found: expect.stringContaining('is temporary') });
   });
 
   it('growth: a slot that keeps much is a warning, a problem when it exceeds its limit, and then the slot is lost', async () => {

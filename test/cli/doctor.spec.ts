@@ -110,9 +110,9 @@ describe('the doctor', () => {
         ),
     ],
     ['dedupe window', {}, 'warning', 'a dead letter has waited for 20 days', () => queued(1, 'memory', '20 days')],
-    ['retention', {}, 'warning', 'nothing says how long'],
+    ['retention', {}, 'warning', 'no retention is configured'],
     ['retention', { retainForMs: DAY_MS }, 'problem', 'may still be on their way'],
-    ['retention', { retainForMs: 30 * DAY_MS }, 'warning', 'of 200 days ago', () => logged('200 days')],
+    ['retention', { retainForMs: 30 * DAY_MS }, 'warning', '200 days old', () => logged('200 days')],
     [
       'partitions',
       {},

@@ -78,7 +78,7 @@ describe('outbox init', () => {
     expect(layout.read()).toBe(AFTER);
 
     const { code, out } = await init(layout, '--yes', '--example');
-    expect({ code, out }).toEqual({ code: 0, out: 'It is all there already. Nothing was changed.\n' });
+    expect({ code, out }).toEqual({ code: 0, out: 'Already set up. Nothing was changed.\n' });
     expect(layout.read()).toBe(AFTER);
   });
 
@@ -225,12 +225,12 @@ describe('outbox init', () => {
     const own = moduleOf(
       "imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations: ['dist/migrations/*.js'] })],",
     );
-    expect((await init(layoutOf('by-start', NEST_11), '--yes')).out).toContain('made when the application starts');
+    expect((await init(layoutOf('by-start', NEST_11), '--yes')).out).toContain('created when the application starts');
     expect((await init(layoutOf('by-command', own), '--yes')).out).toContain('npx typeorm migration:run');
   });
 
   it.each<[string, Files, RegExp]>([
-    ['imports from elsewhere', moduleOf(`imports: shared,`, { before: `// ${POSTGRES}` }), /"imports" .* no list/],
+    ['imports from elsewhere', moduleOf(`imports: shared,`, { before: `// ${POSTGRES}` }), /"imports" .* not an array/],
     ['options from elsewhere', moduleOf(`...shared, imports: [${POSTGRES}],`), /takes options from elsewhere/],
     ['a syntax error', moduleOf('imports: [,'), /src\/app\.module\.ts cannot be read/],
     ['no module', { 'src/app.module.ts': `const x = ${POSTGRES};` }, /no class with @Module/],
@@ -249,7 +249,7 @@ describe('outbox init', () => {
     [
       'migrations from elsewhere',
       moduleOf("imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations })],"),
-      /"migrations" .* no list/,
+      /"migrations" .* not an array/,
     ],
     [
       'a name that is taken',
@@ -262,7 +262,7 @@ describe('outbox init', () => {
     const { code, err } = await init(layout, '--yes');
     expect(code).toBe(1);
     expect(err).toMatch(reason);
-    expect(err).toContain('Nothing was changed. Add by hand what is missing:');
+    expect(err).toContain('Nothing was changed. Add the missing parts manually:');
     expect(err).toContain('...outboxMigrations()');
     expect(layout.read()).toBe(before);
   });

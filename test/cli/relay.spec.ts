@@ -34,7 +34,7 @@ describe('outbox relay', () => {
     expect(out).toContain(`${slot}, active`);
     expect(out).toContain(String(owner));
     expect(out).toMatch(/^unread WAL +\d+ (bytes|KiB|MiB|GiB)$/m);
-    expect(out).toMatch(/^WAL held back +\d+ (bytes|KiB|MiB|GiB)$/m);
+    expect(out).toMatch(/^retained WAL +\d+ (bytes|KiB|MiB|GiB)$/m);
     const json = JSON.parse((await outbox('relay', 'status', '--json')).out);
     expect(json).toMatchObject({ isWrong: false, relay: 'wal', slot, slotState: 'active', reader: owner });
     expect(json.position).toMatch(/^[0-9A-F]+\/[0-9A-F]+$/);
@@ -43,7 +43,7 @@ describe('outbox relay', () => {
   it('outbox status says in a line that the WAL is read, and by whom', async () => {
     const { code, out } = await outbox('status');
     expect(code).toBe(0);
-    expect(out).toMatch(/^.+ reads the WAL \(unread: \d+ \w+, held back: \d+ \w+\)$/m);
+    expect(out).toMatch(/^.+ reads the WAL \(unread: \d+ \w+, retained: \d+ \w+\)$/m);
     expect(JSON.parse((await outbox('status', '--json')).out)).toMatchObject({
       isWrong: false,
       relay: { status: 'up', reasons: [] },
@@ -54,12 +54,12 @@ describe('outbox relay', () => {
     await emit(1);
     await hasQueued(app, 1);
     const dry = await outbox('relay', 'switch', 'poll', '--dry-run');
-    expect([dry.code, dry.out]).toEqual([0, expect.stringContaining('Would do: Let events be polled.')]);
+    expect([dry.code, dry.out]).toEqual([0, expect.stringContaining('Dry run: Switch to polling.')]);
     expect(await relayRow(app)).toMatchObject({ mode: 2 });
 
     const toPoll = await outbox('relay', 'switch', 'poll', ...BECAUSE, '--catch-up', '3s', '--yes');
     expect(toPoll.out).toMatch(/^Switched from wal to poll\.$/m);
-    expect(toPoll.out).toMatch(/^Nobody could emit for \d+ ms\. Queued from the log .*: 0\.$/m);
+    expect(toPoll.out).toMatch(/^Emits were blocked for \d+ ms\. Queued from the log .*: 0\.$/m);
     expect(toPoll.out).toMatch(/^memory +1 +0 +1 +0 +0 +0$/m);
     expect(await relayRow(app)).toMatchObject({ mode: 1, slot: null });
     expect((await outbox('status')).out).not.toContain('WAL');
@@ -67,14 +67,16 @@ describe('outbox relay', () => {
 
     const toWal = await outbox('relay', 'switch', 'wal', ...BECAUSE, '--json', '--yes');
     expect(JSON.parse(toWal.out)).toMatchObject({ from: 'poll', to: 'wal', isChanged: true, queued: 0 });
-    expect((await outbox('relay', 'switch', 'wal', ...BECAUSE, '--yes')).out).toContain('It was so already: wal.');
+    expect((await outbox('relay', 'switch', 'wal', ...BECAUSE, '--yes')).out).toContain(
+      'The relay mode is already wal.',
+    );
     expect((await outbox('operations')).out).toMatch(/mara +relay-poll .*the server moves/);
   });
 
   it.each([
-    ['an unknown relay', ['wall', ...BECAUSE, '--yes'], '"wall" is no relay. There are "poll", "wal" and "wal-only".'],
+    ['an unknown relay', ['wall', ...BECAUSE, '--yes'], '"wall" is not a relay mode. Use "poll", "wal" or "wal-only".'],
     ['no reason', ['poll', '--yes'], '--reason'],
-    ['nobody to ask', ['poll', ...BECAUSE], 'There is nobody to ask: say --yes'],
+    ['nobody to ask', ['poll', ...BECAUSE], 'Pass --yes'],
     ['a time that is none', ['poll', ...BECAUSE, '--yes', '--catch-up', 'soon'], 'soon'],
     ['no relay at all', [], 'relay'],
   ])('switch refuses %s in a sentence, and changes nothing', async (_, args, says) => {

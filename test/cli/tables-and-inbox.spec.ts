@@ -27,7 +27,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
     const done = await run(ORDERS_CONFIG, ['migrate', '--yes']);
     expect(done).toMatchObject({
       code: 0,
-      out: `The outbox tables went from version 0 to ${outboxMigrations().length}.\n`,
+      out: `The outbox tables were migrated from version 0 to ${outboxMigrations().length}.\n`,
     });
     expect((await run(ORDERS_CONFIG, ['migrate', '--yes'])).out).toBe('The tables are up to date.\n');
     expect((await run(ORDERS_CONFIG, ['status'])).code).toBe(0);

@@ -36,20 +36,20 @@ export async function approved(
   perform: () => Promise<Answer>,
 ): Promise<Answer> {
   const details = plan.details === undefined ? '' : `${plan.details}\n\n`;
-  if (dryRun) return { data: { dryRun: true, ...plan.data }, text: `${details}Would do: ${plan.says}` };
+  if (dryRun) return { data: { dryRun: true, ...plan.data }, text: `${details}Dry run: ${plan.says}` };
   if (yes) return perform();
   if (details !== '') terminal.say(details.trimEnd());
   if (!terminal.isInteractive) {
-    throw new UsageError(`${plan.says} There is nobody to ask: say --yes to do it. Nothing was changed.`);
+    throw new UsageError(`${plan.says} Pass --yes to confirm without a terminal. Nothing was changed.`);
   }
-  if (!(await terminal.ask(`${plan.says} Go on?`))) throw new Failure('Nothing was changed.');
+  if (!(await terminal.ask(`${plan.says} Continue?`))) throw new Failure('Nothing was changed.');
   return perform();
 }
 
 /** @throws UsageError without a reason. A dry run needs none. */
 export function changeBy({ by, reason, dryRun }: RecordedChangeOptions): ManualChange {
   if (!reason?.trim() && !dryRun) {
-    throw new UsageError('--reason is missing: it is written down with the change. Nothing was changed.');
+    throw new UsageError('--reason is missing: the audit log requires it. Nothing was changed.');
   }
   return { by: by ?? whoIsHere(), reason: reason ?? 'dry run' };
 }

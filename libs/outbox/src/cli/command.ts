@@ -60,8 +60,8 @@ export function addCommand<Options>(
       'configuration or TypeORM data source (default: outbox.config.js, .mjs or .cjs in this directory)',
     )
     .option('--dotenv <file>', 'environment variables (default: .env, if nothing else selects a database)')
-    .option('--url <url>', 'database, instead of that of the configuration (default: DATABASE_URL)')
-    .option('--schema <name>', 'schema of the tables, instead of that of the configuration');
+    .option('--url <url>', 'database URL; overrides the configuration (default: DATABASE_URL)')
+    .option('--schema <name>', 'schema of the tables; overrides the configuration');
 }
 
 /** Adds a command that answers without a database. */
@@ -75,8 +75,8 @@ export function addLocalCommand<Options>(
   return parent
     .command(syntax)
     .description(description)
-    .option('--json', 'answer with one JSON document')
-    .option('--verbose', 'say where an error came from')
+    .option('--json', 'print one JSON document')
+    .option('--verbose', 'print stack traces')
     .action(async (...given: unknown[]) => {
       // The parser hands the command over last; its arguments are text, or lists of text.
       const command = given.at(-1) as Command;
@@ -90,35 +90,35 @@ export function addLocalCommand<Options>(
 /** For a command that changes something which is written down. */
 export function withRecordedChange(command: Command): Command {
   return withChange(command)
-    .option('--reason <text>', 'why; it is written down with the change')
-    .option('--by <name>', 'who (default: user and machine)');
+    .option('--reason <text>', 'reason for the audit log')
+    .option('--by <name>', 'operator for the audit log (default: user@host)');
 }
 
 export function withChange(command: Command): Command {
-  return command.option('--yes', 'do it without asking').option('--dry-run', 'say what would be done');
+  return command.option('--yes', 'skip the confirmation').option('--dry-run', 'preview the change');
 }
 
 export function withLimit(command: Command): Command {
-  return command.option('--limit <count>', 'at most so many', wholeNumber(1, 10_000), 100);
+  return command.option('--limit <count>', 'maximum number of rows', wholeNumber(1, 10_000), 100);
 }
 
 export function withRate(command: Command): Command {
-  return command.option('--per-second <count>', 'not more than so many a second', wholeNumber(1, 10_000));
+  return command.option('--per-second <count>', 'maximum events per second', wholeNumber(1, 10_000));
 }
 
 export function withAggregate(command: Command): Command {
   return command
-    .option('--destination <name>', 'of this destination')
-    .option('--aggregate-type <type>', 'of aggregates of this type')
-    .option('--aggregate-id <id>', 'of this aggregate');
+    .option('--destination <name>', 'filter by destination')
+    .option('--aggregate-type <type>', 'filter by aggregate type')
+    .option('--aggregate-id <id>', 'filter by aggregate id');
 }
 
 export function withTimes(command: Command, verb: string): Command {
   return command
-    .option(`--${verb}-before <time>`, `${verb} before, as 2026-01-31 or 2026-01-31T10:00:00Z`, moment)
-    .option(`--${verb}-after <time>`, `${verb} after`, moment);
+    .option(`--${verb}-before <time>`, `${verb} before this time, such as "2026-01-31 10:00" (UTC) or "2h ago"`, moment)
+    .option(`--${verb}-after <time>`, `${verb} at or after this time`, moment);
 }
 
 export function withAll(command: Command): Command {
-  return command.option('--all', 'everything that is there now');
+  return command.option('--all', 'select everything that exists now');
 }

@@ -16,7 +16,7 @@ export function explain(error: unknown): Explanation {
   if (error instanceof CliError) return { sentence: error.message, exitCode: error.exitCode };
   if (error instanceof ConfigurationError) return { sentence: error.message, exitCode: 2 };
   if (error instanceof OutboxError) return { sentence: `${error.message}${causeOf(error)}`, exitCode: 1 };
-  return { sentence: `that failed: ${describeError(error)}. Run it with --verbose to see where.`, exitCode: 1 };
+  return { sentence: `command failed: ${describeError(error)}. Use --verbose for a stack trace.`, exitCode: 1 };
 }
 
 function causeOf({ cause }: OutboxError): string {

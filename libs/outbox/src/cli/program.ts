@@ -19,16 +19,16 @@ import { describeTrace, explain } from './explain.js';
 import type { Terminal } from './terminal.js';
 
 const EXIT_CODES = `
-Exit codes: 0 fine, 1 failed or something is wrong, 2 the call or the configuration is wrong.`;
+Exit codes: 0 success, 1 failure or a problem found, 2 invalid arguments or configuration.`;
 
 /** @returns the exit code. Never rejects. */
 export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
   let isWrong = false;
   const program = new Command('outbox')
-    .description('look after an outbox and its inbox')
+    .description('inspect and manage an outbox and its inbox')
     .exitOverride()
     .configureOutput({ writeOut: terminal.out, writeErr: (text) => terminal.say(text.trimEnd()) })
-    .showHelpAfterError('Add --help to see what there is.')
+    .showHelpAfterError('Use --help for usage.')
     .addHelpText('after', EXIT_CODES);
   const shelf: Shelf = {
     program,

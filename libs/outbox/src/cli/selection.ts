@@ -16,10 +16,10 @@ export function givenOf<Filter extends object>(filter: Filter): Partial<Filter> 
 export function requireSelection(filter: object, isAll: boolean | undefined): void {
   const isEmpty = Object.keys(filter).length === 0;
   if (isEmpty && !isAll) {
-    throw new UsageError('that would be everything. Name at least one condition, or say --all. Nothing was changed.');
+    throw new UsageError('no filter given. Pass at least one filter, or --all. Nothing was changed.');
   }
   if (!isEmpty && isAll) {
-    throw new UsageError('--all and a condition contradict each other. Leave one of them out. Nothing was changed.');
+    throw new UsageError('--all cannot be combined with a filter. Nothing was changed.');
   }
 }
 
@@ -37,5 +37,5 @@ export async function requireKnownDestination(
   ]);
   if (known.has(destination)) return;
   const names = [...known].sort().join(', ') || 'none yet';
-  throw new UsageError(`${JSON.stringify(destination)} is no destination. Known are: ${names}.`);
+  throw new UsageError(`${JSON.stringify(destination)} is not a destination. Known destinations: ${names}.`);
 }

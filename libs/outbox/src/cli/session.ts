@@ -87,9 +87,7 @@ export class Session {
   async outbox(): Promise<OutboxServices> {
     if (this.services !== undefined) return this.services;
     if (this.config?.inbox !== undefined && this.config.outbox === undefined) {
-      throw new Failure(
-        'the configuration has an inbox and no outbox. Look at it with `outbox inbox` and `outbox doctor`.',
-      );
+      throw new Failure('the configuration has an inbox and no outbox. Use `outbox inbox` and `outbox doctor`.');
     }
     const names = this.outboxNames;
     const dataSource = await this.postgres();
@@ -157,5 +155,5 @@ export class Session {
 
 async function requireTables(dataSource: DataSource, component: SchemaComponent): Promise<void> {
   const { status, found, advice } = schemaVerdict(component, await readVersion(dataSource, component));
-  if (status === 'problem') throw new Failure(`${found}. ${advice} Name another schema with --schema.`);
+  if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }

@@ -11,7 +11,7 @@ export function deadLetterTable(letters: readonly DeadLetter[], total: number): 
     ['type', ({ type }) => type],
     ['aggregate', (letter) => aggregateOf(letter)],
     ['attempts', ({ attempts }) => attempts],
-    ['since', ({ createdAt }) => when(createdAt)],
+    ['queued', ({ createdAt }) => when(createdAt)],
     ['blocks', ({ blocksKey }) => (blocksKey ? 'yes' : '-')],
     ['error', ({ error }) => error],
   ]);

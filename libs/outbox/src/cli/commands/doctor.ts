@@ -13,8 +13,8 @@ const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const
 
 export function addDoctor(shelf: Shelf): void {
   const isImplied = { debezium: true };
-  addCommand(shelf, shelf.program, 'doctor', 'prove the configuration against the live database', work)
-    .option('--debezium', 'and that Debezium can read the event log')
+  addCommand(shelf, shelf.program, 'doctor', 'check the configuration against the live database', work)
+    .option('--debezium', 'also check that Debezium can read the event log')
     .addOption(
       new Option('--debezium-slot <name>', 'slot.name of the connector').default('debezium').implies(isImplied),
     )
@@ -24,7 +24,9 @@ export function addDoctor(shelf: Shelf): void {
         .implies(isImplied),
     )
     .addOption(
-      new Option('--debezium-role <name>', 'database.user of the connector (default: who asks)').implies(isImplied),
+      new Option('--debezium-role <name>', 'database.user of the connector (default: the current role)').implies(
+        isImplied,
+      ),
     );
 }
 
@@ -56,7 +58,7 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
         check: 'configuration',
         status: 'problem',
         found: error.message,
-        advice: 'The application does not start with it.',
+        advice: 'The application cannot start with this configuration.',
       });
       return undefined;
     }

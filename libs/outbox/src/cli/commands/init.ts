@@ -15,18 +15,16 @@ interface InitOptions extends ChangeOptions {
 }
 
 export function addInit(shelf: Shelf): void {
-  withChange(
-    addLocalCommand<InitOptions>(shelf, shelf.program, 'init', 'put an outbox into a NestJS application', work),
-  )
-    .option('--module <file>', 'where the root module is', 'src/app.module.ts')
-    .option('--example', 'with an event, what emits it and what hears of it, to be looked at and removed');
+  withChange(addLocalCommand<InitOptions>(shelf, shelf.program, 'init', 'add an outbox to a NestJS application', work))
+    .option('--module <file>', 'file of the root module', 'src/app.module.ts')
+    .option('--example', 'add an example event, controller and listener');
 }
 
 async function work({ module, example, ...options }: InitOptions, terminal: Terminal): Promise<Answer> {
   const project = readProject(terminal.workingDirectory);
   const { files, migratedBy } = planChanges(project, { modulePath: module, example: example === true });
   const data = { files: files.map(({ path }) => path) };
-  if (files.length === 0) return { data, text: 'It is all there already. Nothing was changed.' };
+  if (files.length === 0) return { data, text: 'Already set up. Nothing was changed.' };
   const plan = {
     says: `Write ${counted(files.length, 'file')}: ${data.files.join(', ')}.`,
     details: files.map(({ path, before, after }) => diff(path, before, after)).join('\n\n'),
@@ -45,7 +43,7 @@ function write(directory: string, { path, after }: FileChange): void {
 }
 
 const TABLES = {
-  start: 'The tables are made when the application starts.',
+  start: 'The tables are created when the application starts.',
   command: 'Run your migrations now (npx typeorm migration:run): the application does not start without the tables.',
 };
-const TRY = 'Start the application, and: curl -X POST http://localhost:3000/greetings/ada';
+const TRY = 'Start the application, then run: curl -X POST http://localhost:3000/greetings/ada';

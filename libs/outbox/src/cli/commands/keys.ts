@@ -20,11 +20,13 @@ import { givenOf, requireKnownDestination, requireSelection } from '../selection
 const MOST = 10_000;
 
 export function addKeys(shelf: Shelf): void {
-  const group = shelf.program.command('keys').description('aggregates whose events wait behind one of them');
-  withLimit(withAggregate(addCommand(shelf, group, 'blocked', 'show them, oldest first', blocked)));
+  const group = shelf.program.command('keys').description('manage aggregates that are blocked by a failed event');
+  withLimit(withAggregate(addCommand(shelf, group, 'blocked', 'list them, oldest first', blocked)));
   withAll(
     withRecordedChange(
-      withAggregate(addCommand(shelf, group, 'release', 'let what waits behind a dead letter pass it', release)),
+      withAggregate(
+        addCommand(shelf, group, 'release', 'skip blocking dead letters and deliver later events', release),
+      ),
     ),
   );
 }
@@ -33,7 +35,7 @@ async function blocked({ session, options }: Call<BlockedKeyFilter & { readonly 
   const services = await session.outbox();
   await requireKnownDestination(options.destination, session, services);
   const keys = await services.blockedKeys.list(filterOf(options), { limit: options.limit });
-  return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No aggregate is held back.' : inWords(keys) };
+  return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No blocked aggregates.' : inWords(keys) };
 }
 
 async function release({
@@ -48,11 +50,10 @@ async function release({
   await requireKnownDestination(filter.destination, session, services);
   const keys = await services.blockedKeys.list(filter, { limit: MOST });
   const dead = keys.filter(({ heldBy }) => heldBy.state === 'dead');
-  if (dead.length === 0)
-    throw new Failure('no aggregate that matches waits behind a dead letter. Nothing was changed.');
+  if (dead.length === 0) throw new Failure('no aggregate blocked by a dead letter matches. Nothing was changed.');
   const followers = dead.reduce((sum, key) => sum + key.followers, 0);
   const atLeast = keys.length === MOST ? 'at least ' : '';
-  const says = `Release ${atLeast}${counted(dead.length, 'aggregate')}: ${counted(followers, 'event')} will pass the dead letters before them.`;
+  const says = `Release ${atLeast}${counted(dead.length, 'aggregate')}: ${counted(followers, 'event')} will be delivered ahead of earlier dead letters.`;
   const filters = options.all
     ? [...new Set(dead.map(({ destination }) => destination))].map((destination) => ({ destination }))
     : [filter];
@@ -71,8 +72,8 @@ function inWords(keys: readonly BlockedKey[]): string {
   return table(keys, [
     ['destination', ({ destination }) => destination],
     ['aggregate', ({ aggregateType, aggregateId }) => `${aggregateType ?? '?'} ${aggregateId ?? '?'}`],
-    ['behind it', ({ followers }) => followers],
-    ['held by', ({ heldBy }) => `${heldBy.id} ${heldBy.type ?? ''}`],
+    ['waiting', ({ followers }) => followers],
+    ['blocked by', ({ heldBy }) => `${heldBy.id} ${heldBy.type ?? ''}`],
     ['state', ({ heldBy }) => (heldBy.state === 'dead' ? 'dead' : `next attempt ${when(heldBy.availableAt)}`)],
     ['error', ({ heldBy }) => heldBy.error],
   ]);

@@ -14,9 +14,10 @@ interface Pending {
 }
 
 export function addMigrate(shelf: Shelf): void {
-  withChange(
-    addCommand(shelf, shelf.program, 'migrate', 'bring the tables of the configuration to the newest version', work),
-  ).option('--inbox', 'the table of the inbox too, where no configuration says so');
+  withChange(addCommand(shelf, shelf.program, 'migrate', 'apply pending migrations', work)).option(
+    '--inbox',
+    'include the inbox even if it is not configured',
+  );
 }
 
 async function work({ session, options, terminal }: Call<MigrateOptions>): Promise<Answer> {
@@ -47,5 +48,5 @@ function described({ component, version, steps }: Pending): object {
 }
 
 function done({ component, version }: Pending): string {
-  return `The ${component.name} tables went from version ${version} to ${latestVersion(component)}.`;
+  return `The ${component.name} tables were migrated from version ${version} to ${latestVersion(component)}.`;
 }

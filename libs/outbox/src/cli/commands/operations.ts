@@ -4,7 +4,7 @@ import { table } from '../print/table.js';
 import { when } from '../print/when.js';
 
 export function addOperations(shelf: Shelf): void {
-  withLimit(addCommand(shelf, shelf.program, 'operations', 'who changed what by hand, newest first', work));
+  withLimit(addCommand(shelf, shelf.program, 'operations', 'show the audit log, newest first', work));
 }
 
 async function work({ session, options }: Call<{ readonly limit: number }>): Promise<Answer> {
@@ -15,8 +15,8 @@ async function work({ session, options }: Call<{ readonly limit: number }>): Pro
     ['by', ({ by }) => by],
     ['action', ({ action }) => action],
     ['affected', ({ affected }) => affected],
-    ['what', ({ details }) => JSON.stringify(details)],
+    ['details', ({ details }) => JSON.stringify(details)],
     ['reason', ({ reason }) => reason],
   ]);
-  return { data: { operations }, text: operations.length === 0 ? 'Nothing was changed by hand yet.' : shown };
+  return { data: { operations }, text: operations.length === 0 ? 'The audit log is empty.' : shown };
 }

@@ -4,10 +4,10 @@ import { addCommand, type Call, type Shelf, withRecordedChange } from '../comman
 import { requireKnownDestination } from '../selection.js';
 
 export function addPauseAndResume(shelf: Shelf): void {
+  withRecordedChange(addCommand(shelf, shelf.program, 'pause <destination>', 'pause delivery to a destination', pause));
   withRecordedChange(
-    addCommand(shelf, shelf.program, 'pause <destination>', 'let no dispatcher take anything for it', pause),
+    addCommand(shelf, shelf.program, 'resume <destination>', 'resume delivery to a destination', resume),
   );
-  withRecordedChange(addCommand(shelf, shelf.program, 'resume <destination>', 'let the dispatchers go on', resume));
 }
 
 async function pause({ session, options, args, terminal }: Call<RecordedChangeOptions>): Promise<Answer> {
@@ -29,6 +29,6 @@ async function resume({ session, options, args, terminal }: Call<RecordedChangeO
   await requireKnownDestination(destination, session, services);
   return approved({ says: `Resume ${destination}.`, data: { destination } }, options, terminal, async () => {
     const isChanged = await services.destinations.resume(destination, change);
-    return { data: { destination, isChanged }, text: `${destination} ${isChanged ? 'goes on' : 'was not paused'}.` };
+    return { data: { destination, isChanged }, text: `${destination} ${isChanged ? 'is resumed' : 'was not paused'}.` };
   });
 }

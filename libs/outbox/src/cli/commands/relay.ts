@@ -15,13 +15,19 @@ interface SwitchOptions extends RecordedChangeOptions {
 }
 
 export function addRelay(shelf: Shelf): void {
-  const group = shelf.program.command('relay').description('how events get from the log into the queue');
-  addCommand(shelf, group, 'status', 'who reads the WAL, how far, and what its slot holds', status);
+  const group = shelf.program.command('relay').description('inspect or switch the relay mode');
+  addCommand(shelf, group, 'status', 'show the WAL reader, its lag and its replication slot', status);
   withRecordedChange(
-    addCommand(shelf, group, 'switch <relay>', 'to "poll", "wal" or "wal-only", while applications run', switchRelay),
+    addCommand(
+      shelf,
+      group,
+      'switch <relay>',
+      'switch to "poll", "wal" or "wal-only" while applications run',
+      switchRelay,
+    ),
   )
-    .option('--catch-up <duration>', 'longest time for which nobody can emit', durationMs, 5000)
-    .option('--reader-within <duration>', 'to "wal": longest wait for an application that reads', durationMs, 20_000);
+    .option('--catch-up <duration>', 'maximum time to block emits', durationMs, 5000)
+    .option('--reader-within <duration>', 'maximum wait for a WAL reader', durationMs, 20_000);
 }
 
 async function status({ session }: Call<object>): Promise<Answer> {
@@ -37,9 +43,9 @@ function inWords(state: RelayState): string {
     ['relay', state.relay],
     ['switched', when(state.switchedAt)],
     ['slot', state.slot && `${state.slot}, ${state.lost === undefined ? state.slotState : `lost: ${state.lost}`}`],
-    ['reader', state.slot && (state.reader ?? 'nobody')],
+    ['reader', state.slot && (state.reader ?? 'none')],
     ['unread WAL', state.unreadBytes === undefined ? undefined : bytesInWords(state.unreadBytes)],
-    ['WAL held back', state.retainedBytes === undefined ? undefined : bytesInWords(state.retainedBytes)],
+    ['retained WAL', state.retainedBytes === undefined ? undefined : bytesInWords(state.retainedBytes)],
     ['error', state.error],
   ]);
 }
@@ -59,26 +65,26 @@ async function switchRelay({ session, options, args, terminal }: Call<SwitchOpti
 }
 
 const PLANS: Readonly<Record<Relay, string>> = {
-  poll: 'Let events be polled. Nobody can emit until the reader has come to the end of the WAL.',
-  wal: 'Let events be read from the WAL. The server keeps its WAL from now on, until they are read.',
+  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL.',
+  wal: 'Switch to the WAL relay. The server will retain WAL until it is read.',
   'wal-only':
-    'Let events have no rows until they are read from the WAL. What the server loses of it before is lost for good. Nobody can emit until the reader has come to the end of the WAL.',
+    'Store events only in the WAL until they are read. If the slot is lost, unread events are lost permanently. Emits are blocked until the reader reaches the end of the WAL.',
 };
 
 function relayNamed(name: string | undefined): Relay {
   if (name === 'poll' || name === 'wal' || name === 'wal-only') return name;
-  throw new UsageError(`"${name}" is no relay. There are "poll", "wal" and "wal-only".`);
+  throw new UsageError(`"${name}" is not a relay mode. Use "poll", "wal" or "wal-only".`);
 }
 
 function reportInWords(report: RelaySwitchReport): string {
   const { from, to, isChanged, reader, pausedMs, queued, lost, since, tallies } = report;
-  if (!isChanged) return `It was so already: ${to}.`;
+  if (!isChanged) return `The relay mode is already ${to}.`;
   const lines = [
     `Switched from ${from} to ${to}.${reader === undefined ? '' : ` ${reader} reads the WAL.`}`,
-    `Nobody could emit for ${pausedMs} ms. Queued from the log because nobody could tell whether they had been read: ${queued}.`,
+    `Emits were blocked for ${pausedMs} ms. Queued from the log as possibly unread: ${queued}.`,
   ];
   if (lost !== undefined)
-    lines.push('Events may be lost that stood in the WAL alone; `outbox operations` says where and when.');
+    lines.push('Events stored only in the WAL may be lost; see `outbox operations` for the range.');
   if (tallies.length === 0) return lines.join('\n');
   const shown = table(tallies, [
     ['destination', ({ destination }) => destination],

@@ -13,17 +13,21 @@ interface RetentionCommandOptions extends ChangeOptions, ProgressOptions {
 }
 
 export function addRetention(shelf: Shelf): void {
-  const group = shelf.program.command('retention').description('keep the tables small');
+  const group = shelf.program.command('retention').description('delete old events');
   withChange(addCommand(shelf, group, 'run', 'remove old events that were delivered everywhere', run))
-    .option('--older-than <duration>', 'age, as 12h or 30d (default: that of the configuration)', durationMs)
+    .option(
+      '--older-than <duration>',
+      'minimum age, such as 12h or 30d (default: the configured retention)',
+      durationMs,
+    )
     .option('--batch-size <rows>', 'rows removed by one statement (default: 1000)', wholeNumber(1, 100_000))
-    .option('--progress', 'say how far it is');
+    .option('--progress', 'show progress');
 }
 
 async function run({ session, options, terminal }: Call<RetentionCommandOptions>): Promise<Answer> {
   const olderThanMs = options.olderThan ?? session.outboxOptions?.retention?.deliveredForMs;
   if (olderThanMs === undefined) {
-    throw new UsageError('how old? Say --older-than 30d, or give the module its "retention".');
+    throw new UsageError('no retention period. Pass --older-than 30d, or configure "retention".');
   }
   const { retention } = await session.outbox();
   const says = `Remove events that were delivered everywhere and are older than ${durationInWords(olderThanMs)}.`;
@@ -34,7 +38,7 @@ async function run({ session, options, terminal }: Call<RetentionCommandOptions>
     const pruned = await retention.prune({ olderThanMs, ...(batchSize && { batchSize }) }, terminal.signal);
     progress.end();
     const isStopped = terminal.signal.aborted;
-    const text = `${counted(pruned.events, 'event')} and ${counted(pruned.deliveries, 'kept row')} removed${isStopped ? ', then stopped' : ''}.`;
+    const text = `${counted(pruned.events, 'event')} and ${counted(pruned.deliveries, 'delivery record')} removed${isStopped ? ', then stopped' : ''}.`;
     return { data: { ...pruned, isStopped }, text, isWrong: isStopped };
   });
 }

@@ -9,7 +9,7 @@ interface SqlOptions {
 export function addSql(shelf: Shelf): void {
   addCommand(shelf, shelf.program, 'sql', 'print the SQL of the tables, for another migration tool', work).option(
     '--inbox',
-    'the table of the inbox instead',
+    'print the inbox schema instead',
   );
 }
 

@@ -87,7 +87,7 @@ function readingOf(state: RelayState): RelayHealth | undefined {
 
 function relayInWords({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }: RelayHealth): string {
   const who = status === 'up' ? `${reader} reads the WAL` : `The WAL is not read: ${reasons.join('; ')}`;
-  return `${who} (unread: ${bytesInWords(unreadBytes)}, held back: ${bytesInWords(retainedBytes)})`;
+  return `${who} (unread: ${bytesInWords(unreadBytes)}, retained: ${bytesInWords(retainedBytes)})`;
 }
 
 function rowOf(
@@ -137,7 +137,7 @@ function inWords(rows: readonly DestinationStatus[]): string {
     ['last delivery', ({ progressedAt }) => when(progressedAt) ?? '-'],
   ]);
   const remarks = rows.flatMap(({ destination, pause, lastError }) => [
-    ...(pause ? [`${destination} is paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`] : []),
+    ...(pause ? [`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`] : []),
     ...(lastError === undefined ? [] : [`Last error of ${destination}: ${lastError}`]),
   ]);
   return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(visible).join('\n')}`;

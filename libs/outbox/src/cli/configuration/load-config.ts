@@ -88,11 +88,11 @@ function defaultOf({ default: given }: { readonly default?: unknown }): unknown 
 function checked(given: unknown, path: string): OutboxConfig {
   const wrong = (what: string): UsageError =>
     new UsageError(`the configuration file ${path} ${what}. It exports { dataSource, outbox, … } as default.`);
-  if (typeof given !== 'object' || given === null) throw wrong('has no default export, or one that is no object');
+  if (typeof given !== 'object' || given === null) throw wrong('has no default export, or it is not an object');
   const unknown = Object.keys(given).find((key) => !KEYS.includes(key));
-  if (unknown !== undefined) throw wrong(`has "${unknown}", which means nothing`);
+  if (unknown !== undefined) throw wrong(`has "${unknown}", which is not an option`);
   const config = given as OutboxConfig; // its parts are checked where they are used
   if (typeof config.dataSource !== 'object' || config.dataSource === null) throw wrong('has no "dataSource"');
-  if (config.app !== undefined && typeof config.app !== 'function') throw wrong('has an "app" that is no function');
+  if (config.app !== undefined && typeof config.app !== 'function') throw wrong('has an "app" that is not a function');
   return config;
 }

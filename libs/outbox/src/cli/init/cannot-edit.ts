@@ -3,7 +3,7 @@ import { Failure } from '../cli-error.js';
 /** Source text that says things in a way this program does not know. Nothing was written; people add it by hand. */
 export class CannotEdit extends Failure {
   constructor(what: string) {
-    super(`${what}\nNothing was changed. Add by hand what is missing:\n\n${BY_HAND}`);
+    super(`${what}\nNothing was changed. Add the missing parts manually:\n\n${BY_HAND}`);
   }
 }
 

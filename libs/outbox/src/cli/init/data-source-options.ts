@@ -25,7 +25,7 @@ export function findDataSourceOptions(sources: readonly SourceText[]): readonly 
   const literals = certain.length > 0 ? certain : sources.flatMap((source) => literalsIn(source, hasComputedType));
   const [first] = literals;
   if (first === undefined) {
-    throw new CannotEdit("no options of a DataSource with type: 'postgres' stand beside or below the root module.");
+    throw new CannotEdit("no options of a DataSource with type: 'postgres' were found in the root module's folder.");
   }
   const named = literals.find(({ options }) => options.properties.some(({ name }) => name?.getText() === 'name'));
   if (named !== undefined) {
@@ -93,7 +93,7 @@ function migrationsOf(
   if (compiler.isPropertyAssignment(found) && compiler.isArrayLiteralExpression(found.initializer)) {
     return found.initializer;
   }
-  throw new CannotEdit(`${path}: "migrations" of the DataSource is no list in square brackets.`);
+  throw new CannotEdit(`${path}: "migrations" of the DataSource is not an array literal.`);
 }
 
 function property(options: ts.ObjectLiteralExpression, name: string): ts.ObjectLiteralElementLike | undefined {

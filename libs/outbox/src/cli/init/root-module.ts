@@ -23,7 +23,7 @@ export function findRootModule(source: SourceText): RootModule {
   }
   const [options, ...more] = root.decorator.arguments;
   if (options === undefined || more.length > 0 || !compiler.isObjectLiteralExpression(options)) {
-    throw new CannotEdit(`${path}: what @Module of ${root.name} gets is no literal.`);
+    throw new CannotEdit(`${path}: the @Module argument of ${root.name} is not an object literal.`);
   }
   return { options, imports: importsOf(source, options) };
 }
@@ -48,5 +48,5 @@ function importsOf(
   if (compiler.isPropertyAssignment(property) && compiler.isArrayLiteralExpression(property.initializer)) {
     return property.initializer;
   }
-  throw new CannotEdit(`${path}: "imports" of @Module is no list in square brackets.`);
+  throw new CannotEdit(`${path}: "imports" of @Module is not an array literal.`);
 }

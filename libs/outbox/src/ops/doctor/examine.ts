@@ -33,7 +33,7 @@ async function lookWith({ look }: Check, examined: Examined): Promise<Verdict | 
     return await look(examined);
   } catch (error) {
     return warning(
-      `this could not be found out: ${describeError(error)}`,
+      `the check failed: ${describeError(error)}`,
       'Make sure that the tables are there and that this role may read them.',
     );
   }

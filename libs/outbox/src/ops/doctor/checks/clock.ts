@@ -18,7 +18,7 @@ export const clockCheck: Check = {
     if (offMs <= MUCH_MS) return ok(`this machine and the database differ by ${durationInWords(offMs)} or less`);
     return warning(
       `this machine and the database differ by ${durationInWords(offMs)}: ids of events and signatures carry a wrong time`,
-      'Let both keep their clocks by NTP.',
+      'Synchronize both clocks with NTP.',
     );
   },
 };

@@ -13,7 +13,7 @@ export const debeziumFailoverCheck: Check = {
     return warning(
       `there are standbys, and the slot "${debezium.slot}" is not copied to them: after a failover events are missing`,
       slot.isKeptInFailover === undefined
-        ? 'PostgreSQL 17 can copy it; until then, let the connector take a snapshot after a failover: all that is in the log comes again.'
+        ? 'PostgreSQL 17 can copy it; until then, let the connector take a snapshot after a failover: the whole event log is sent again.'
         : 'Create it with `failover => true`, set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.',
     );
   },

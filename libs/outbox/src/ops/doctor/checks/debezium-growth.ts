@@ -24,7 +24,7 @@ export const debeziumGrowthCheck: Check = {
     if (slot.walStatus === 'extended' || slot.keptBytes > LARGE_BYTES) {
       return warning(
         `${kept}, ${limit}`,
-        'Look whether the connector keeps pace; where other databases write and this one does not, give it heartbeats.',
+        'Check whether the connector keeps up; where other databases write and this one does not, give it heartbeats.',
       );
     }
     return ok(`${kept}, ${limit}`);

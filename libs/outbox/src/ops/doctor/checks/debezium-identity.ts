@@ -23,6 +23,6 @@ export const debeziumIdentityCheck: Check = {
         '`alter table … replica identity default`: an event is never updated, and its id is enough for a delete.',
       );
     }
-    return ok('a row is known by its id');
+    return ok('the replica identity is the event id');
   },
 };

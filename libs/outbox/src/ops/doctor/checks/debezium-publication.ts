@@ -56,7 +56,7 @@ export const debeziumPublicationCheck: Check = {
     if (publication.rowFilter !== undefined) {
       return warning(
         `the publication "${name}" has only the events for which ${publication.rowFilter}`,
-        'Make sure that somebody else delivers the others.',
+        'Make sure that the other events are delivered another way.',
       );
     }
     return ok(`"${name}" publishes what is inserted into the event log`);

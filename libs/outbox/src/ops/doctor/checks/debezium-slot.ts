@@ -24,18 +24,18 @@ export const debeziumSlotCheck: Check = {
     }
     if (!slot.isOfThisDatabase) {
       return problem(
-        `the slot "${name}" is one of the database ${slot.database}`,
-        'Names of slots are those of the whole server: name another one ("slot.name").',
+        `the slot "${name}" belongs to the database ${slot.database}`,
+        'Slot names are unique per server: choose another ("slot.name").',
       );
     }
     if (slot.walStatus === 'lost' || slot.invalidated !== undefined) {
       return problem(
         `the slot "${name}" is lost (${slot.invalidated ?? 'no reason is known'}): what was committed since its reader stopped is not in it`,
-        `Stop the connector, ${again}, and let it take a snapshot ("snapshot.mode" initial, no offsets): all that is in the log comes again.`,
+        `Stop the connector, ${again}, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
       );
     }
     if (slot.isTemporary) {
-      return problem(`the slot "${name}" goes with the session that made it`, `Let it go, and make one that stays.`);
+      return problem(`the slot "${name}" is temporary`, `Replace it with a permanent slot.`);
     }
     if (!slot.isActive) {
       const since = slot.inactiveMs === undefined ? '' : `, for ${durationInWords(slot.inactiveMs)} now`;

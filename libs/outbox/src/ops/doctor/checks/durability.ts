@@ -7,7 +7,7 @@ export const durabilityCheck: Check = {
   async look({ database }) {
     const settings = await database.durability();
     const off = Object.entries(settings).filter(([, value]) => value === 'off');
-    if (off.length === 0) return ok('what was committed survives a crash of the server');
+    if (off.length === 0) return ok('committed events survive a server crash');
     return warning(
       `${off.map(([name]) => `"${name}"`).join(' and ')} off: a crash of the server loses committed events`,
       'Switch it on, unless all of this data may be lost.',

@@ -18,9 +18,9 @@ export const indexesCheck: Check = {
       );
     }
     if (broken.length > 0) {
-      return problem(`there, but not valid: ${namesInWords(broken)}`, 'Run `reindex index concurrently` on each.');
+      return problem(`not valid: ${namesInWords(broken)}`, 'Run `reindex index concurrently` on each.');
     }
-    return ok(`all ${states.length} are there and valid`);
+    return ok(`all ${states.length} exist and are valid`);
   },
 };
 

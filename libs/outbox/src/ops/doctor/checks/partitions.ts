@@ -15,14 +15,14 @@ export const partitionsCheck: Check = {
     if (fallback !== undefined && !(await database.isEmpty(outbox.names, fallback.name))) {
       return warning(
         `the default partition ${fallback.name} holds events: at some time there was no partition ahead`,
-        'Make partitions ahead regularly; what is in the default partition goes by retention, row by row.',
+        'Create partitions in advance regularly; retention deletes from the default partition row by row.',
       );
     }
     const then = startOfDay(nowMs) + AHEAD_DAYS * DAY_MS;
     if (!partitions.some((partition) => coversDay(partition, then))) {
       return warning(
         `there is no partition for the day after tomorrow${fallback === undefined ? ', and no default one: emit() will fail' : ''}`,
-        'Make partitions ahead regularly, at least once a day.',
+        'Create partitions in advance regularly, at least once a day.',
       );
     }
     return ok(`${partitions.length} partitions, made ahead for ${AHEAD_DAYS} days or more`);

@@ -20,8 +20,8 @@ export const poolShareCheck: Check = {
     const each = applicationPoolSize + dispatching;
     const mine = processes * each;
     const sum = `${processes} ${processes === 1 ? 'process' : 'processes'} × (${applicationPoolSize} of the application + ${isPartial ? 'an unknown number' : dispatching} of the dispatcher) ${isPartial ? '≥' : '='} ${mine} of ${allowed} connections; ${used} are used now`;
-    if (mine > allowed) return problem(`more than there are: ${sum}`, advice);
-    if (Math.max(mine, used) > MUCH * allowed) return warning(`most of what there is: ${sum}`, advice);
+    if (mine > allowed) return problem(`over the limit: ${sum}`, advice);
+    if (Math.max(mine, used) > MUCH * allowed) return warning(`near the limit: ${sum}`, advice);
     return ok(sum);
   },
 };

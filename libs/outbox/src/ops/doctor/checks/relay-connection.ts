@@ -8,9 +8,9 @@ export const relayConnectionCheck: Check = {
     const options = outbox?.options;
     if (options === undefined || options.relay === 'poll') return undefined;
     if (options.wal.connection !== undefined) return ok('"wal.connection" says where the WAL is read');
-    if (!(await database.isPooled())) return ok('connections reach PostgreSQL itself');
+    if (!(await database.isPooled())) return ok('connections reach PostgreSQL directly');
     return problem(
-      'a pooler answers in the place of PostgreSQL, and the WAL cannot be read through it',
+      'connections go through a pooler, and the WAL cannot be read through it',
       'Set "wal.connection" to the URL of PostgreSQL itself; everything else may go through the pooler.',
     );
   },

@@ -10,10 +10,10 @@ export const relayPublicationCheck: Check = {
     const { slot, lost } = await outbox.relay.read();
     if (slot === undefined) return undefined;
     const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
-    if (wrong === undefined) return ok(`the publication ${slot} tells of every event`);
+    if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
     return problem(
       `the publication ${slot} is not what the reader relies on: ${wrong}`,
-      'The reader makes it anew when it may (it has to own the log, and to have CREATE on the database), and queues what was passed over.',
+      'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
     );
   },
 };
@@ -24,6 +24,7 @@ function wrongWith({ publication, isLogPartitioned }: Replication): string | und
   if (publication.hasFilter) return 'it has a row filter';
   if (publication.hasColumns) return 'it has a list of columns';
   if (!publication.inserts) return 'it does not publish inserts';
-  if (isLogPartitioned && !publication.byRoot) return 'it names partitions, for want of publish_via_partition_root';
+  if (isLogPartitioned && !publication.byRoot)
+    return 'it names partitions, because it lacks publish_via_partition_root';
   return undefined;
 }

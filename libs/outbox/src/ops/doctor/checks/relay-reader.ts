@@ -22,7 +22,7 @@ export const relayReaderCheck: Check = {
       return options !== undefined && options.relay !== 'poll'
         ? warning(
             `the configuration says \`relay: '${options.relay}'\`, and the tables are polled`,
-            `Run \`outbox relay switch ${options.relay}\`, when the application runs; its log says why it has not begun by itself.`,
+            `Run \`outbox relay switch ${options.relay}\`, when the application runs; its log says why it did not switch automatically.`,
           )
         : undefined;
     }
@@ -45,7 +45,7 @@ export const relayReaderCheck: Check = {
     if (options !== undefined && retainedBytes >= options.wal.warnRetainedBytes) {
       return warning(
         `the slot ${slot} holds ${bytesInWords(retainedBytes)} of WAL back`,
-        'Look whether the reader comes forward (`outbox relay status`), and whether a transaction has been open for long.',
+        'Check whether the reader advances (`outbox relay status`), and whether a transaction has been open for long.',
       );
     }
     const hint =

@@ -29,15 +29,15 @@ export const relayServerCheck: Check = {
     }
     if (idleTimeoutMs !== undefined && idleTimeoutMs < DAY_MS) {
       return warning(
-        `"idle_replication_slot_timeout" is ${durationInWords(idleTimeoutMs)}: PostgreSQL gives the slot up when nobody has read it for so long`,
-        'Set it to 0, or to longer than your longest standstill. A slot that is lost is replaced, but locks the log for a moment.',
+        `"idle_replication_slot_timeout" is ${durationInWords(idleTimeoutMs)}: PostgreSQL invalidates the slot after that much idle time`,
+        'Set it to 0, or to longer than your longest downtime. A slot that is lost is replaced, but locks the log for a moment.',
       );
     }
     const leastKept = Math.max(GIB, outbox.options?.wal.warnRetainedBytes ?? 0);
     if (keptBytes !== undefined && keptBytes < leastKept) {
       return warning(
-        `"max_slot_wal_keep_size" is ${bytesInWords(keptBytes)}: PostgreSQL gives the slot up when the reader is that far behind`,
-        `Set it to more than ${bytesInWords(leastKept)}, from where on a warning is logged, or to -1.`,
+        `"max_slot_wal_keep_size" is ${bytesInWords(keptBytes)}: PostgreSQL invalidates the slot when the reader is that far behind`,
+        `Set it to more than ${bytesInWords(leastKept)}, the warning threshold, or to -1.`,
       );
     }
     return ok(`the server lets the WAL be read; ${replication.slots} of ${maxSlots} replication slots are taken`);

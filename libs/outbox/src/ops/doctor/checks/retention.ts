@@ -13,11 +13,11 @@ export const retentionCheck: Check = {
     if (outbox === undefined) return undefined;
     const { names, options, retainForMs } = outbox;
     const { oldestEventMs = 0 } = await database.ages(names);
-    const oldest = oldestEventMs === 0 ? 'the log is empty' : `the oldest event is of ${words(oldestEventMs)} ago`;
+    const oldest = oldestEventMs === 0 ? 'the log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
     if (retainForMs === undefined) {
       return warning(
-        `nothing says how long delivered events are kept; ${oldest}`,
-        'Give OutboxModule its "retention", or run `outbox retention run --older-than 30d` regularly.',
+        `no retention is configured; ${oldest}`,
+        'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly.',
       );
     }
     const neededMs = Math.max(0, ...[...(options?.destinations.values() ?? [])].map(longestRedeliveryMs));

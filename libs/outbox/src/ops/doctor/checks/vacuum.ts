@@ -17,12 +17,12 @@ export const vacuumCheck: Check = {
     }
     if (oldestTransactionMs > LONG_TRANSACTION_MS) {
       return warning(
-        `a transaction has been open for ${durationInWords(oldestTransactionMs)}, and no row that died since can be cleared away; ${rows}`,
+        `a transaction has been open for ${durationInWords(oldestTransactionMs)}, which prevents vacuuming; ${rows}`,
         'Find it in pg_stat_activity by "xact_start", and end it; set "idle_in_transaction_session_timeout".',
       );
     }
     if (deadRows > Math.max(MANY_DEAD_ROWS, liveRows)) {
-      return warning(rows, 'Run `vacuum` on it, and look what keeps autovacuum away.');
+      return warning(rows, 'Run `vacuum` on it, and check what blocks autovacuum.');
     }
     return ok(`autovacuum is on; ${rows}`);
   },
