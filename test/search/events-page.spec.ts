@@ -50,6 +50,27 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     expect(await page.getByLabel('Aggregate id').inputValue()).toBe('A-1042');
   });
 
+  it('never turns a linked or typed time into another one', async () => {
+    const berlin = await browser.newPage({ timezoneId: 'Europe/Berlin' });
+    try {
+      const input = berlin.getByLabel('Emitted from');
+      // The last one is the second 02:30 of that night.
+      for (const time of ['2h ago', '2020-01-31 10:00', '2020-02-30T10:00:00Z', '2020-10-25T01:30:00Z']) {
+        await openPage(berlin, app, { section: `events?emittedAfter=${time}` });
+        expect.soft(await input.inputValue()).toBe(time);
+      }
+      await berlin.getByRole('button', { name: 'Clear' }).click();
+      await input.fill('2020-03-29T02:30');
+      expect(await berlin.evaluate("document.querySelector('input:invalid')?.validationMessage ?? ''")).toContain(
+        'daylight saving',
+      );
+      await berlin.getByRole('button', { name: 'Clear' }).click();
+      expect(await berlin.locator('input:invalid').count()).toBe(0);
+    } finally {
+      await berlin.close();
+    }
+  });
+
   it('shows an exact payload on request, and cancels a scheduled event', async () => {
     await app.database.query(`update outbox_event_scheduled set payload = '{"n": 9007199254740993}'`);
     expect(await (await fetch(`${app.url}/api/events/${app.ids.scheduled}`)).text()).not.toContain('900719925');

@@ -2,6 +2,8 @@ import { button, el, field } from './dom.js';
 import { STATE_LABELS } from './event-parts.js';
 import { state } from './state.js';
 
+const TIME_FIELD = /(Before|After)$/;
+
 /** Fields of a filter; what is empty does not count. */
 export class FilterForm {
   #inputs = new Map();
@@ -30,7 +32,7 @@ export class FilterForm {
         button('Clear', {
           class: 'quiet',
           onclick: () => {
-            for (const [, input] of this.#inputs.values()) input.value = '';
+            this.write({});
             onSubmit();
           },
         }),
@@ -42,7 +44,8 @@ export class FilterForm {
   write(filter) {
     for (const [name, [, input]] of this.#inputs) {
       const value = filter[name] ?? '';
-      input.value = input.type === 'datetime-local' ? localTime(value) : value;
+      if (TIME_FIELD.test(name)) showTime(input, value);
+      else input.value = value;
       // A link may name a destination that has been removed since.
       if (input.tagName === 'SELECT' && input.value !== value)
         input.append(el('option', { value, selected: true }, value));
@@ -60,6 +63,20 @@ export class FilterForm {
   }
 }
 
+/** A linked time that the picker would change, such as "2h ago", stays text for the server to parse. */
+function showTime(input, text) {
+  const local = localTime(text);
+  const fits = text === '' || new Date(local).toJSON() === text.replace(/(:\d\d)Z$/, '$1.000Z');
+  input.type = fits ? 'datetime-local' : 'text';
+  input.value = fits ? local : text;
+  input.setCustomValidity('');
+}
+
+function rejectSkippedTime(input) {
+  const isSkipped = input.type === 'datetime-local' && !localTime(input.value).startsWith(input.value);
+  input.setCustomValidity(isSkipped ? 'This local time does not exist. Check for a daylight saving change.' : '');
+}
+
 function localTime(text) {
   const date = new Date(text);
   return new Date(date - date.getTimezoneOffset() * 60_000).toJSON()?.slice(0, -1) ?? '';
@@ -74,12 +91,13 @@ function inputFor(name) {
     const options = state.destinations.map((one) => el('option', { value: one.name }, one.name));
     return el('select', { name }, el('option', { value: '' }, 'all'), ...options);
   }
-  const isTime = /(Before|After)$/.test(name);
+  const isTime = TIME_FIELD.test(name);
   return el('input', {
     name,
     type: isTime ? 'datetime-local' : 'text',
     maxlength: isTime ? undefined : 255,
     step: isTime ? 'any' : undefined,
+    ...(isTime && { oninput: ({ target }) => rejectSkippedTime(target) }),
     autocomplete: 'off',
   });
 }
