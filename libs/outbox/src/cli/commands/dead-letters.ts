@@ -28,24 +28,28 @@ interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
 }
 
 export function addDeadLetters(shelf: Shelf): void {
-  const group = shelf.program.command('dead-letters').description('events that were given up');
-  withLimit(withFilter(addCommand(shelf, group, 'list', 'show them, oldest first', list)));
+  const group = shelf.program.command('dead-letters').description('manage events that could not be delivered');
+  withLimit(withFilter(addCommand(shelf, group, 'list', 'list them, oldest first', list)));
   addCommand(shelf, group, 'show <id>', 'show one with its attempts', show).option(
     '--payload',
-    'its headers and payload too, which may be confidential',
+    'include the headers and payload, which may be confidential',
   );
   withDedupeWindow(
     withRate(
-      withAll(withRecordedChange(withFilter(addCommand(shelf, group, 'redrive [ids...]', 'try them again', redrive)))),
+      withAll(
+        withRecordedChange(
+          withFilter(addCommand(shelf, group, 'redrive [ids...]', 'queue them for delivery again', redrive)),
+        ),
+      ),
     ),
-  ).option('--limit <count>', 'the oldest ones, at most so many', wholeNumber(1, 2_147_483_647));
+  ).option('--limit <count>', 'maximum number, oldest first', wholeNumber(1, 2_147_483_647));
   withAll(
-    withRecordedChange(withFilter(addCommand(shelf, group, 'discard [ids...]', 'give them up for good', discard))),
+    withRecordedChange(withFilter(addCommand(shelf, group, 'discard [ids...]', 'discard them permanently', discard))),
   );
 }
 
 function withFilter(command: Command): Command {
-  return withTimes(withCause(withAggregate(command)), 'created').option('--type <type>', 'of this event type');
+  return withTimes(withCause(withAggregate(command)), 'created').option('--type <type>', 'filter by event type');
 }
 
 async function list({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {
@@ -61,7 +65,7 @@ async function show({ session, options, args }: Call<{ readonly payload?: boolea
   const { deadLetters } = await session.outbox();
   const id = parseId(args[0] ?? '', 'row');
   const found = await deadLetters.show(id);
-  if (found === undefined) throw new Failure(`there is no dead letter ${id}, or not any more.`);
+  if (found === undefined) throw new Failure(`there is no dead letter ${id}. It may have been redriven or discarded.`);
   const { headers, payload, ...rest } = found;
   const data = options.payload ? { ...rest, headers, payload } : rest;
   return { data, text: deadLetterDetails(data) };

@@ -25,9 +25,9 @@ export function addEvents(shelf: Shelf): void {
   withCause(
     withLimit(withTimes(withAggregate(addCommand(shelf, group, 'list', 'search, newest first', list)), 'emitted')),
   )
-    .option('--type <type>', 'of this event type')
+    .option('--type <type>', 'filter by event type')
     .option('--state <state>', EVENT_STATES.join(', '))
-    .option('--correlation-id <id>', 'of this chain of events')
+    .option('--correlation-id <id>', 'filter by correlation id')
     .option('--causation-id <id>', 'caused by this event')
     .option('--after <cursor>', 'continue after the previous page');
   addCommand(shelf, group, 'show <id>', 'show the timeline of an event', show).option(
@@ -36,7 +36,7 @@ export function addEvents(shelf: Shelf): void {
   );
   withCause(
     withRecordedChange(addCommand(shelf, group, 'retry [id]', 'end the backoff of retrying events', retry)),
-  ).option('--destination <name>', 'of this destination');
+  ).option('--destination <name>', 'filter by destination');
   withRecordedChange(addCommand(shelf, group, 'cancel <id>', 'cancel a scheduled event', cancel));
   withChange(addCommand(shelf, group, 'index', 'build the search index concurrently', index));
 }

@@ -28,20 +28,20 @@ interface FilterOptions {
 type InboxChange = FilterOptions & RecordedChangeOptions & { readonly all?: boolean };
 
 export function addInbox(shelf: Shelf): void {
-  const group = shelf.program.command('inbox').description('messages that a consumer could not process');
-  withLimit(withConsumer(addCommand(shelf, group, 'parked', 'show them, oldest first', parked)));
+  const group = shelf.program.command('inbox').description('manage messages that a consumer could not process');
+  withLimit(withConsumer(addCommand(shelf, group, 'parked', 'list them, oldest first', parked)));
   withAll(
     withRecordedChange(
-      withConsumer(addCommand(shelf, group, 'redrive [ids...]', 'process them now, by the application', redrive)),
+      withConsumer(addCommand(shelf, group, 'redrive [ids...]', 'start the application and process them', redrive)),
     ),
   );
   withAll(
-    withRecordedChange(withConsumer(addCommand(shelf, group, 'discard [ids...]', 'drop them for good', discard))),
+    withRecordedChange(withConsumer(addCommand(shelf, group, 'discard [ids...]', 'discard them permanently', discard))),
   );
 }
 
 function withConsumer(command: Command): Command {
-  return withCause(command).option('--consumer <name>', 'of this consumer');
+  return withCause(command).option('--consumer <name>', 'filter by consumer');
 }
 
 async function parked({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {

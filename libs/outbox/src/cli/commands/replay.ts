@@ -30,10 +30,10 @@ interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, Prog
 export function addReplay(shelf: Shelf): void {
   const command = addCommand(shelf, shelf.program, 'replay [event-ids...]', 'send delivered events again', replay);
   withRate(withAll(withRecordedChange(withTimes(withAggregate(withDedupeWindow(command)), 'emitted'))))
-    .option('--type <type>', 'of this event type')
+    .option('--type <type>', 'filter by event type')
     .option('--include-discarded', 'also send discarded dead letters')
-    .option('--at-most <count>', 'refuse to send more (default: 100000)', wholeNumber(1, 1_000_000))
-    .option('--progress', 'say how far it is');
+    .option('--at-most <count>', 'fail if more events match (default: 100000)', wholeNumber(1, 1_000_000))
+    .option('--progress', 'show progress');
 }
 
 async function replay({ session, options, args, terminal }: Call<ReplayCommandOptions>): Promise<Answer> {
