@@ -58,7 +58,6 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
       await apps.pop()?.close();
       await untilLeft(ids, { status: 0, attempts: 0 });
       receiver.answerWith(() => ({ status: 204 }));
-      await queue.makeDue();
       await start();
       await untilLeft([]);
     },
@@ -71,6 +70,13 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     await untilProbed(70);
     receiver.answerWith(() => ({ status: 204 }));
     await untilLeft([]);
+  });
+
+  it('gets the same failing events less and less often', async () => {
+    receiver.answerWith(failing(500));
+    await emit('bad', 2);
+    await start({}, { pauseBaseMs: 100 });
+    await eventually(async () => expect((await queue.deliveries())[0]?.dueInMs).toBeGreaterThan(400), PATIENT);
   });
 
   it('that fails a burst makes no dead letter with one attempt per event', async () => {

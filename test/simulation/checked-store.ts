@@ -63,7 +63,7 @@ export class CheckedStore implements DispatchStore, BreakerStore {
 
   async refund(refund: Refund): Promise<void> {
     const entry = this.ledger.entry(refund.id);
-    if (entry.token === Number(refund.token) && entry.state === 'pending') {
+    if (entry.token === Number(refund.token) && entry.state === 'pending' && !entry.isOpen) {
       entry.attempts = Math.max(0, entry.attempts - refund.attempts);
       this.ledger.counts.refunds += 1;
     }

@@ -145,6 +145,8 @@ export class DispatchRun {
       planned !== undefined && groups.length === 0
         ? await log.askingDatabase('claim', () => store.claim(planned.request)).catch(() => undefined)
         : await this.writer.write(groups, planned?.request);
+    if (groups.some(({ outcomes }) => outcomes.rescheduled.length > 0))
+      this.spawn(() => this.parts.outages.written(groups));
     if (room !== undefined) this.hasFailedClaim = answer === undefined;
     const needsClaim = (group: Group): boolean =>
       this.hasFailedClaim || endsIsolation(group) || (answer === undefined && freesWork(group));

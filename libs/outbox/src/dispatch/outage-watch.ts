@@ -1,14 +1,20 @@
 import { monotonicMs } from '../runtime/index.js';
-import type { Claim, Refund } from '../store/queue/index.js';
+import type { Claim, ClaimOutcomes, Refund } from '../store/queue/index.js';
 import { FailureStreak, type Retry, type Unreachable } from '../transports/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { attemptsSpent, type Published } from './settle-outcomes.js';
+
+/** Attempts to give back, once the failure that spent the last of them is written. */
+interface Charge extends Refund {
+  isWritten: boolean;
+}
 
 /** Decides from the outcomes of publishes whether the destination is down, and operates its circuit breaker. */
 export class OutageWatch {
   private readonly streak = new FailureStreak();
   /** What the first event of the streak has spent. It is refunded if a second event fails. */
-  private undecided: Refund | undefined;
+  private undecided: Charge | undefined;
+  private readonly owed = new Set<Charge>();
   /** The breaker was opened by a streak, which can also be a run of bad events. */
   private isInferred = false;
   /** Until then no streak opens the breaker, so that the dispatcher gets past a run of bad events at full speed. */
@@ -29,7 +35,6 @@ export class OutageWatch {
     const excused: Published[] = [];
     let unreachable: Unreachable | undefined;
     let inferred: Retry | undefined;
-    let refund: Refund | undefined;
     for (const result of results) {
       const { outcome, delivery } = result;
       if (outcome.kind === 'unreachable') {
@@ -40,9 +45,17 @@ export class OutageWatch {
       const blame = this.streak.failed(delivery.id);
       const isLast = attemptsSpent(delivery) >= destination.maxAttempts;
       if (blame === 'receiver' || (blame === 'undecided' && isLast && !isAlone)) excused.push(result);
-      if (blame === 'receiver') [refund, this.undecided] = [refund ?? this.undecided, undefined];
+      if (blame === 'receiver' && this.undecided !== undefined) {
+        this.owed.add(this.undecided);
+        this.undecided = undefined;
+      }
       if (blame === 'undecided' && !isLast) {
-        this.undecided = { id: delivery.id, token: claim.token, attempts: (this.undecided?.attempts ?? 0) + 1 };
+        this.undecided = {
+          id: delivery.id,
+          token: claim.token,
+          attempts: (this.undecided?.attempts ?? 0) + 1,
+          isWritten: false,
+        };
       }
       const opens = blame === 'receiver' && this.streak.isOutage && monotonicMs() >= this.trustedUntil;
       if (opens || claim.isProbe) inferred = outcome;
@@ -64,8 +77,23 @@ export class OutageWatch {
       this.isInferred = false;
       await breaker.close();
     }
-    for (const result of excused) result.pauseMs = pauseMs;
-    if (refund !== undefined) await this.refund(refund);
+    for (const result of excused) {
+      // The breaker's pause stays short for untried events, while each failing event comes less and less often.
+      const times = result.outcome.kind === 'retry' ? this.streak.timesFailed(result.delivery.id) : 1;
+      result.pauseMs = Math.max(pauseMs, Math.min(destination.pauseCapMs, pauseMs * 2 ** Math.min(times - 1, 40)));
+    }
+    if (this.owed.size > 0) await this.refund();
+  }
+
+  /** These outcomes have been written. */
+  async written(groups: readonly ClaimOutcomes[]): Promise<void> {
+    for (const charge of [this.undecided ?? [], ...this.owed].flat()) {
+      charge.isWritten ||= groups.some(
+        ({ claim, outcomes }) =>
+          claim.token === charge.token && outcomes.rescheduled.some(({ id }) => id === charge.id),
+      );
+    }
+    await this.refund();
   }
 
   /** A claim that was sent at `askedAt` found the breaker closed, perhaps by a probe of another dispatcher. */
@@ -95,8 +123,12 @@ export class OutageWatch {
   }
 
   /** Not repeated after a failure, because it is not idempotent. */
-  private async refund(refund: Refund): Promise<void> {
+  private async refund(): Promise<void> {
     const { log, store } = this.parts;
-    await log.askingDatabase('breaker', () => store.refund(refund)).catch(() => undefined);
+    for (const charge of this.owed) {
+      if (!charge.isWritten) continue;
+      this.owed.delete(charge);
+      await log.askingDatabase('breaker', () => store.refund(charge)).catch(() => undefined);
+    }
   }
 }

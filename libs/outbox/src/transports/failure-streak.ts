@@ -10,8 +10,11 @@ export type Blame = 'event' | 'receiver' | 'undecided';
 
 /** Distinguishes an outage from bad events, for failures that can mean either. */
 export class FailureStreak {
-  /** By event: the value of `successes` at its first and last failure. */
-  private readonly failedAt = new Map<string, { readonly first: number; readonly last: number }>();
+  /** By event: the value of `successes` at its first and last failure, and its failures since the last success. */
+  private readonly failedAt = new Map<
+    string,
+    { readonly first: number; readonly last: number; readonly times: number }
+  >();
   private successes = 0;
   private failures = 0;
   private events = 0;
@@ -23,6 +26,10 @@ export class FailureStreak {
     return this.events > 1 && this.failures >= FAILURES_TO_OPEN;
   }
 
+  timesFailed(id: string): number {
+    return this.failedAt.get(id)?.times ?? 1;
+  }
+
   succeeded(): void {
     this.successes += 1;
     this.failures = 0;
@@ -31,9 +38,9 @@ export class FailureStreak {
   }
 
   failed(id: string): Blame {
-    const { first = this.successes, last } = this.failedAt.get(id) ?? {};
+    const { first = this.successes, last, times = 0 } = this.failedAt.get(id) ?? {};
     this.failedAt.delete(id);
-    this.failedAt.set(id, { first, last: this.successes });
+    this.failedAt.set(id, { first, last: this.successes, times: last === this.successes ? times + 1 : 1 });
     if (this.failedAt.size > MOST_REMEMBERED) this.failedAt.delete(this.failedAt.keys().next().value ?? id);
     this.failures += 1;
     if (last !== this.successes) this.events += 1;

@@ -6,7 +6,7 @@ const LONGEST_ERROR = 500;
 /** An expression: the history of delivery `d` with the attempt that has just failed. An attempt that is refunded is none. */
 export function withFailedAttempt(error: string): string {
   return withEntry(
-    `jsonb_build_object('at', clock_timestamp(), 'attempt', greatest(d.attempts, 1), 'error', left(${error}, ${LONGEST_ERROR}))`,
+    `jsonb_build_object('at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR}))`,
   );
 }
 

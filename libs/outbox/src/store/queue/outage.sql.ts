@@ -6,12 +6,12 @@ import { headOf, IS_READY } from './ordered-rows.js';
 const MOST_EXAMINED = 5000;
 
 /**
- * Refunds $3 attempts of delivery $1, unless it was claimed after token $2. Locks that row; uses the primary key. Zero rows
+ * Refunds $3 attempts of delivery $1 and ends its backoff, unless it was claimed after token $2. Locks that row; uses the primary key. Zero rows
  * mean that it has moved on.
  */
 export function refundAttemptsSql(names: OutboxNames): string {
-  return `update ${names.delivery} set attempts = greatest(0, attempts - $3)
-where id = $1 and lease_version = $2 and status = ${PENDING}`;
+  return `update ${names.delivery} set attempts = greatest(0, attempts - $3), available_at = least(available_at, now())
+where id = $1 and lease_version = $2 and status = ${PENDING} and lease_until is null`;
 }
 
 /**

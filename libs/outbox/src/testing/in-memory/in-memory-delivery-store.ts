@@ -94,7 +94,8 @@ export class InMemoryDeliveryStore implements DeliveryStore {
 
   async refund({ id, token, attempts }: Refund): Promise<void> {
     const delivery = this.queue.deliveries.get(id);
-    if (delivery?.token !== Number(token) || delivery.status !== 'pending') return;
+    if (delivery?.token !== Number(token) || delivery.status !== 'pending' || delivery.leaseUntil !== undefined) return;
+    delivery.availableAt = Math.min(delivery.availableAt, this.queue.clock());
     delivery.attempts = Math.max(0, delivery.attempts - attempts);
   }
 

@@ -1,4 +1,5 @@
-import { monotonicMs, systemRandom } from '../../runtime/index.js';
+import { Logger } from '@nestjs/common';
+import { logLine, monotonicMs, systemRandom } from '../../runtime/index.js';
 import { FailureStreak } from '../failure-streak.js';
 import type { PublishOutcome } from '../publish-outcome.js';
 import { withCause } from '../publish-outcome.js';
@@ -57,7 +58,11 @@ export class HostBreakers {
     if (outcome.kind !== 'retry' || !outcome.mayBeOutage) return outcome;
     const blame = host.streak.failed(eventId);
     if (blame !== 'receiver') return withCause({ ...outcome, mayBeOutage: false }, outcome.cause);
-    if (host.streak.isOutage && monotonicMs() >= host.trustedUntil) host.outage = outcome.error;
+    if (host.streak.isOutage && monotonicMs() >= host.trustedUntil) {
+      if (host.outage === undefined)
+        new Logger('HttpTransport').warn(logLine('host is failing, deferring its events', { error: outcome.error }));
+      host.outage = outcome.error;
+    }
     return deferral(outcome.error, host.streak.isOutage ? this.delayMs : INTERVAL_MS);
   }
 
