@@ -95,7 +95,10 @@ describe.skipIf(mayLackRedisServer)('BullmqTransport', () => {
     expect(await take()).toHaveLength(1);
   });
 
-  it.each([{ queue: '' }, { queue: 'a:b' }, { redis: { keyPrefix: 'a' } }])('rejects %j', (options) => {
-    expect(() => create(options)).toThrow(/^BullmqTransport: /);
-  });
+  it.each([{ jobName: 'mail' as never }, { queue: '' }, { queue: 'a:b' }, { redis: { keyPrefix: 'a' } }])(
+    'rejects %j',
+    (options) => {
+      expect(() => create(options)).toThrow(/^BullmqTransport: /);
+    },
+  );
 });

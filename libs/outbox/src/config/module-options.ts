@@ -223,8 +223,8 @@ export interface OutboxModuleOptions {
   readonly databaseTimeoutMs?: number;
   /** Observers of deliveries, failures, dead letters and circuit breakers. */
   readonly hooks?: OutboxHooks;
-  /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; undefined values are omitted. */
-  readonly headers?: (event: object) => Readonly<Record<string, string | undefined>> | undefined;
+  /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; null and undefined values are omitted. */
+  readonly headers?: (event: object) => Readonly<Record<string, string | null | undefined>> | undefined;
   /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
   readonly currentManager?: CurrentManager;
   /**

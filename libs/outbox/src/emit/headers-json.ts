@@ -36,9 +36,7 @@ function moduleHeaders(event: object, headersOf: NonNullable<ResolvedOptions['he
   if (typeof headers !== 'object' || Symbol.iterator in headers) {
     throw new InvalidEventError(`${name} must return a plain object or undefined. Nothing was stored.`);
   }
-  return Object.fromEntries(
-    Object.entries(headers).filter((entry): entry is [string, string] => entry[1] !== undefined),
-  );
+  return Object.fromEntries(Object.entries(headers).filter((entry): entry is [string, string] => entry[1] != null));
 }
 
 function checked(headers: EventHeaders): string {

@@ -25,7 +25,8 @@ function describeOne(thrown: unknown): string {
     const name = readText(thrown, 'name') ?? 'Error';
     const code = readText(thrown, 'code');
     const message = readText(thrown, 'message') ?? '(no message)';
-    return `${name}${code === undefined ? '' : ` [${code}]`}: ${message}`;
+    const problems = name === 'InboxRefusedError' ? textOf(readProperty(thrown, 'problems') ?? '') : '';
+    return `${name}${code === undefined ? '' : ` [${code}]`}: ${message}${problems && ` (${problems})`}`;
   }
   return `thrown ${typeof thrown}: ${textOf(thrown)}`;
 }

@@ -1,5 +1,11 @@
 import { Logger } from '@nestjs/common';
-import { describeError, InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
+import {
+  describeError,
+  InboxConflictError,
+  InboxRefusedError,
+  InboxUnavailableError,
+  storableText,
+} from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
@@ -11,7 +17,9 @@ export function reportRefusal(error: unknown, handler: GuardedHandler, event?: R
   if (error instanceof InboxConflictError) {
     logger.error(logLine('an event id came with different content', fields));
   } else if (error instanceof InboxRefusedError) {
-    logger.warn(logLine('message refused', { ...fields, status: error.status, reason: error.message }));
+    // Only the class of the cause, because its message can quote a secret or the body.
+    const details = { problems: storableText(error.problems.join('; ')) || undefined, cause: Object(error.cause).name };
+    logger.warn(logLine('message refused', { ...fields, status: error.status, reason: error.message, ...details }));
   } else if (error instanceof InboxUnavailableError) {
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
     logger.warn(logLine('message put off', { ...fields, reason }));

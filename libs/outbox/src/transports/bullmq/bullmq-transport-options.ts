@@ -50,6 +50,9 @@ export function resolveBullmqOptions(options: BullmqTransportOptions): ResolvedB
   if (typeof redis === 'object' && redis?.keyPrefix) {
     throw new ConfigurationError('BullmqTransport: BullMQ does not support "redis.keyPrefix". Use "prefix".');
   }
+  if (options.jobName !== undefined && typeof options.jobName !== 'function') {
+    throw new ConfigurationError('BullmqTransport: "jobName" must be a function that returns the name.');
+  }
   return {
     createClient: clientFactory('BullmqTransport', redis),
     queue,
