@@ -46,7 +46,7 @@ const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
 /** The subjects of the store that a folder may import, in addition to `db`. `ops` and `cli` may import all of them. */
 const STORE_SUBJECTS = {
   emit: ['event-log'],
-  inbox: ['inbox', 'migrations'],
+  inbox: ['audit', 'inbox', 'migrations'],
   dispatch: ['audit', 'destinations', 'queue', 'relay', 'scheduled', 'wake-up'],
   'store/audit': [],
   'store/backlog': ['queue'],
@@ -54,7 +54,7 @@ const STORE_SUBJECTS = {
   'store/dead-letters': ['audit', 'queue'],
   'store/destinations': ['audit'],
   'store/event-log': ['queue', 'relay'],
-  'store/inbox': ['migrations', 'retention'],
+  'store/inbox': ['audit', 'migrations', 'retention'],
   'store/inspection': ['migrations', 'partitions', 'relay'],
   'store/migrations': ['wake-up'],
   'store/partitions': ['migrations'],

@@ -78,7 +78,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
       const { code, out } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes'], { APP: 'yes' });
       expect([code, out]).toEqual([1, '1 processed, 1 failed again.\n']);
       expect([await effects(), await parked()]).toEqual([1, 1]);
-      expect(await database.query('select action, affected from outbox_delivery_operation')).toEqual([
+      expect(await database.query('select action, affected from processed_events_operation')).toEqual([
         { action: 'inbox-redrive', affected: 1 },
       ]);
     });
@@ -90,8 +90,9 @@ describe('the program outbox', { timeout: 120_000 }, () => {
       expect((await here('failures')).out).toContain('2 parked at shipping');
       expect(await here('inbox', 'discard', '1', '--yes')).toMatchObject({
         code: 0,
-        err: expect.stringContaining('Not recorded'),
+        err: expect.not.stringContaining('Not recorded'),
       });
+      expect((await here('operations')).out).toMatch(/inbox-discard.*step-1/);
       expect(await parked()).toBe(1);
     });
 

@@ -38,7 +38,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
   });
   beforeEach(async () => {
     await app.database.query(
-      'truncate outbox_event, outbox_delivery, outbox_delivery_operation, processed_events_failed',
+      'truncate outbox_event, outbox_delivery, outbox_delivery_operation, processed_events_failed, processed_events_operation',
     );
     await app.database.query(
       "update outbox_destination set failures = 0, resume_at = 'epoch', last_error = null, paused_at = null",

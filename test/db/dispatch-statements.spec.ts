@@ -20,8 +20,8 @@ const names = {
 };
 
 function inboxTables() {
-  const { processed, failed, sequence } = resolveInboxNames({ schema: SCHEMA, table: 'pro"cessed' });
-  return { processed, failed, sequence };
+  const { processed, failed, sequence, audit } = resolveInboxNames({ schema: SCHEMA, table: 'pro"cessed' });
+  return { processed, failed, sequence, audit };
 }
 
 interface Statement {

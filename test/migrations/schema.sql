@@ -228,6 +228,17 @@ create table processed_events_failed (
 );
 CREATE INDEX processed_events_failed_at ON processed_events_failed USING btree (failed_at);
 
+create table processed_events_operation (
+  id integer not null generated always as identity,
+  at timestamp with time zone not null default clock_timestamp(),
+  actor text not null,
+  action text not null,
+  reason text not null,
+  details jsonb not null,
+  affected integer not null,
+  PRIMARY KEY (id)
+);
+
 create table processed_events_sequence (
   consumer_name text collate "C" not null,
   aggregate_digest bytea not null,

@@ -144,7 +144,7 @@ describe('the event log during an incident', () => {
     expect(await app.events.retryNow({ cause: noVat }, CHANGE)).toBe(0);
     expect(await app.events.retryNow({ cause: retrying }, CHANGE)).toBe(2);
     await app.cli('inbox', 'discard', '--cause', sku, ...CONFIRMED);
-    expect(await audit()).toContainEqual(
+    expect(JSON.parse((await app.cli('operations', '--json')).out).operations).toContainEqual(
       expect.objectContaining({
         action: 'inbox-discard',
         reason: 'fixed',
@@ -165,14 +165,6 @@ describe('the event log during an incident', () => {
       expect(classify(error).pattern).toBe(pattern);
       expect(await app.database.query(`select ${patternOf('$1')} as pattern`, [error])).toEqual([{ pattern }]);
     }
-  });
-
-  it('keeps the audit entry of an inbox change that fails halfway', async () => {
-    const change = app.app
-      .get(OperationLogService)
-      .recordInboxChange('inbox-redrive', {}, CHANGE, () => Promise.reject(new Error('lost')));
-    await expect(change).rejects.toThrow('lost');
-    expect(await audit()).toMatchObject([{ details: { unfinished: true } }]);
   });
 
   it.each(['dead-letters redrive', 'replay'])(

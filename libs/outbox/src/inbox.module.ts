@@ -193,8 +193,8 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: outboxToken(ParkedMessageService, dataSource),
-      useFactory: ({ failed }: InboxDatabase, handlers: InboxHandlers, caller: HandlerCaller) =>
-        new ParkedMessageService(failed, handlers, caller),
+      useFactory: ({ failed, audit }: InboxDatabase, handlers: InboxHandlers, caller: HandlerCaller) =>
+        new ParkedMessageService(failed, handlers, caller, audit),
       inject: [DATABASE, InboxHandlers, HandlerCaller],
     },
   ];

@@ -1,16 +1,9 @@
 import { ConfigurationError } from '../errors/index.js';
-import type { ManualChange } from '../store/audit/index.js';
 
-const LONGEST_NAME = 200;
-const LONGEST_REASON = 1000;
+export { checkChange } from '../store/audit/index.js';
+
 const BIGINT = /^\d{1,19}$/;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
-
-/** @throws ConfigurationError when nobody could tell later who changed something, and why. */
-export function checkChange(action: string, change: ManualChange): void {
-  checkText(action, 'by', 'who does this', change?.by, LONGEST_NAME);
-  checkText(action, 'reason', 'why', change?.reason, LONGEST_REASON);
-}
 
 /** @throws ConfigurationError when a change by hand would reach everything there is. */
 export function checkCondition(action: string, filter: object): void {
@@ -33,11 +26,4 @@ export function checkEventIds(ids: readonly string[] | undefined): void {
 function refuseOther(ids: readonly string[] | undefined, form: RegExp, problem: string): void {
   const wrong = ids?.find((id) => !form.test(id));
   if (wrong !== undefined) throw new ConfigurationError(`${JSON.stringify(wrong)} is ${problem}.`);
-}
-
-function checkText(action: string, field: string, meaning: string, text: unknown, longest: number): void {
-  if (typeof text === 'string' && text.trim() !== '' && text.length <= longest && !text.includes('\u0000')) return;
-  throw new ConfigurationError(
-    `${action}() needs to know ${meaning}: "${field}" is text of 1 to ${longest} characters. Nothing was changed.`,
-  );
 }

@@ -34,6 +34,7 @@ export {
   worstOf,
 } from './health-verdict.js';
 export { InvalidInput, parseCause, parseCount, parseDuration, parseId, parseIds, parseTime } from './input/index.js';
+export { mergeOperations } from './merge-operations.js';
 export { OperationLogService } from './operation-log.service.js';
 export {
   createOutboxOperations,
@@ -42,7 +43,6 @@ export {
   type OutboxOperations,
 } from './operations.js';
 export { OutboxGauges } from './outbox-gauges.js';
-export { parkedDetails } from './parked-details.js';
 export {
   type KeptPartition,
   type LockOptions,

@@ -43,6 +43,8 @@ export interface InboxNames {
   readonly failed: string;
   /** The highest applied sequence of each aggregate, for `onStale`. */
   readonly sequence: string;
+  /** The audit log of redrives and discards. */
+  readonly audit: string;
   readonly version: string;
   index(suffix: string): string;
 }
@@ -78,6 +80,7 @@ export function inboxNames(schema: string, processed: string): InboxNames {
     processed: qualified(processed),
     failed: qualified(`${processed}_failed`),
     sequence: qualified(`${processed}_sequence`),
+    audit: qualified(`${processed}_operation`),
     version: qualified(VERSION_TABLE),
     index: (suffix) => quoteIdentifier(`${processed}_${suffix}`),
   };
@@ -90,6 +93,7 @@ export function sqliteInboxNames(processed: string): InboxNames {
     processed: quoteIdentifier(processed),
     failed: quoteIdentifier(`${processed}_failed`),
     sequence: quoteIdentifier(`${processed}_sequence`),
+    audit: quoteIdentifier(`${processed}_operation`),
     version: quoteIdentifier(VERSION_TABLE),
     index: (suffix) => quoteIdentifier(`${processed}_${suffix}`),
   };

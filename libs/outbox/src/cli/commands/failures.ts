@@ -1,13 +1,12 @@
 import type { Command } from 'commander';
 import { parseCause } from '../../ops/index.js';
 import type { ParkedGroup } from '../../store/inbox/index.js';
-import { outboxComponent, readVersion } from '../../store/migrations/index.js';
 import type { FailureGroup } from '../../store/search/index.js';
 import type { Answer } from '../answer.js';
 import { addCommand, type Call, type Shelf, withLimit } from '../command.js';
 import { visible } from '../print/table.js';
 import { when } from '../print/when.js';
-import type { Session } from '../session.js';
+import { sidesOf } from '../sides.js';
 
 const COMMANDS = {
   retrying: 'events retry --destination',
@@ -41,19 +40,6 @@ async function work({ session, options: { limit } }: Call<{ readonly limit: numb
   const hasMore = found.length > limit;
   const texts = [...groups.map(groupText), ...(hasMore ? ['There are more groups. Raise --limit to list them.'] : [])];
   return { data: { groups, hasMore }, text: texts.join('\n\n') || 'No failures.' };
-}
-
-/** Without a configuration, the tables decide. If there are none, reading the outbox reports that. */
-async function sidesOf(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
-  const { outbox, inbox } = session.config ?? {};
-  if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
-  const dataSource = await session.dataSource();
-  const hasInbox = (await readVersion(dataSource, (await session.inboxDatabase()).component)).version > 0;
-  if (!hasInbox || outbox !== undefined) return { hasOutbox: true, hasInbox };
-  const hasOutbox =
-    dataSource.options.type === 'postgres' &&
-    (await readVersion(dataSource, outboxComponent(session.outboxNames))).version > 0;
-  return { hasOutbox, hasInbox };
 }
 
 function groupText(group: FailureGroup | ParkedGroup): string {

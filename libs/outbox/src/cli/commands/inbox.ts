@@ -2,10 +2,9 @@ import type { INestApplicationContext } from '@nestjs/common';
 import type { Command } from 'commander';
 import { outboxToken } from '../../config/index.js';
 import { describeError } from '../../errors/index.js';
-import { ParkedMessageService, type RedriveResult } from '../../inbox/index.js';
-import { OperationLogService, parkedDetails, parseIds } from '../../ops/index.js';
-import { PostgresOperationStore } from '../../store/audit/index.js';
-import { DataSourceClient } from '../../store/db/index.js';
+import { ParkedMessageService } from '../../inbox/index.js';
+import { parseIds } from '../../ops/index.js';
+import type { ManualChange } from '../../store/audit/index.js';
 import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
@@ -74,7 +73,7 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
     try {
       const token = outboxToken(ParkedMessageService, undefined);
       const service = application.get<ParkedMessageService>(token, { strict: false });
-      const result = await audited(call, 'inbox-redrive', messages, () => service.redrive({ ...filter, limit: MOST }));
+      const result = await service.redrive({ ...filter, limit: MOST }, changeOf(options));
       const { processed, failed } = result;
       return {
         data: result,
@@ -88,11 +87,16 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
 }
 
 async function discard(call: Call<InboxChange>): Promise<Answer> {
-  const { options, terminal } = call;
-  const { filter, messages, failed } = await selected(call);
+  const { session, options, terminal } = call;
+  const { filter, messages } = await selected(call);
+  const { failed, audit } = await session.inboxDatabase();
   const says = `Discard ${counted(messages.length, 'parked message')}: they will never be processed.`;
   return approved({ says, data: { selected: messages.length } }, options, terminal, async () => {
-    const discarded = await audited(call, 'inbox-discard', messages, () => failed.remove(filter));
+    const discarded = await audit.record(
+      { ...changeOf(options), action: 'discard', messages },
+      () => failed.remove(filter),
+      (text) => terminal.say(text),
+    );
     return { data: { discarded }, text: `${counted(discarded, 'parked message')} discarded.` };
   });
 }
@@ -101,7 +105,6 @@ async function discard(call: Call<InboxChange>): Promise<Answer> {
 async function selected({ session, options, args }: Call<InboxChange>): Promise<{
   readonly filter: ParkedMessageFilter;
   readonly messages: readonly ParkedMessage[];
-  readonly failed: Awaited<ReturnType<typeof session.inbox>>['failed'];
 }> {
   const given = filterOf(options, args);
   requireSelection(given, options.all);
@@ -109,27 +112,12 @@ async function selected({ session, options, args }: Call<InboxChange>): Promise<
   const messages = await failed.list(given, MOST);
   if (messages.length === 0) throw new Failure('no parked message matches. Nothing was changed.');
   // Those that were counted, and none that is parked while somebody thinks about the answer.
-  return { filter: { ids: messages.map(({ id }) => id) }, messages, failed };
+  return { filter: { ids: messages.map(({ id }) => id) }, messages };
 }
 
 /** `--reason` is optional here, because existing scripts do not pass it. */
-async function audited<T extends number | RedriveResult>(
-  { session, options, terminal }: Call<InboxChange>,
-  action: 'inbox-redrive' | 'inbox-discard',
-  messages: readonly ParkedMessage[],
-  work: () => Promise<T>,
-): Promise<T> {
-  const change = changeBy({ ...options, reason: options.reason ?? 'no reason given' });
-  const dataSource = await session.dataSource();
-  const log = new OperationLogService(
-    new PostgresOperationStore(new DataSourceClient(dataSource), session.outboxNames),
-  );
-  const { result, isRecorded } =
-    dataSource.options.type === 'postgres'
-      ? await log.recordInboxChange(action, parkedDetails(messages), change, work)
-      : { result: await work(), isRecorded: false };
-  if (!isRecorded) terminal.say('Not recorded in the audit log, which needs write access to the outbox tables.');
-  return result;
+function changeOf(options: InboxChange): ManualChange {
+  return changeBy({ ...options, reason: options.reason ?? 'no reason given' });
 }
 
 async function started(app: () => Promise<INestApplicationContext>): Promise<INestApplicationContext> {

@@ -1,7 +1,15 @@
+import { Logger } from '@nestjs/common';
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { peekJson } from '../../event/index.js';
-import type { FailedMessageStore, ParkedGroup, ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
+import type { ManualChange, Operation } from '../../store/audit/index.js';
+import type {
+  FailedMessageStore,
+  InboxAuditLog,
+  ParkedGroup,
+  ParkedMessage,
+  ParkedMessageFilter,
+} from '../../store/inbox/index.js';
 import { readMessage } from '../broker/read-message.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import { isNestPacket } from '../sources/nest-client-source.js';
@@ -18,10 +26,14 @@ export interface RedriveResult {
 
 /** Messages of brokers that a consumer could not process, with their reasons: to look at, to try again, to drop. */
 export class ParkedMessageService {
+  private readonly logger = new Logger('Inbox');
+  private readonly warn = (text: string): void => this.logger.warn(text);
+
   constructor(
     private readonly store: FailedMessageStore,
     private readonly handlers: InboxHandlers,
     private readonly caller: HandlerCaller,
+    private readonly audit: InboxAuditLog,
   ) {}
 
   /**
@@ -42,26 +54,42 @@ export class ParkedMessageService {
    * Processes parked messages now, in this process, as if they had just come: with the handler's guards and pipes, once
    * for each consumer, in the order in which they were parked.
    *
+   * @param change who and why, for the audit log.
    * @throws ConfigurationError when this application has no handler for one of them; those before it are done.
    */
-  async redrive(filter: ParkedMessageFilter & { readonly limit?: number } = {}): Promise<RedriveResult> {
+  async redrive(
+    filter: ParkedMessageFilter & { readonly limit?: number } = {},
+    change: Partial<ManualChange> = {},
+  ): Promise<RedriveResult> {
     const processed: string[] = [];
     const failed: string[] = [];
-    for (const message of await this.list(filter)) {
-      await this.process(message);
-      const [still] = await this.store.list({ ids: [message.id] }, 1);
-      // Failing again parks it again.
-      if (still !== undefined && still.parkedAt.getTime() === message.parkedAt.getTime()) {
-        await this.store.remove({ ids: [message.id] });
-        processed.push(message.id);
-      } else failed.push(message.id);
-    }
+    const messages = await this.list(filter);
+    const work = async (): Promise<number> => {
+      for (const message of messages) {
+        await this.process(message);
+        const [still] = await this.store.list({ ids: [message.id] }, 1);
+        // Failing again parks it again.
+        if (still !== undefined && still.parkedAt.getTime() === message.parkedAt.getTime()) {
+          await this.store.remove({ ids: [message.id] });
+          processed.push(message.id);
+        } else failed.push(message.id);
+      }
+      return processed.length;
+    };
+    await this.audit.record({ ...change, action: 'redrive', messages }, work, this.warn);
     return { processed, failed };
   }
 
   /** Removes parked messages for good. @returns how many. */
-  discard(filter: ParkedMessageFilter): Promise<number> {
-    return this.store.remove(filter);
+  async discard(filter: ParkedMessageFilter, change: Partial<ManualChange> = {}): Promise<number> {
+    const messages = await this.store.keys(filter);
+    const work = (): Promise<number> => this.store.remove({ ids: messages.map(({ id }) => id) });
+    return this.audit.record({ ...change, action: 'discard', messages }, work, this.warn);
+  }
+
+  /** The audit log of redrives and discards, newest first. @param options.limit 1 to 10,000, default 100. */
+  async operations(options: { readonly limit?: number } = {}): Promise<readonly Operation[]> {
+    return this.audit.list(wholeNumber('limit', options.limit, 100, 1, 10_000), this.warn);
   }
 
   private async process(message: ParkedMessage): Promise<void> {

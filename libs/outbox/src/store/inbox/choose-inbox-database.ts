@@ -5,8 +5,9 @@ import { Turns } from '../db/turns.js';
 import { inboxComponent } from '../migrations/inbox-component.js';
 import { type InboxSchemaOptions, resolveInboxNames, sqliteInbox } from '../migrations/inbox-schema.js';
 import type { SchemaComponent } from '../migrations/schema-component.js';
-import { DatabaseFailedMessageStore } from './database-failed-message-store.js';
+import { DatabaseFailedMessageStore, withQuestionMarks } from './database-failed-message-store.js';
 import type { FailedMessageStore } from './failed-message-store.js';
+import { InboxAuditLog } from './inbox-audit-log.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './inbox-backlog-store.js';
 import type { InboxStore } from './inbox-store.js';
 import { PostgresInboxStore } from './postgres-inbox-store.js';
@@ -23,6 +24,7 @@ export interface InboxDatabase {
   readonly component: SchemaComponent;
   readonly retention: ProcessedEventRetention;
   readonly failed: FailedMessageStore;
+  readonly audit: InboxAuditLog;
   readonly backlog: InboxBacklogStore;
   /** Quoted name of the table, by which two inboxes are told apart. */
   readonly table: string;
@@ -45,6 +47,7 @@ export function inboxDatabaseOf(
       component: inboxComponent(names),
       retention: postgresProcessedEventRetention(new Turns(dataSource, `retention of ${names.processed}`), names),
       failed: DatabaseFailedMessageStore.onPostgres(client, names),
+      audit: new InboxAuditLog(client, names),
       backlog: postgresInboxBacklog(client, names),
       table: names.processed,
     };
@@ -56,6 +59,7 @@ export function inboxDatabaseOf(
       component,
       retention: sqliteProcessedEventRetention(client, names),
       failed: DatabaseFailedMessageStore.onSqlite(client, names),
+      audit: new InboxAuditLog(client, names, withQuestionMarks),
       backlog: sqliteInboxBacklog(client, names),
       table: names.processed,
     };

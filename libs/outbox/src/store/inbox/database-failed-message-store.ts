@@ -16,6 +16,8 @@ import {
   deferMessageOnSqliteSql,
   deferMessageSql,
   listParkedErrorsSql,
+  listParkedKeysOnSqliteSql,
+  listParkedKeysSql,
   listParkedOnSqliteSql,
   listParkedSql,
   parkMessageOnSqliteSql,
@@ -34,6 +36,7 @@ interface Dialect {
   readonly countOf: (names: InboxNames) => string;
   readonly park: (names: InboxNames) => string;
   readonly list: (names: InboxNames) => string;
+  readonly keys: (names: InboxNames) => string;
   readonly errors: (names: InboxNames) => string;
   readonly remove: (names: InboxNames) => string;
   readonly prune: (names: InboxNames) => string;
@@ -47,6 +50,7 @@ const POSTGRES: Dialect = {
   countOf: readFailureCountSql,
   park: parkMessageSql,
   list: listParkedSql,
+  keys: listParkedKeysSql,
   errors: listParkedErrorsSql,
   remove: removeParkedSql,
   prune: pruneFailuresSql,
@@ -60,6 +64,7 @@ const SQLITE: Dialect = {
   countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
   park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
   list: listParkedOnSqliteSql,
+  keys: listParkedKeysOnSqliteSql,
   errors: (names) => withQuestionMarks(listParkedErrorsSql(names)),
   remove: removeParkedOnSqliteSql,
   prune: pruneFailuresOnSqliteSql,
@@ -111,6 +116,15 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   async list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]> {
     const rows = await this.query(this.dialect.list(this.names), [...(await this.filterValues(filter)), limit]);
     return rows.map(toParkedMessage);
+  }
+
+  async keys(filter: ParkedMessageFilter): Promise<readonly (FailedMessageKey & { readonly id: string })[]> {
+    const rows = await this.query(this.dialect.keys(this.names), await this.filterValues(filter));
+    return rows.map((row) => ({
+      id: String(row.id),
+      consumer: String(row.consumer_name),
+      messageId: String(row.message_id),
+    }));
   }
 
   async groups(): Promise<readonly ParkedGroup[]> {

@@ -61,6 +61,8 @@ export interface FailedMessageStore {
   park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
   /** Oldest first. */
   list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]>;
+  /** All matches, without their bodies. */
+  keys(filter: ParkedMessageFilter): Promise<readonly (FailedMessageKey & { readonly id: string })[]>;
   /** Largest first. */
   groups(): Promise<readonly ParkedGroup[]>;
   /** @returns how many parked messages were removed. */

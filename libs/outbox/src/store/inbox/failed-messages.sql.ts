@@ -68,6 +68,15 @@ export function listParkedOnSqliteSql({ failed }: InboxNames): string {
   return `select ${PARKED_COLUMNS} from ${failed} where ${PARKED_ON_SQLITE} order by id limit ?3`;
 }
 
+/** The keys of all parked messages selected as above. Locks nothing. */
+export function listParkedKeysSql({ failed }: InboxNames): string {
+  return `select id, consumer_name, message_id from ${failed} where ${PARKED} order by id`;
+}
+
+export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
+  return `select id, consumer_name, message_id from ${failed} where ${PARKED_ON_SQLITE} order by id`;
+}
+
 /** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
 export function listParkedErrorsSql({ failed }: InboxNames): string {
   return `select id, consumer_name, last_error, parked_at from ${failed} where parked_at is not null and id > $1 order by id limit 2000`;

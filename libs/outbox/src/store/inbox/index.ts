@@ -7,6 +7,7 @@ export type {
   ParkedMessageFilter,
   RawMessage,
 } from './failed-message-store.js';
+export type { InboxAuditLog } from './inbox-audit-log.js';
 export type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
 export type { InboxStore, ProcessedEntry, ProcessedEvent } from './inbox-store.js';
 export { PostgresInboxStore } from './postgres-inbox-store.js';

@@ -13,7 +13,7 @@ import {
   Res,
 } from '@nestjs/common';
 import { logLine } from '../../../runtime/index.js';
-import { dedupeWarning, parkedDetails } from '../../index.js';
+import { dedupeWarning } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { CHANGE, Operator } from './operator.js';
@@ -22,7 +22,7 @@ import { Replies } from './replies.js';
 const LONGEST_LIST = 100;
 const LARGEST_REDRIVE = 1000;
 
-/** The consuming side of this application. Changes go into the outbox's audit log and the application's log. */
+/** The consuming side of this application. Changes go into the audit log and the application's log. */
 export class InboxController {
   private readonly logger = new Logger('OutboxDashboard');
 
@@ -67,21 +67,16 @@ export class InboxController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change, details } = await this.asked(body, request);
-    const { result } = await this.services.operations.recordInboxChange('inbox-redrive', details, change, () =>
-      this.inbox().parked.redrive({ ids, limit: ids.length }),
-    );
-    const { processed, failed } = result;
+    const { ids, change } = await this.asked(body, request);
+    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change);
     this.note('parked messages redriven by hand', change, { processed: processed.length, failed: failed.length });
     this.replies.json(response, { count: processed.length, failed: failed.length });
   }
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change, details } = await this.asked(body, request);
-    const { result: count } = await this.services.operations.recordInboxChange('inbox-discard', details, change, () =>
-      this.inbox().parked.discard({ ids }),
-    );
+    const { ids, change } = await this.asked(body, request);
+    const count = await this.inbox().parked.discard({ ids }, change);
     this.note('parked messages discarded by hand', change, { count });
     this.replies.json(response, { count });
   }
@@ -91,9 +86,9 @@ export class InboxController {
     const ids = parkedIds(fields);
     if (ids === undefined) throw new BadRequestException('"ids" is missing.');
     const change = this.operator.changeOf(request, fields);
-    const messages = await this.inbox().parked.list({ ids, limit: ids.length });
+    const messages = await this.inbox().parked.list({ ids, limit: 1 });
     if (messages.length === 0) throw new ConflictException('Not parked any more. Refresh the page.');
-    return { ids, change, details: parkedDetails(messages) };
+    return { ids, change };
   }
 
   private note(phrase: string, change: { by: string; reason: string }, counts: Record<string, number>): void {

@@ -1,6 +1,6 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
 import { wallClockMs } from '../../../runtime/index.js';
-import { relayHealthOf } from '../../index.js';
+import { mergeOperations, relayHealthOf } from '../../index.js';
 import { DashboardFigures } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
@@ -46,6 +46,8 @@ export class OverviewController {
   @Get('operations')
   async operations(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const limit = Fields.of(query, ['limit']).wholeNumber('limit', 1, 1000) ?? 50;
-    this.replies.json(response, { operations: await this.services.operations.list({ limit }) });
+    const { operations, inbox } = this.services;
+    const logs = await Promise.all([operations.list({ limit }), inbox?.parked.operations({ limit }) ?? []]);
+    this.replies.json(response, { operations: mergeOperations(logs, limit) });
   }
 }
