@@ -59,6 +59,16 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     expect((await status()).out).toMatch(new RegExp(`^shipping +failing[^]*${ERROR}`, 'm'));
   });
 
+  it('that a long outage is down, although probes keep rescheduling its events', async () => {
+    await attempt({ kind: 'retry', error: ERROR, mayBeOutage: true }, 8);
+    await app.database.query("update outbox_delivery set created_at = now() - interval '2 minutes'");
+    expect(await verdicts()).toMatchObject({
+      page: { status: 'unreachable', retrying: 8 },
+      cli: { status: 'down' },
+      terminus: { status: 'down' },
+    });
+  });
+
   it('that one failed attempt is normal, and that a delivery ends a series of failures', async () => {
     await attempt({ kind: 'retry', error: ERROR }, 1);
     expect(await verdicts()).toMatchObject({ ...HEALTHY, cli: { lastError: ERROR } });

@@ -50,6 +50,15 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     expect(await page.getByLabel('Aggregate id').inputValue()).toBe('A-1042');
   });
 
+  it('scrolls to a linked search, and names the time zone', async () => {
+    await open('events?aggregateId=A-1042');
+    await page.setViewportSize({ width: 400, height: 400 });
+    await page.reload();
+    await page.locator('body[data-ready]').waitFor();
+    expect((await page.locator('#section-title').boundingBox())?.y).toBeLessThan(200);
+    expect(await page.locator('#freshness').textContent()).toContain('GMT+5:30');
+  });
+
   it('never turns a linked or typed time into another one', async () => {
     const berlin = await browser.newPage({ timezoneId: 'Europe/Berlin' });
     try {

@@ -99,7 +99,7 @@ export function withChange(command: Command): Command {
 }
 
 export function withLimit(command: Command): Command {
-  return command.option('--limit <count>', 'maximum number of rows', wholeNumber(1, 10_000), 100);
+  return command.option('--limit <count>', 'maximum number of results', wholeNumber(1, 10_000), 100);
 }
 
 export function withRate(command: Command): Command {

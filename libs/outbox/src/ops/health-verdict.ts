@@ -59,7 +59,8 @@ export function judgeDestination(
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
   const lastError = signs.error ?? signs.eventError;
   const error = lastError ?? 'reason unknown';
-  const idleMs = Math.min(dueMs, progressMs);
+  // Probes reschedule events, so none stays due for long during an outage.
+  const idleMs = Math.min(Math.max(dueMs, signs.failures > 0 ? (oldestMs ?? 0) : 0), progressMs);
   const isStalled = !isPaused && idleMs > stalledAfterMs;
   const found = new Map<DestinationCondition, string>();
   if (isPaused) found.set('paused', 'paused by hand');

@@ -72,7 +72,9 @@ async function retry({ session, options, args, terminal }: Call<RetryFilter & Re
   const filter = { eventId, destination, cause };
   const selected = await services.events.countRetrying(filter);
   if (selected === 0)
-    throw new Failure('no retrying event matches. For dead letters, use `outbox dead-letters redrive`.');
+    throw new Failure(
+      'no retrying event matches. `outbox events show <id>` shows the state of an event, and `outbox failures` prints the commands that redrive dead letters.',
+    );
   return approved(
     { says: `Retry ${counted(selected, 'event')} now.`, data: { selected } },
     options,

@@ -56,7 +56,6 @@ export class DashboardFigures {
     backlog: DestinationBacklog | undefined,
   ): DestinationFigures {
     const pending = backlog?.pending ?? 0;
-    const untried = backlog?.attempts.get(0) ?? 0;
     return {
       name,
       status: statusOf(health),
@@ -64,7 +63,7 @@ export class DashboardFigures {
       lastError: health?.lastError,
       oldestUndeliveredMs: backlog?.oldestUndeliveredMs,
       pending,
-      retrying: Math.max(0, pending - untried),
+      retrying: backlog?.retrying ?? 0,
       processing: backlog?.processing ?? 0,
       expiredLeases: backlog?.expiredLeases ?? 0,
       dead: backlog?.dead ?? 0,

@@ -3,6 +3,8 @@ export interface DestinationBacklog {
   readonly destination: string;
   /** Waiting, also for a retry. */
   readonly pending: number;
+  /** Of `pending`: tried before, even if the attempt was refunded. Absent if there are none. */
+  readonly retrying?: number;
   /** Under a valid lease. */
   readonly processing: number;
   /** Under a lease that ended without an outcome: a dispatcher died, or the lease is too short. */

@@ -10,6 +10,7 @@ interface BacklogRow {
   readonly destination: string | null;
   readonly reads_wal: boolean;
   readonly pending: number;
+  readonly retrying: number;
   readonly processing: number;
   readonly expired_leases: number;
   readonly dead: number;
@@ -76,6 +77,7 @@ function toBacklog(destination: string, row: Omit<BacklogRow, 'destination'>): D
     expiredLeases: row.expired_leases,
     dead: row.dead,
     oldestUndeliveredMs: row.oldest_ms ?? undefined,
+    ...(row.retrying > 0 && { retrying: row.retrying }),
     attempts: new Map(attempts.map(([tries, total]) => [Number(tries), total])),
   };
 }

@@ -11,12 +11,13 @@ export function readBacklogSql(names: OutboxNames): string {
   return `with grouped as (
   select destination, attempts, status = ${DEAD} as is_dead,
     case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
-    count(*) as total, min(created_at) as oldest
+    count(*) as total, count(*) filter (where attempts > 0 or last_error is not null) as tried, min(created_at) as oldest
   from ${names.delivery} where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )
 select g.destination, m.last_value > ${POLL} as reads_wal,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'none'), 0)::int as pending,
+  coalesce(sum(g.tried) filter (where not g.is_dead and g.lease = 'none'), 0)::int as retrying,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'held'), 0)::int as processing,
   coalesce(sum(g.total) filter (where not g.is_dead and g.lease = 'ended'), 0)::int as expired_leases,
   coalesce(sum(g.total) filter (where g.is_dead), 0)::int as dead,

@@ -41,7 +41,7 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
 }
 
 function changedIn(letters: readonly InMemoryDelivery[]): ChangedDeliveries {
-  return { count: letters.length, destinations: [...new Set(letters.map(({ destination }) => destination))] };
+  return { count: letters.length, destinations: [...new Set(letters.map(({ destination }) => destination))].sort() };
 }
 
 function toDeadLetter(delivery: InMemoryDelivery): DeadLetter {

@@ -33,6 +33,7 @@ await look();
 drawNavigation();
 addEventListener('hashchange', () => open(true));
 await open(false);
+if (location.hash.includes('?')) nav.scrollIntoView();
 document.body.dataset.ready = 'true';
 keepLooking();
 
@@ -40,7 +41,7 @@ async function look() {
   try {
     await overview.refresh();
     showTrouble();
-    setText(freshness, `as of ${new Date(state.at).toLocaleTimeString('en-GB')}`);
+    setText(freshness, `as of ${new Date(state.at).toLocaleTimeString('en-GB', { timeZoneName: 'short' })}`);
     for (const [name, { badge }] of links) if (name === 'dead-letters') setText(badge, deadCount());
     shown?.tick?.();
   } catch (error) {
