@@ -14,7 +14,6 @@ export interface RawRow {
 interface LibrarySql {
   readonly claim: string;
   readonly delivered: string;
-  readonly releaseLane: string;
   readonly settings: string;
 }
 
@@ -23,15 +22,13 @@ async function librarySql(): Promise<LibrarySql> {
   const store = (file: string): string => new URL(`../../../../libs/outbox/dist/store/${file}`, import.meta.url).href;
   const { claimDeliveriesSql } = await import(store('queue/claim-deliveries.sql.js'));
   const { finalizeDeliveredSql } = await import(store('queue/finalize-delivered.sql.js'));
-  const { releaseLaneSql } = await import(store('queue/release-lane.sql.js'));
   const { SESSION_SETTINGS } = await import(store('db/dispatcher-pool.js'));
   const { outboxNames } = await import(store('table-names.js'));
   const { resolveTables } = await import(new URL('../../../../libs/outbox/dist/config/index.js', import.meta.url).href);
   const names = outboxNames('public', resolveTables(undefined));
   return {
-    claim: claimDeliveriesSql(names),
+    claim: claimDeliveriesSql(names, 'unordered'),
     delivered: finalizeDeliveredSql(names, 'delete'),
-    releaseLane: releaseLaneSql(names),
     settings: SESSION_SETTINGS,
   };
 }
@@ -71,7 +68,6 @@ export async function drainByRawLoop(
 /** What the next step has to finalize. */
 interface Batch {
   readonly token: string;
-  readonly lane: number | null;
   readonly ids: readonly string[];
 }
 
@@ -101,15 +97,13 @@ async function step(
 ): Promise<readonly ClaimedRow[]> {
   const sent: Promise<unknown>[] = [client.query('begin')];
   if (batch !== undefined) {
-    const { token, lane, ids } = batch;
-    if (lane !== null)
-      sent.push(client.query({ name: 'release', text: sql.releaseLane, values: [token, DESTINATION, lane] }));
+    const { token, ids } = batch;
     sent.push(client.query({ name: 'delivered', text: sql.delivered, values: [token, `{${ids.join(',')}}`] }));
   }
   const claiming = client.query<ClaimedRow>({
     name: 'claim',
     text: sql.claim,
-    values: [DESTINATION, 'raw', 30_000, batchSize, 12, 16_777_216, null, batch === undefined],
+    values: [DESTINATION, 'raw', 30_000, batchSize, 12, 16_777_216, null, batch === undefined, ...NO_WINDOW],
     types: AS_TEXT,
   });
   await Promise.all([...sent, claiming, client.query('commit')]);
@@ -121,8 +115,11 @@ interface ClaimedRow extends RawRow {
   readonly facts: string | null;
 }
 
+/** No limit on chains or followers, no isolation and no rate limit. */
+const NO_WINDOW = [null, null, null, null, null];
+
 const AS_TEXT = { getTypeParser: () => (text: string) => text };
 
-function factsOf(rows: readonly ClaimedRow[]): { token: string; lane: number | null } {
+function factsOf(rows: readonly ClaimedRow[]): { token: string } {
   return JSON.parse(rows.find(({ facts }) => facts !== null)?.facts ?? '{}');
 }
