@@ -1,9 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
 import type { ChildProgram } from '../support/child-process.js';
 import { environmentOf } from '../support/dispatcher-process.js';
-import { DESTINATION, tableNames } from '../support/outbox-queue.js';
 import { diedAt, dieInside, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
@@ -63,9 +61,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
   it('with an aggregate in its hands: nothing of it overtakes, and it goes on in order when the lease ends', async () => {
     const aggregate = randomUUID();
     const claimed = await scene.queue.emitOrdered(aggregate, 2);
-    // Otherwise the first claim would only find that the lanes must be shared.
-    await scene.queue.database.query(shareLanesSql(tableNames), [DESTINATION, 600_000]);
-    await dieAfterClaim();
+    await diedAt(scene.queue.database, start('after ordered-claim'), 'after ordered-claim');
     const ids = [...claimed, ...(await scene.queue.emitOrdered(aggregate, 2))];
     await scene.deliver();
     expect(scene.sent(ids)).toEqual([]);

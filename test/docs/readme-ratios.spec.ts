@@ -44,7 +44,7 @@ function statedLines(): Line[] {
 function measuredLines(): Line[] {
   const sections = (pages().get('docs/performance.md') ?? '').split(/^#{2,3} /m);
   return sections.flatMap((section) => {
-    const [, target = ''] = /^(\w+):/.exec(section) ?? [];
+    const [, target = ''] = /^([\w-]+):/.exec(section) ?? [];
     return rowsOf(section)
       .filter((cells) => cells.length >= 4)
       .map(([line = '', , , ratio = '', bound = '', outcome = '']) => ({ target, line, ratio, bound, outcome }));

@@ -14,6 +14,7 @@ const STATEMENTS: Readonly<Record<string, RegExp>> = {
   commit: /^COMMIT$/,
   'wake-up': /pg_notify/,
   claim: /^with token as/,
+  'ordered-claim': /^with token as.*"outbox_lane"/s,
   renewal: /"outbox_delivery" d set lease_until/,
   finalize: /^delete from "public"\."outbox_delivery" where|^with rescheduled as/,
   record: /insert into "public"\."processed_events"/,
