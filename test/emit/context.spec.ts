@@ -19,7 +19,7 @@ import { noted, OrderNoted, OrderStep, SkippableStep, skippable, startOutboxApp,
 const cls = ClsServiceManager.getClsService();
 
 // For OutboxModule.forRoot({ headers })
-const headers = () => ({ tenant: cls.get<string | undefined>('tenant'), user: null });
+const headers = () => ({ tenant: cls.get<string | undefined>('tenant') ?? null });
 
 // For InboxModule.forRoot({ aroundHandler })
 const aroundHandler: AroundHandler = (event, next) =>
