@@ -61,13 +61,14 @@ describe('slow listeners', () => {
     });
     const blocked = block(app.get(Stock));
     await sell(app, 3);
-    const drained = drain(app, { timeoutMs: 25_000 });
+    const drained = drain(app, { retries: 'now', timeoutMs: 25_000 });
     await eventually(() => expect(blocked.entered).toBeGreaterThan(0));
     // This timer fires after that of the publish, which started earlier in this process.
     await setTimeout(publishTimeoutMs + 300);
     const { entered } = blocked;
     blocked.release();
-    expect(await drained).toMatchObject({ delivered: 2, dead: 1 });
+    // The first timeout may be the start of an outage, so that event alone is claimed again.
+    expect(await drained).toMatchObject({ claimed: 4, delivered: 3, dead: 0, left: [] });
     expect(entered).toBe(1);
   });
 });
