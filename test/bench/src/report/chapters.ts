@@ -85,7 +85,9 @@ How to read the tables:
 - Rounds take turns, every second one in the opposite order, after one unmeasured warm-up of each side. Each side starts from the
   same state, which is restored before every round and not timed.`;
 
-export const NOT_MEASURED = `- **Network distance.** Client and server share one machine. Each statement of yours takes a round trip longer, which small
+export const NOT_MEASURED = `- **The current dispatcher and emit path in P1, P3 to P6, P14 to P19 and SOAK.** These figures are of outbox schema 3, without the sliding
+  window.
+- **Network distance**, except in emit-overhead. Client and server share one machine. Each statement of yours takes a round trip longer, which small
   batches feel and large ones hardly do.
 - **Another disk.** Commits wait for the disk of this machine. \`emit\` takes part in your commit and adds none.
 - **Other versions.** One version of Node and one of PostgreSQL, named above.
@@ -101,6 +103,13 @@ export const MISSED = `A promise that is missed stays in the tables above, with 
 - **P5.** A transaction with an order alone took 0.40 ms, and storing an event added 0.26 ms to it: 0.21 ms until the answer of its one statement
   (0.12 ms when it is repeated without a pause; its rows have five index entries), and 0.04 ms in the client. Plain values instead of one JSON
   text would save 0.03 ms. Tried: one round trip, a statement that stays prepared, no arrays ([figures](decisions/0006-emit-takes-one-json-text.md)).
-- **P7, one key with half of all in retry.** Every claim walks over the events behind the one that waits, because a lane is read from its first event.
-- **P8, P11.** Within 15 % of their bound, on either side of it from run to run.
+- **emit-overhead, loopback.** \`@EmitsEvent\` uses about 550 µs of CPU in Node and 310 µs in PostgreSQL per transaction; the hand-written
+  insert uses about 330 and 220 µs. Sending the event with COMMIT saves a round trip, which outweighs this only over a network.
+- **slow-receiver-latency, unordered.** The emitting transaction takes about 1.5 ms in three round trips, where graphile-worker needs one.
+  The claim adds 0.4 to 0.6 ms. The cause of the missed p99 is not known.
+- **held-back and P7, one retrying aggregate with half the backlog.** Each waiting delivery is updated once to remove it from the index
+  that claims read. Later passes do not pay this cost.
+- **P7, most events in one aggregate, 4 workers.** This backlog drains more slowly with \`batchesInFlight: 4\` than with 1. The cause
+  has not been profiled.
+- **P2.** The two missed ratios are within 15 % of their bounds.
 - **P12.** The claims and finalizes of the dispatcher take their part of the two cores from sender and receiver.`;
