@@ -3,3 +3,4 @@ export type { PerEvent } from './credentials.js';
 export { HttpTransport } from './http-transport.js';
 export type { HttpTransportOptions } from './http-transport-options.js';
 export type { HttpResponseHead, HttpResponseHeaders } from './response-outcome.js';
+export { TargetRefusedError } from './target.js';
