@@ -147,15 +147,15 @@ describe('the demo', () => {
     ['rabbitmq', { RABBITMQ_URL: `amqp://${PASSWORDS}127.0.0.1:1` }, 'docker compose up -d rabbitmq'],
     ['nats', { NATS_URL: `nats://${PASSWORDS}127.0.0.1:1` }, 'docker compose up -d nats'],
     ['kafka', { KAFKA_BROKERS: '127.0.0.1:1' }, 'docker compose up -d kafka, then KAFKA_BROKERS=127.0.0.1:9092'],
-    ['kafka', { KAFKA_BROKERS: '', PATH: '/nowhere' }, 'apt-get install kcat, which the demo then starts by itself'],
-    ['sqs', { SQS_ENDPOINT: 'http://127.0.0.1:1' }, 'without SQS_ENDPOINT, the demo starts fauxqs by itself'],
+    ['kafka', { KAFKA_BROKERS: '', PATH: '/nowhere' }, 'apt-get install kcat, and the demo starts a mock cluster'],
+    ['sqs', { SQS_ENDPOINT: 'http://127.0.0.1:1' }, 'without SQS_ENDPOINT, the demo starts the fauxqs emulator'],
   ] as const)('says how to start the server of %s when it is not there (%o)', async (transport, env, howTo) => {
     for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
     const said = await openCarrier(transport, new Cleanup()).then(
       () => 'nothing',
       (error) => String(error),
     );
-    expect(said).toMatch(/^Error: \S.* cannot be used at .* \(.+\)\. Start it, or say where it is:$/m);
+    expect(said).toMatch(/^Error: \S.* cannot be used at .* \(.+\)\. Start it, or set its address:$/m);
     expect(said).toContain(`  ${howTo}`);
     expect(said).not.toContain('hush');
   });
@@ -177,7 +177,7 @@ describe('the demo', () => {
     });
     expect(await child.exited).toBe(1);
     expect(child.lines.at(-1)).toBe(
-      'demo: the PostgreSQL that DATABASE_URL names, at 127.0.0.1:1, cannot be used (ECONNREFUSED).',
+      'demo: the PostgreSQL server in DATABASE_URL, at 127.0.0.1:1, cannot be used (ECONNREFUSED).',
     );
   });
 });

@@ -25,19 +25,20 @@ const RELAYS: readonly Relay[] = ['poll', 'wal'];
 
 export const USAGE = `npm run demo [-- options]
 
-  --transport T    what carries the events: ${TRANSPORTS.join(', ')} (default http)
-  --relay R        how they get into the queue: poll or wal, with a switch while orders are placed (default poll)
+  --transport T    one of ${TRANSPORTS.join(', ')} (default http)
+  --relay R        poll or wal; wal also switches the relay under load (default poll)
   --orders N       place N orders, 1 to ${MAX_ORDERS} (default 5)
-  --delivery-only  leave out the dual write, which is half of the time
-  --once           end after the story; the exit code is 0 when every figure is as it must be
-  --json           print the figures as one JSON object, last of all
-  --help           print this
+  --delivery-only  skip the dual-write comparison
+  --once           exit after the run, with code 0 if all results are as expected
+  --json           print the results as JSON on the last line
+  --help           print this help
 
-REDIS_URL, RABBITMQ_URL and NATS_URL say where these servers are, if not on their usual ports of 127.0.0.1. KAFKA_BROKERS
-and SQS_ENDPOINT do, too; without them the demo starts Kafka's mock cluster (with kcat) and fauxqs by itself.
+REDIS_URL, RABBITMQ_URL and NATS_URL default to the standard ports on 127.0.0.1.
+Without KAFKA_BROKERS, the demo starts Apache Kafka (needs Java 17 and Maven) or else kcat's mock cluster.
+Without SQS_ENDPOINT, it starts the fauxqs emulator.
 
-DATABASE_URL=postgres://… uses a server of yours instead of the embedded one; the demo creates databases of its own
-there and drops them at the end.
+DATABASE_URL=postgres://… uses your server instead of the embedded one. The demo creates temporary databases
+there and drops them on exit.
 `;
 
 /** @throws ArgumentError */

@@ -18,7 +18,7 @@ export function placesOf(prefix: string): string[] {
 
 /** For people; without the password, also where it cannot be told from the rest. */
 export function hostOf(url: string): string {
-  return URL.canParse(url) ? new URL(url).host : 'an address that is no URL';
+  return URL.canParse(url) ? new URL(url).host : 'an invalid URL';
 }
 
 /** The server of a transport cannot be used; the message says how to start one. */
@@ -26,7 +26,7 @@ export class BrokerMissingError extends Error {
   constructor(name: string, where: string, howToStart: readonly string[], cause: unknown) {
     super(
       [
-        `${name} cannot be used at ${where} (${reasonOf(cause)}). Start it, or say where it is:`,
+        `${name} cannot be used at ${where} (${reasonOf(cause)}). Start it, or set its address:`,
         ...howToStart.map((line) => `  ${line}`),
       ].join('\n'),
       { cause },

@@ -24,15 +24,15 @@ export async function startMockCluster(cleanup: Cleanup, howToStart: readonly st
   try {
     await once(child, 'spawn');
   } catch (error) {
-    const all = ['apt-get install kcat, which the demo then starts by itself', ...howToStart];
-    throw new BrokerMissingError('Kafka', 'an address of its own, without kcat,', all, error);
+    const all = ['apt-get install kcat, and the demo starts a mock cluster', ...howToStart];
+    throw new BrokerMissingError('Kafka', 'a local address without kcat', all, error);
   }
   await cleanup.add("Kafka's mock cluster", async () => {
     child.stdin.end();
     await ended;
   });
   const endedEarly = ended.then(() => {
-    throw new BrokerMissingError('Kafka', 'an address of its own', howToStart, new Error('kcat has no mock cluster'));
+    throw new BrokerMissingError('Kafka', 'a local address', howToStart, new Error('kcat has no mock cluster'));
   });
   return Promise.race([addresses, endedEarly]);
 }

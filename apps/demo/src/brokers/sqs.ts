@@ -3,7 +3,7 @@ import { buildApp } from 'fauxqs';
 import type { Cleanup } from '../cleanup.js';
 import { BrokerMissingError, type Carrier, hostOf, placesOf } from './broker.js';
 
-const HOW_TO_START = ['without SQS_ENDPOINT, the demo starts fauxqs by itself', 'SQS_ENDPOINT=http://host:port'];
+const HOW_TO_START = ['without SQS_ENDPOINT, the demo starts the fauxqs emulator', 'SQS_ENDPOINT=http://host:port'];
 
 /** FIFO queues at the endpoint that SQS_ENDPOINT names, or in a fauxqs inside of this process. */
 export async function openSqs(prefix: string, cleanup: Cleanup): Promise<Carrier> {
@@ -22,7 +22,7 @@ export async function openSqs(prefix: string, cleanup: Cleanup): Promise<Carrier
     useQueueUrlAsEndpoint: false,
     maxAttempts: 1,
   });
-  await cleanup.add('the client of SQS', async () => client.destroy());
+  await cleanup.add('the SQS client', async () => client.destroy());
   let queues = '';
   for (const place of placesOf(prefix)) {
     const queueUrl = await createQueue(client, `${place}.fifo`, hostOf(endpoint));
@@ -33,7 +33,7 @@ export async function openSqs(prefix: string, cleanup: Cleanup): Promise<Carrier
     queues = queueUrl.slice(0, queueUrl.lastIndexOf('/'));
   }
   return {
-    description: `SQS with FIFO queues, ${given ? `at ${hostOf(given)}` : `fauxqs, started at ${hostOf(endpoint)}`}`,
+    description: `SQS with FIFO queues, ${given ? `at ${hostOf(given)}` : `the fauxqs emulator, started at ${hostOf(endpoint)}`}`,
     environment: { BROKER_URL: queues, AWS_ENDPOINT_URL_SQS: endpoint, ...account },
   };
 }

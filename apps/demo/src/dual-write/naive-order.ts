@@ -25,5 +25,5 @@ await client.end();
 
 async function send(): Promise<void> {
   const response = await fetch(RECEIVER_URL, { method: 'POST', body: JSON.stringify({ orderId: ORDER_ID }) });
-  if (!response.ok) throw new Error(`the receiver answered ${response.status}`);
+  if (!response.ok) throw new Error(`the receiver responded with ${response.status}`);
 }

@@ -29,14 +29,14 @@ export class DeliveryStory {
 
   private async placeOrders(count: number): Promise<PlacedOrder[]> {
     const { narrator, system } = this;
-    narrator.chapter(`${plural(count, 'order')} placed over HTTP. No dispatcher runs yet.`);
+    narrator.chapter(`${plural(count, 'order')} placed over HTTP. No dispatcher is running yet.`);
     const placed: PlacedOrder[] = [];
     for (let number = 1; number <= count; number += 1) placed.push(await this.client.place(number));
     const orders = await system.ordersDatabase.count('select count(*) from orders');
     const events = await system.ordersDatabase.count('select count(*) from outbox_event');
     const { received } = await countConsumer(system.shippingDatabase, 'shipping');
     narrator.say(
-      `committed: ${plural(orders, 'order')} and ${plural(events, 'event')}, each with its order in one transaction`,
+      `committed: ${plural(orders, 'order')} and ${plural(events, 'event')}, each event in its order's transaction`,
     );
     narrator.say(`received by shipping: ${received}`);
     return placed;
@@ -44,7 +44,9 @@ export class DeliveryStory {
 
   private async loseDispatcher(count: number, resent: number): Promise<void> {
     const { narrator, system } = this;
-    narrator.chapter(`A dispatcher sends ${resent} of ${count} to "shipping", and is killed before it marks them.`);
+    narrator.chapter(
+      `A dispatcher sends ${resent} of ${count} to "shipping", and is killed before it records the outcomes.`,
+    );
     const dispatcher = await system.startDoomedDispatcher(resent);
     await dispatcher.endedAs({ signal: 'SIGKILL' });
     await untilReceived(system.shippingDatabase, resent); // a broker may still be about to bring them
@@ -61,21 +63,21 @@ export class DeliveryStory {
   private async payAndCancel(placed: readonly PlacedOrder[]): Promise<void> {
     const paid = placed.slice(0, Math.ceil(placed.length / 2));
     const cancelled = placed.slice(0, Math.ceil(placed.length / 5));
-    this.narrator.chapter('The orders application goes on without a dispatcher.');
+    this.narrator.chapter('The orders application keeps working without a dispatcher.');
     for (const order of paid) await this.client.pay(order);
     for (const order of cancelled) await this.client.cancel(order, 'ordered twice by mistake');
     this.narrator.say(`paid over HTTP: ${paid.length}; cancelled: ${cancelled.length}`);
-    this.narrator.say('these events wait behind order.placed of their order, which is still under the lease');
+    this.narrator.say('these events wait behind the order.placed event of their order, which is still leased');
   }
 
   private async startSuccessor(received: number): Promise<void> {
     const { narrator, system } = this;
-    narrator.chapter('Its successor starts. When the lease of the dead one has ended, it takes everything over.');
+    narrator.chapter('A second dispatcher starts and takes over when the leases expire.');
     const startedAt = performance.now();
     const dispatcher = await system.startDispatcher();
     await untilDelivered(system.ordersDatabase);
     const seconds = ((performance.now() - startedAt) / 1000).toFixed(1);
-    narrator.say(`process ${dispatcher.pid} delivered all of it within ${seconds} s`);
+    narrator.say(`process ${dispatcher.pid} delivered all events within ${seconds} s`);
     await untilProcessed(system.ordersDatabase, system.shippingDatabase);
     await untilReceived(system.shippingDatabase, received);
   }
@@ -100,8 +102,8 @@ export class DeliveryStory {
     narrator.say(`order.placed at shipping: ${received} received, ${distinct} distinct, ${shipments} shipped.`);
     narrator.say(
       bringsCopies(system.transport)
-        ? `${resent} came twice, because nobody knew that they had arrived. Shipped twice: ${doubleShipments}; without the inbox: ${received - distinct}.`
-        : `${resent} were sent twice, because nobody knew that they had arrived; the broker dropped their second copies. Shipped twice: ${doubleShipments}.`,
+        ? `${resent} arrived twice because the first delivery was not recorded. Shipped twice: ${doubleShipments}; without the inbox: ${received - distinct}.`
+        : `${resent} were sent twice because the first delivery was not recorded; the broker dropped the duplicates. Shipped twice: ${doubleShipments}.`,
     );
     narrator.say(`lost: ${figures.lost}; out of order: ${figures.outOfOrder}`);
     return figures;

@@ -18,15 +18,13 @@ export interface DualWriteStage {
 /** The five ways in which two writes one after the other can go, without and with an outbox. */
 export async function tellDualWrite(stage: DualWriteStage, narrator: Narrator): Promise<DualWriteFigures> {
   const { server, system, cleanup } = stage;
-  narrator.chapter('The dual write: an order on each of five paths, without an outbox and with it.');
-  narrator.say(
-    'Each order is placed by a process of its own; "crash" is its SIGKILL. Naive means: write to the database,',
-  );
-  narrator.say('then send to the receiver over HTTP, or the other way round.');
+  narrator.chapter('The dual-write problem: five scenarios, without and with an outbox.');
+  narrator.say('Each order is placed by a separate process, and "crash" means SIGKILL. The naive version writes to');
+  narrator.say('the database and calls the receiver over HTTP as two independent steps.');
   const naive = await NaiveSide.create(server, cleanup);
   const naiveIds = newIds();
   await naive.placeOrders(naiveIds);
-  narrator.say(`Now with the outbox, through the applications above. ${receiverDown(system.transport)}`);
+  narrator.say(`The outbox version uses the applications above. ${receiverDown(system.transport)}`);
   const outboxIds = newIds();
   await new OutboxSide(system).placeOrders(outboxIds);
 
@@ -37,7 +35,7 @@ export async function tellDualWrite(stage: DualWriteStage, narrator: Narrator): 
       ...describe(await fateOf(outboxIds[path], system.ordersDatabase, system.shippingDatabase)),
     ]),
   );
-  narrator.table(['path', 'naive: order', 'shipped', '', 'outbox: order', 'shipped', ''], rows);
+  narrator.table(['scenario', 'naive: order', 'shipped', '', 'outbox: order', 'shipped', ''], rows);
   const figures = {
     naive: await countDiscrepancies(naive.orders, naive.shipping),
     outbox: await countDiscrepancies(system.ordersDatabase, system.shippingDatabase),

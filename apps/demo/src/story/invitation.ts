@@ -5,7 +5,7 @@ import type { SampleSystem } from '../system/sample-system.js';
 export function invite(system: SampleSystem, narrator: Narrator): void {
   const { transport, ordersUrl, shippingUrl, ordersDatabase, shippingDatabase } = system;
   narrator.line('');
-  narrator.title('Everything stays up until Ctrl-C. Try:');
+  narrator.title('The applications keep running until you press Ctrl-C. Try:');
   narrator.line('');
   for (const line of [
     `${ordersUrl}/outbox    # the dashboard, in a browser`,

@@ -17,12 +17,12 @@ export async function beginReading(system: SampleSystem, narrator: Narrator): Pr
   const dispatcher = await system.startDispatcher();
   await untilRead(system.ordersDatabase);
   await dispatcher.stop();
-  narrator.say('relay        wal: a dispatcher made the slot and has ended; events are read by the next one');
+  narrator.say('relay        wal: the replication slot is ready; the next dispatcher will read from it');
 }
 
 /** The relay is switched while customers place and pay orders. */
 export async function tellSwitches(system: SampleSystem, narrator: Narrator): Promise<RelayFigures> {
-  narrator.chapter('The relay is switched while orders are placed: polled, from the WAL again, and polled.');
+  narrator.chapter('The relay is switched while orders are placed: to poll, to wal, and back to poll.');
   const load = placeOrders(system);
   const switches = await switchAll(system).finally(() => load.stop());
   const orders = await load.placed;
@@ -31,7 +31,7 @@ export async function tellSwitches(system: SampleSystem, narrator: Narrator): Pr
   const figures = { orders, switches, ...(await countAfterwards(system)) };
   const { atTheEnd } = figures;
   narrator.table(
-    ['switch', 'nobody emits', 'committed', '= delivered', '+ pending', '+ dead'],
+    ['switch', 'emits blocked', 'committed', '= delivered', '+ pending', '+ dead'],
     [
       ...switches.map((one) => [`${one.from} to ${one.to}`, `${one.pausedMs} ms`, ...cellsOf(one)]),
       ['at the end', '', ...cellsOf(atTheEnd)],

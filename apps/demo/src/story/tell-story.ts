@@ -49,7 +49,7 @@ export async function tellStory(
   narrator.line('');
   narrator.line(
     wrong.length === 0
-      ? 'Every figure was counted in the databases and is as it must be.'
+      ? 'All counts were read from the databases and match the expected values.'
       : `WRONG: ${wrong.join('; ')}`,
   );
   if (!once) invite(system, narrator);

@@ -51,15 +51,15 @@ export class Child {
       this.onLine = look;
       for (const line of this.lines) look(line);
     });
-    const failed = this.ended.then((ending) => this.fail(`ended (${describeEnding(ending)}) while it started`));
+    const failed = this.ended.then((ending) => this.fail(`exited (${describeEnding(ending)}) during startup`));
     return Promise.race([found, failed, this.timeout(START_TIMEOUT_MS, 'did not start in time')]);
   }
 
   /** @throws Error with its last lines when it does not end in time, or otherwise than expected. */
   async endedAs(expected: Partial<Ending>): Promise<void> {
-    const ending = await Promise.race([this.ended, this.timeout(START_TIMEOUT_MS, 'did not end in time')]);
+    const ending = await Promise.race([this.ended, this.timeout(START_TIMEOUT_MS, 'did not exit in time')]);
     const isExpected = Object.entries(expected).every(([key, value]) => ending[key as keyof Ending] === value);
-    if (!isExpected) this.fail(`ended otherwise than expected (${describeEnding(ending)})`);
+    if (!isExpected) this.fail(`exited unexpectedly (${describeEnding(ending)})`);
   }
 
   /** The lines of its output so far that match. */
@@ -87,7 +87,7 @@ export class Child {
   }
 
   private fail(problem: string): never {
-    throw new Error([`${this.name} ${problem}. Its last lines:`, ...this.lines].join('\n   '));
+    throw new Error([`${this.name} ${problem}. Last output:`, ...this.lines].join('\n   '));
   }
 }
 

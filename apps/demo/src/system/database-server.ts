@@ -32,12 +32,12 @@ export class DatabaseServer {
     if (!URL.canParse(url))
       throw new Error('DATABASE_URL is no URL; give it as postgres://user:password@host:5432/postgres.');
     const { host } = new URL(url);
-    const server = new DatabaseServer(url, false, `yours, at ${host}`, cleanup);
+    const server = new DatabaseServer(url, false, `external, at ${host}`, cleanup);
     try {
       await server.run('select 1');
     } catch (error) {
       const reason = error instanceof Error && 'code' in error ? error.code : error;
-      throw new Error(`the PostgreSQL that DATABASE_URL names, at ${host}, cannot be used (${reason}).`, {
+      throw new Error(`the PostgreSQL server in DATABASE_URL, at ${host}, cannot be used (${reason}).`, {
         cause: error,
       });
     }
@@ -63,7 +63,7 @@ export class DatabaseServer {
     const level = await this.run('show wal_level');
     if (level === 'logical') return;
     throw new Error(
-      `--relay wal needs a server with wal_level "logical", and that of DATABASE_URL has "${level}". Set it in postgresql.conf and restart the server, or leave DATABASE_URL out.`,
+      `--relay wal needs a server with wal_level "logical", but the server in DATABASE_URL has "${level}". Set it in postgresql.conf and restart the server, or unset DATABASE_URL.`,
     );
   }
 

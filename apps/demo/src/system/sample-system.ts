@@ -104,7 +104,7 @@ export class SampleSystem {
 
   /** Somebody who changes how events get into the queue, to each of `relays` in turn. */
   startRelaySwitches(relays: readonly Relay[]): Promise<Child> {
-    return this.start('the switches of the relay', RELAY_SWITCHES, {
+    return this.start('the relay switch process', RELAY_SWITCHES, {
       ...this.ordersEnvironment(),
       ROLE: 'api',
       MIGRATIONS: 'skip',

@@ -50,7 +50,7 @@ export async function untilUnreachable(orders: Database, destination: string): P
 async function until(what: string, check: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   while (!(await check())) {
-    if (performance.now() > deadline) throw new Error(`after ${TIMEOUT_MS / 1000} s it is not yet true that ${what}.`);
+    if (performance.now() > deadline) throw new Error(`timed out after ${TIMEOUT_MS / 1000} s waiting until ${what}.`);
     await wait(INTERVAL_MS);
   }
 }
