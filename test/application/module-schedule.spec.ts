@@ -99,7 +99,7 @@ describe('the schedule of the dispatcher', () => {
     async (schedule) => {
       const started = start({ schedule }, [ScheduleModule.forRoot()]);
       await expect(started).rejects.toMatchObject({ code: 'OUTBOX_CONFIGURATION' });
-      await expect(started).rejects.toThrow(`"dispatcher.schedule" is "${schedule}", which is no cron expression`);
+      await expect(started).rejects.toThrow(`"dispatcher.schedule" is "${schedule}", which is not a cron expression`);
     },
   );
 

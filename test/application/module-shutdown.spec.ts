@@ -56,7 +56,7 @@ describe('the end of an application', () => {
 
   it('leaves none behind when the start failed', async () => {
     const failed = run({ schedule: 'no cron expression' });
-    await expect(failed).rejects.toThrow('which is no cron expression');
+    await expect(failed).rejects.toThrow('which is not a cron expression');
     await harness.endApplications();
     await eventually(async () => expect(await sessions()).toEqual([]));
   });

@@ -114,7 +114,7 @@ describe('a wake-up that goes wrong', () => {
     const [id] = await app.dataSource.transaction((manager) => app.outbox.emit(manager, noted(randomUUID())));
     order.push('committed');
     await eventually(() => expect(order).toEqual(['committed', 'woken', 'woken']));
-    for (const [line] of complaints.mock.calls) expect(line).toMatch(/^wake-up failed, going on error=.*the loop is/);
+    for (const [line] of complaints.mock.calls) expect(line).toMatch(/^wake-up failed, continuing error=.*the loop is/);
     expect(complaints).toHaveBeenCalledTimes(2);
     // It is there, and found without being told of: by polling, or by the first look of a loop that starts slowly.
     expect(await app.database.query('select id from outbox_event')).toEqual([{ id }]);

@@ -81,7 +81,9 @@ describe('the health of an outbox', () => {
       expect(await health()).toEqual({
         status: 'down',
         reasons: [
-          expect.stringMatching(/^nothing delivered for 2 min although there is work: does a dispatcher run\?$/),
+          expect.stringMatching(
+            /^nothing delivered for 2 min although events are due: check that a dispatcher is running$/,
+          ),
         ],
       });
       await app.dispatcher.drain();
@@ -111,7 +113,7 @@ describe('the health of an outbox', () => {
     await app.database.query(
       `insert into outbox_destination (destination, progressed_at) values ('memory', clock_timestamp()) on conflict do nothing`,
     );
-    expect(await health()).toEqual({ status: 'degraded', reasons: ['the oldest event waits for 10 min'] });
+    expect(await health()).toEqual({ status: 'degraded', reasons: ['the oldest event has waited for 10 min'] });
   });
 
   it('is degraded by dead letters, and not down by what waits behind one', async () => {
@@ -132,7 +134,7 @@ describe('the health of an outbox', () => {
     await app.module.get(DestinationService).pause('memory', byHand);
     await emit(noted(randomUUID()));
     await letTimePass(2 * MINUTE_MS);
-    expect(await health()).toEqual({ status: 'degraded', reasons: ['paused by hand'] });
+    expect(await health()).toEqual({ status: 'degraded', reasons: ['paused by an operator'] });
   });
 
   it('stands on the health endpoint of the application, with the reasons', async () => {
@@ -142,7 +144,7 @@ describe('the health of an outbox', () => {
     await app.module.get(DestinationService).pause('memory', byHand);
     await expect(controller.check()).resolves.toMatchObject({
       status: 'degraded',
-      details: { outbox: { status: 'degraded', memory: 'paused by hand' } },
+      details: { outbox: { status: 'degraded', memory: 'paused by an operator' } },
     });
     await app.module.get(DestinationService).resume('memory', byHand);
     await emit(noted(randomUUID()));

@@ -69,7 +69,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
   it.each(everyCommand)('%s: a database that does not answer', async (_, args) => {
     const { code, out, err } = await outbox([...args, '--url', NO_SERVER]);
     expect([code, out]).toEqual([1, '']);
-    expect(err).toMatch(/^outbox: PostgreSQL at 127\.0\.0\.1:1, database "none", does not answer: .*ECONNREFUSED/);
+    expect(err).toMatch(/^outbox: PostgreSQL at 127\.0\.0\.1:1, database "none", is unreachable: .*ECONNREFUSED/);
     expectSentence(err);
   });
 
@@ -77,7 +77,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     const { code, err } = await outbox(args, { cwd: directory });
     expect(code).toBe(2);
     expect(err).toBe(
-      'outbox: no database. Name a configuration file with --config, or the database with --url or DATABASE_URL (in the environment or in .env).\n',
+      'outbox: no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.\n',
     );
   });
 
@@ -93,8 +93,8 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['no default export', 'export const config = {};', 'has no default export'],
     ['no data source', 'export default { outbox: {} };', 'has no "dataSource"'],
     ['an unknown key', 'export default { dataSource: {}, outbocks: {} };', 'has "outbocks", which is not an option'],
-    ['an error of its own', 'throw new Error("no such variable");', 'does not load: Error: no such variable'],
-    ['a syntax error', 'export default {', 'does not load: '],
+    ['an error of its own', 'throw new Error("no such variable");', 'could not be loaded: Error: no such variable'],
+    ['a syntax error', 'export default {', 'could not be loaded: '],
   ])('a configuration file with %s', async (name, content, sentence) => {
     const file = join(directory, `${name.replaceAll(' ', '-')}.mjs`);
     if (content !== undefined) await writeFile(file, content);

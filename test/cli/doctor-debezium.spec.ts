@@ -135,13 +135,13 @@ describe('the doctor, asked for Debezium', () => {
     [
       'publication',
       'problem',
-      'each partition of the event log under a name of its own',
+      "each partition of the event log under the partition's name",
       () => run(PARTITIONED, `alter publication ${PUBLICATION} add table outbox_event`),
     ],
     [
       'publication',
       'problem',
-      'a partition to come is not published',
+      'future partitions will not be published',
       () =>
         run(
           PARTITIONED,
@@ -152,7 +152,7 @@ describe('the doctor, asked for Debezium', () => {
     [
       'publication',
       'problem',
-      'has no inserts',
+      'does not publish inserts',
       () => run(`alter publication ${PUBLICATION} set (publish = 'update')`),
     ],
     [
@@ -177,7 +177,7 @@ describe('the doctor, asked for Debezium', () => {
     [
       'identity',
       'problem',
-      'outbox_event: without a replica identity',
+      'outbox_event: no replica identity',
       () =>
         run(
           `alter publication ${PUBLICATION} set (publish = 'insert, delete')`,
@@ -208,7 +208,7 @@ describe('the doctor, asked for Debezium', () => {
       'read with test_decoding',
       () => run(DROP_SLOT, `select pg_create_logical_replication_slot('${SLOT}', 'test_decoding')`),
     ],
-    ['slot', 'warning', 'nobody reads the slot "outbox"', () => Promise.resolve()],
+    ['slot', 'warning', 'the slot "outbox"', () => Promise.resolve()],
     [
       'failover',
       'warning',
@@ -216,9 +216,9 @@ describe('the doctor, asked for Debezium', () => {
       () => run(`select pg_create_physical_replication_slot('standby')`),
     ],
     ['role', 'problem', 'there is no role "dbz_nobody"', () => Promise.resolve(), 'dbz_nobody'],
-    ['role', 'problem', 'may not replicate', () => run('create role dbz_plain login'), 'dbz_plain'],
-    ['role', 'problem', 'may not log in', () => run('create role dbz_group replication'), 'dbz_group'],
-    ['role', 'warning', 'may not read the event log', () => run('create role dbz_cdc login replication'), 'dbz_cdc'],
+    ['role', 'problem', 'lacks the replication privilege', () => run('create role dbz_plain login'), 'dbz_plain'],
+    ['role', 'problem', 'cannot log in', () => run('create role dbz_group replication'), 'dbz_group'],
+    ['role', 'warning', 'cannot read the event log', () => run('create role dbz_cdc login replication'), 'dbz_cdc'],
   ];
 
   for (const [check, status, says, spoil, role] of CASES) {
@@ -271,11 +271,11 @@ describe('the doctor, asked for Debezium', () => {
       await run('checkpoint');
       expect(await ask('slot')).toMatchObject({
         status: 'problem',
-        found: expect.stringContaining(`is lost (${isFrom17 ? 'wal_removed' : 'no reason is known'})`),
+        found: expect.stringContaining(`is lost (${isFrom17 ? 'wal_removed' : 'reason unknown'})`),
       });
       expect(await ask('growth')).toBeUndefined();
       await run(AS_ON_14, lookFirstIn('as_on_14'));
-      expect(await ask('slot')).toMatchObject({ found: expect.stringContaining('is lost (no reason is known)') });
+      expect(await ask('slot')).toMatchObject({ found: expect.stringContaining('is lost (reason unknown)') });
     } finally {
       await run('alter system reset all', 'select pg_reload_conf()');
     }
@@ -339,7 +339,9 @@ describe('the doctor, asked for Debezium', () => {
     expect(found('debezium publication', named)).toContain(`"${PUBLICATION}"`);
 
     await run('create role dbz_app login');
-    expect(found('debezium role', await doctor('--debezium-role', 'dbz_app'))).toContain('"dbz_app" may not replicate');
+    expect(found('debezium role', await doctor('--debezium-role', 'dbz_app'))).toContain(
+      '"dbz_app" lacks the replication privilege',
+    );
   });
 
   it('is refused where there is no event log to read', async () => {
@@ -357,7 +359,11 @@ describe('the doctor, asked for Debezium', () => {
     url.password = 'asks';
     const { out } = await outboxHere(['doctor', '--debezium', '--url', url.href, '--json']);
     expect(JSON.parse(out).findings).toContainEqual(
-      expect.objectContaining({ check: 'debezium role', status: 'warning', advice: 'Name it with --debezium-role.' }),
+      expect.objectContaining({
+        check: 'debezium role',
+        status: 'warning',
+        advice: 'Specify it with --debezium-role.',
+      }),
     );
   });
 });

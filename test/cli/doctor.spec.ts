@@ -103,7 +103,7 @@ describe('the doctor', () => {
       'dedupe window',
       { inbox: { dedupeWindowMs: 6 * DAY_MS, longestRedeliveryMs: DAY_MS } },
       'problem',
-      'may come again after 7 days, and is recognised for 6 days',
+      'may be redelivered after 7 days, but the dedupe window is 6 days',
       () =>
         database.query(
           `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,
@@ -111,7 +111,7 @@ describe('the doctor', () => {
     ],
     ['dedupe window', {}, 'warning', 'a dead letter has waited for 20 days', () => queued(1, 'memory', '20 days')],
     ['retention', {}, 'warning', 'no retention is configured'],
-    ['retention', { retainForMs: DAY_MS }, 'problem', 'may still be on their way'],
+    ['retention', { retainForMs: DAY_MS }, 'problem', 'delivery to another destination can take up to'],
     ['retention', { retainForMs: 30 * DAY_MS }, 'warning', '200 days old', () => logged('200 days')],
     [
       'partitions',
@@ -141,11 +141,11 @@ describe('the doctor', () => {
       'served destinations',
       {},
       'problem',
-      'events wait for memory',
+      'events are queued for memory',
       () => database.query('delete from outbox_destination').then(() => queued(0, 'memory')),
     ],
-    ['orphans', {}, 'problem', 'events are kept for mars', () => queued(0, 'mars')],
-    ['orphans', {}, 'problem', 'events are kept for mars', () => queued(1, 'mars')],
+    ['orphans', {}, 'problem', 'events are queued for mars', () => queued(0, 'mars')],
+    ['orphans', {}, 'problem', 'events are queued for mars', () => queued(1, 'mars')],
     ['connections', { applicationPoolSize: 100_000 }, 'problem', '100000 of the application + 4 of the dispatcher'],
     [
       'vacuum',
@@ -239,15 +239,15 @@ describe('the doctor', () => {
       const dataSource = await new DataSource({ type: 'postgres', url: database.url }).initialize();
       const app = await startOutboxApp({ database, dataSource, outbox: { startUpChecks } });
       await app.close();
-      return said.filter((line) => line.includes('start-up check'));
+      return said.filter((line) => line.includes('startup check'));
     };
 
     it('warns, refuses or keeps silent about a problem, as it is told', async () => {
       expect((await start('refuse')).filter((line) => line.includes('problem'))).toEqual([]);
       await queued(0, 'mars');
-      expect((await start('warn')).join()).toContain('start-up check found a problem check="orphans"');
+      expect((await start('warn')).join()).toContain('startup check found a problem check="orphans"');
       expect(await start('off')).toEqual([]);
-      await expect(start('refuse')).rejects.toThrow('the start-up check "orphans" found a problem');
+      await expect(start('refuse')).rejects.toThrow('the startup check "orphans" found a problem');
     });
   });
 });

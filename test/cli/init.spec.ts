@@ -231,7 +231,7 @@ describe('outbox init', () => {
 
   it.each<[string, Files, RegExp]>([
     ['imports from elsewhere', moduleOf(`imports: shared,`, { before: `// ${POSTGRES}` }), /"imports" .* not an array/],
-    ['options from elsewhere', moduleOf(`...shared, imports: [${POSTGRES}],`), /takes options from elsewhere/],
+    ['options from elsewhere', moduleOf(`...shared, imports: [${POSTGRES}],`), /uses spread syntax/],
     ['a syntax error', moduleOf('imports: [,'), /src\/app\.module\.ts cannot be read/],
     ['no module', { 'src/app.module.ts': `const x = ${POSTGRES};` }, /no class with @Module/],
     [
@@ -244,7 +244,7 @@ describe('outbox init', () => {
     [
       'a named database',
       moduleOf("imports: [TypeOrmModule.forRoot({ name: 'orders', type: 'postgres' })],"),
-      /DataSource with a name/,
+      /named DataSource/,
     ],
     [
       'migrations from elsewhere',
@@ -268,7 +268,7 @@ describe('outbox init', () => {
   });
 
   it.each<[string, Files, string[], RegExp]>([
-    ['another folder than that of an application', { 'package.json': '' }, ['--module', 'x.ts'], /is no JSON/],
+    ['another folder than that of an application', { 'package.json': '' }, ['--module', 'x.ts'], /is not valid JSON/],
     [
       'no TypeORM',
       { 'package.json': '{"dependencies":{"@nestjs/core":"*"}}' },

@@ -92,7 +92,7 @@ describe('outbox relay', () => {
     for (const command of [['relay', 'status'], ['status']]) {
       expect((await outbox(...command)).code, command.join(' ')).toBe(1);
     }
-    expect((await outbox('status')).out).toContain('The WAL is not read: nobody reads the WAL');
+    expect((await outbox('status')).out).toContain('The WAL relay is down: the WAL has no active reader');
     await app.database.query('select pg_drop_replication_slot($1)', [(await relayRow(app)).slot]);
     const { code, out } = await outbox('relay', 'status');
     expect([code, out]).toEqual([1, expect.stringContaining('lost: the server has no slot by that name')]);
@@ -111,7 +111,7 @@ describe('outbox relay switch, when no application reads', () => {
     const { code, err } = await outboxHere(['relay', 'switch', 'wal', ...BECAUSE, '--yes', '--reader-within', '1s'], {
       env: { DATABASE_URL: database.url },
     });
-    expect([code, err]).toEqual([1, expect.stringContaining('no process has begun to read the WAL within 1000 ms')]);
+    expect([code, err]).toEqual([1, expect.stringContaining('no WAL reader started within 1000 ms')]);
     expect(await relayRow(app)).toMatchObject({ mode: 1, slot: null });
     await closeWalApp(app);
   });

@@ -98,7 +98,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
 
     it('cannot redrive without the application, and says so', async () => {
       const { code, err } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes']);
-      expect([code, err]).toEqual([2, expect.stringContaining('Give the configuration "app"')]);
+      expect([code, err]).toEqual([2, expect.stringContaining('Set "app" in the configuration')]);
       expect([await effects(), await parked()]).toEqual([0, 2]);
     });
 

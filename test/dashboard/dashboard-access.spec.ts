@@ -49,7 +49,7 @@ describe('mounting the dashboard', () => {
     vi.stubEnv('NODE_ENV', environment);
     const mount = (): unknown => OutboxDashboardModule.forRoot({ path: 'outbox', guards: [] });
     expect(mount).toThrow(ConfigurationError);
-    expect(mount).toThrow('Give OutboxDashboardModule.forRoot({ guards: [...] })');
+    expect(mount).toThrow('Use OutboxDashboardModule.forRoot({ guards: [...] })');
     expect(OutboxDashboardModule.forRoot({ path: 'outbox', guards: [KeyGuard] }).controllers).not.toHaveLength(0);
   });
 
@@ -64,7 +64,7 @@ describe('mounting the dashboard', () => {
 
   it('is refused with an origin that is none', () => {
     const allowedOrigins = ['https://admin.example.com/outbox'];
-    expect(() => OutboxDashboardModule.forRoot({ path: 'outbox', allowedOrigins })).toThrow('no origin');
+    expect(() => OutboxDashboardModule.forRoot({ path: 'outbox', allowedOrigins })).toThrow('not an origin');
   });
 });
 
@@ -173,7 +173,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     const before = await written();
     const change = { by: 'anna', reason: 'tried it' };
     expect(await ask('destinations/pause', [])).toContain('JSON object');
-    expect(await ask('destinations/pause', { ...PAUSE, destination: 'nowhere' })).toContain('no destination');
+    expect(await ask('destinations/pause', { ...PAUSE, destination: 'nowhere' })).toContain('not a destination');
     expect(await ask('destinations/pause', { ...PAUSE, reason: '  ' })).toContain('"reason" is missing');
     expect(await ask('destinations/resume', PAUSE)).toContain('not paused');
     expect(await ask('dead-letters/redrive', { ...change, atMost: 1 })).toContain('empty filter');
@@ -182,11 +182,11 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await ask('dead-letters/discard', { ...change, atMost: 1, typ: 'x' })).toContain('"typ" is not known');
     expect(await ask('dead-letters/count', { ids: ['1; drop table'] })).toContain('not a valid id');
     expect(await ask('dead-letters/count', { createdAfter: 'yesterday' })).toContain('must be a time');
-    expect(await ask('dead-letters/count', { type: { $gt: '' } })).toContain('must be text');
+    expect(await ask('dead-letters/count', { type: { $gt: '' } })).toContain('must be a string');
     expect(await ask('blocked-keys/release', { ...change, destination: 'shipping' })).toContain('is missing');
     expect(await ask('replay/preview', {})).toContain('empty filter');
     expect(await ask('replay', { ...change, type: 'nothing', atMost: 5 })).toContain('Nothing matches');
-    expect(await ask('replay/stop', {})).toContain('No replay runs');
+    expect(await ask('replay/stop', {})).toContain('No replay is running');
     expect(await ask('inbox/discard', { ...change, ids: ['1'] })).toContain('no inbox');
     expect((await fetch(`${app.url}/api/dead-letters/7`)).status).toBe(404);
     expect((await fetch(`${app.url}/api/dead-letters/x`)).status).toBe(400);

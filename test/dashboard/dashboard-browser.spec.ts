@@ -78,7 +78,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     const old = (ms: number): string => `created_at = now() - interval '${ms} milliseconds'`;
 
     it.each([
-      ['that events flow', 'Events flow', 'Healthy', async () => undefined],
+      ['that events flow', 'Delivery is healthy', 'Healthy', async () => undefined],
       [
         'that a destination lags',
         'shipping lags behind',
@@ -95,7 +95,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ],
       [
         'that nobody takes the events',
-        'Nothing moves to shipping',
+        'Delivery to shipping has stopped',
         'Stopped',
         async () => change(`set ${old(75_000)}, available_at = now() - interval '75 seconds'`),
       ],
@@ -132,7 +132,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       const page = await open();
       expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('shipping needs attention');
       expect(await page.locator('#summary').textContent()).toBe(
-        '0 of 1 destination healthy; 1 dead letter waits for a decision.',
+        '0 of 1 destination healthy; 1 dead letter to resolve.',
       );
       expect(
         await card(page, 'shipping')
@@ -235,7 +235,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       app.shipping.clear();
       const page = await open({ section: 'replay' });
       await page.getByRole('button', { name: 'Preview' }).click();
-      await page.getByText('Name at least one condition').waitFor();
+      await page.getByText('Specify at least one condition').waitFor();
       await page.getByLabel('Destination', { exact: true }).selectOption('shipping');
       await page.getByRole('button', { name: 'Preview' }).click();
       await page.getByRole('button', { name: 'Replay 2 events' }).click();
@@ -414,7 +414,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     const page = await open();
     const query = vi.spyOn(app.app.get(DataSource), 'query').mockRejectedValue(new Error('gone'));
     await lookAgain(page);
-    await page.getByRole('alert').filter({ hasText: 'The database does not answer.' }).waitFor();
+    await page.getByRole('alert').filter({ hasText: 'The database is unavailable.' }).waitFor();
     query.mockRestore();
     await lookAgain(page);
     await page.getByRole('alert').filter({ hasText: 'The database' }).waitFor({ state: 'hidden' });

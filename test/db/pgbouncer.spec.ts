@@ -79,7 +79,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     const emitter = await start({ dispatcher: { enabled: false } });
     const dispatching = await start({ dispatcher: { schedule: 'loop' } });
     await eventually(() => expect(said).toHaveLength(1));
-    expect(said[0]).toContain('do not come through the connection pooler');
+    expect(said[0]).toContain('are blocked by the connection pooler');
     expect(said[0]).toContain('"dispatcher.wakeUp"');
     for (let count = 1; count <= 4; count += 1) {
       await emitIn(emitter);

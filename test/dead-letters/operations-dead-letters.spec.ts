@@ -199,8 +199,8 @@ describe('a receiver that fails', () => {
   });
 
   it('an id that cannot be one, a change without a name, and one without a reason are refused', async () => {
-    await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('no id of a delivery');
-    await expect(deadLetters().show('x')).rejects.toThrow('no id of a delivery');
+    await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('not a delivery id');
+    await expect(deadLetters().show('x')).rejects.toThrow('not a delivery id');
     const letters = { destination: 'receiver' };
     await expect(deadLetters().redrive(letters, { by: '', reason: 'x' })).rejects.toThrow('"by" is text of 1 to 200');
     await expect(deadLetters().discard(letters, { by: 'x', reason: ' ' })).rejects.toThrow('"reason" is text of 1 to');

@@ -37,12 +37,12 @@ describe('a transport that', () => {
   afterEach(() => queue.close());
 
   it.each([
-    ['never settles', never, `no answer within ${TIMEOUT_MS} ms`],
+    ['never settles', never, `no response within ${TIMEOUT_MS} ms`],
     [
       'answers only when it is told to stop, and then too much',
       (signal: AbortSignal) =>
         new Promise<PublishOutcome[]>((resolve) => signal.addEventListener('abort', () => resolve([]))),
-      'the transport answered 0 outcomes for 1 events',
+      'the transport returned 0 outcomes for 1 events',
     ],
     [
       'throws synchronously',
@@ -52,7 +52,7 @@ describe('a transport that', () => {
       'Error: at once',
     ],
     ['rejects', () => Promise.reject(new Error('later')), 'Error: later'],
-    ['answers too few outcomes', () => Promise.resolve([]), 'the transport answered 0 outcomes for 1 events'],
+    ['answers too few outcomes', () => Promise.resolve([]), 'the transport returned 0 outcomes for 1 events'],
   ])('%s costs its event an attempt, and the other events nothing', async (_what, misbehave, error) => {
     const bad = randomUUID();
     const healthy = Array.from({ length: 50 }, () => noted(randomUUID()));

@@ -53,7 +53,7 @@ describe('the start of an application', () => {
       const started = startWith(mode);
       await expect(started).rejects.toThrow(SchemaVersionError);
       await expect(started).rejects.toThrow(
-        /have version 99, this library knows only up to \d+\. Install the version of nestjs-transactional-outbox that migrated them\.$/,
+        /have version 99, this library supports only up to \d+\. Install the version of nestjs-transactional-outbox that migrated them\.$/,
       );
       expect(await database.query('select version from outbox_schema_version')).toEqual([{ version: 99 }]);
     },
@@ -101,7 +101,9 @@ describe('the start of an application', () => {
       await expect(started).rejects.toMatchObject({
         code: 'OUTBOX_DATABASE_UNREACHABLE',
         retryable: true,
-        message: expect.stringMatching(/^the outbox could not ask PostgreSQL .* Check that the server runs/),
+        message: expect.stringMatching(
+          /^the outbox could not read its schema version\. Check that PostgreSQL is running/,
+        ),
         cause: expect.any(Error),
       });
     } finally {

@@ -122,10 +122,10 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
       );
     const refused = (text: RegExp): Promise<void> => expect(partitions.partition()).rejects.toThrow(text);
     await insert('00000000-0000-4000-8000-000000000000');
-    await refused(/event 00000000-0000-4000-8000-000000000000 has an id that is no UUID version 7/);
+    await refused(/event 00000000-0000-4000-8000-000000000000 has an id that is not a version 7 UUID/);
     await query('delete from outbox_event');
     await insert('ff000000-0000-7000-8000-000000000000');
-    await refused(/holds ids of a time that is yet to come/);
+    await refused(/contains ids with future timestamps/);
     expect(await partitionsOf(app)).toEqual([]);
     expect(await query(CONSTRAINTS)).toEqual([]);
   });

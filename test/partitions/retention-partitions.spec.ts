@@ -95,7 +95,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 3, writtenDaysAgo: 30 });
     await logEvents(app, { daysAgo: 30, delivered: 1, writtenDaysAgo: 1 });
-    expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 younger than the retention' }] });
+    expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 within the retention period' }] });
   });
 
   it.each(['keep', 'archive'])('keeps the events of deliveries that are kept (%s)', async (how) => {
@@ -175,7 +175,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
       postponed: [
         {
           name: new Date(Date.now() + 7 * DAY_MS).toISOString().slice(0, 10),
-          reason: 'no lock within the lock timeout',
+          reason: 'lock timeout exceeded',
         },
         { name: partitionOf(30), reason: expect.stringContaining('in use by long reader') },
       ],

@@ -110,7 +110,9 @@ describe('the WAL of a server', () => {
     reader = await startWalApp({ database });
     await hasQueued(app, 2);
     expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([2, 3]);
-    expect(lines.join('\n')).toContain(`events are gone from the log before they were read ids="${gone?.id}"`);
+    expect(lines.join('\n')).toContain(
+      `events were deleted from the event log before they were read ids="${gone?.id}"`,
+    );
   });
 
   it('is kept no longer than the server was told: the slot is lost and replaced, and no event with it', async () => {
@@ -122,9 +124,7 @@ describe('the WAL of a server', () => {
         await database.query("select pg_logical_emit_message(false, 'filler', repeat('x', 4000000))");
         await database.query('select pg_switch_wal()');
         await database.query('checkpoint');
-        expect((await app.module.get(RelayService).status()).lost).toBe(
-          'the server has given up the WAL that it needs',
-        );
+        expect((await app.module.get(RelayService).status()).lost).toBe('the server has removed the WAL that it needs');
       },
       { timeoutMs: 30_000 },
     );

@@ -15,7 +15,7 @@ import { closeWalApp, hasQueued, isReading, relayRow } from '../support/wal-app.
 const CHANGE = { by: 'test', reason: 'to see it' };
 /** What the documentation tells people to write. */
 const [DOCUMENTED] = codeBlocks('ini').map(({ text }) => text);
-const POLLED = 'events are polled, they cannot be read from the WAL';
+const POLLED = 'cannot switch to the WAL relay, polling continues';
 
 const emit = (app: OutboxApp, number = 1): Promise<unknown> =>
   app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', number)));
@@ -49,7 +49,7 @@ describe('a server that does not let its WAL be read', () => {
     const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
     await saying(lines, POLLED);
     expect(lines.join('\n')).toContain('wal_level is \\"replica\\": set it to \\"logical\\" in postgresql.conf');
-    expect(lines.join('\n')).toContain('start-up check found a problem check="relay server"');
+    expect(lines.join('\n')).toContain('startup check found a problem check="relay server"');
     await emit(app);
     await hasQueued(app, 1);
     await expect(app.module.get(RelayService).switchTo('wal', CHANGE)).rejects.toThrow('nothing was changed');
@@ -113,7 +113,7 @@ describe('a role that asks for the WAL', () => {
     const lines = said();
     app = await start({ relay: 'wal' });
     await saying(lines, POLLED);
-    expect(lines.join('\n')).toContain('the role may not replicate: `alter role … replication`');
+    expect(lines.join('\n')).toContain('the role lacks the replication privilege: run `alter role … replication`');
     await emit(app, 2);
     await hasQueued(app, 1);
     await app.dispatcher.drain();
@@ -123,8 +123,8 @@ describe('a role that asks for the WAL', () => {
     await database.query(`alter role ${role} replication`);
     const lines = said();
     app = await start({ relay: 'wal' });
-    await saying(lines, 'could not be made');
-    expect(lines.join('\n')).toContain('or let the owner run: drop publication if exists');
+    await saying(lines, 'could not be created');
+    expect(lines.join('\n')).toContain('run as the owner: drop publication if exists');
   });
 
   it('reads with REPLICATION and the rights on the tables, when somebody else has switched', async () => {
@@ -169,7 +169,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     const through: OutboxAppOptions = { database: { ...database, url: bouncer.through(database.url) } };
     const lines = said();
     const app = await startOutboxApp({ ...through, outbox: { relay: 'wal' } });
-    await saying(lines, 'Set \\"wal.connection\\" to the URL of PostgreSQL itself');
+    await saying(lines, 'Set \\"wal.connection\\" to a direct PostgreSQL URL');
     await app.module.close();
     const reading = await startOutboxApp({ ...through, outbox: { relay: 'wal', wal: { connection: database.url } } });
     await isReading(reading);

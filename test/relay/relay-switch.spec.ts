@@ -101,7 +101,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, step('a', 1));
     const refused = relay.switchTo('poll', CHANGE, { catchUpMs: 100, lockTimeoutMs: 50 });
-    await expect(refused).rejects.toThrow('a transaction that emits did not end in time');
+    await expect(refused).rejects.toThrow('an emitting transaction did not end in time');
     hanging.mockRestore();
     await runner.commitTransaction();
     await runner.release();
@@ -123,7 +123,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, step('a', 1));
     await expect(relay.switchTo('poll', CHANGE, { lockTimeoutMs: 50 })).rejects.toThrow(
-      'a transaction that emits did not end in time',
+      'an emitting transaction did not end in time',
     );
     await runner.commitTransaction();
     await runner.release();
@@ -184,9 +184,7 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
   it('is taken back when no process reads it, and nothing is lost', async () => {
     const app = await startOutboxApp();
     const relay = app.module.get(RelayService);
-    await expect(relay.switchTo('wal', CHANGE, { readerWithinMs: 300 })).rejects.toThrow(
-      'no process has begun to read',
-    );
+    await expect(relay.switchTo('wal', CHANGE, { readerWithinMs: 300 })).rejects.toThrow('no WAL reader started');
     expect(await relayRow(app)).toMatchObject({ mode: 1, slot: null });
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', 1)));
     expect((await queuedSteps(app)).length).toBe(1);

@@ -155,8 +155,8 @@ describe('events that stand in the WAL alone until they are read', () => {
        from outbox_delivery_operation where action = 'relay-event-passed-over' order by id`,
     );
     expect(records).toMatchObject([
-      { reason: expect.stringContaining('it is no JSON'), content: '{"format":1,"id":"no' },
-      { reason: 'it is of format 99, this library reads 1', content: '{"format":99}' },
+      { reason: expect.stringContaining('it is not valid JSON'), content: '{"format":1,"id":"no' },
+      { reason: 'it has format 99, this library reads 1', content: '{"format":99}' },
     ]);
   });
 
@@ -191,9 +191,7 @@ describe('events that stand in the WAL alone until they are read', () => {
   it('are not given up to polling while a reader hangs: the switch is refused, and nothing is lost', async () => {
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(step('a', 1));
-    await expect(relay.switchTo('poll', CHANGE, { catchUpMs: 50 })).rejects.toThrow(
-      'has not come to the end of the WAL',
-    );
+    await expect(relay.switchTo('poll', CHANGE, { catchUpMs: 50 })).rejects.toThrow('did not reach the end of the WAL');
     vi.restoreAllMocks();
     await hasQueued(app, 1);
     expect((await relay.status()).relay).toBe('wal-only');

@@ -68,15 +68,15 @@ describe('retention by itself', () => {
     const dispatching = await start({ retention: { deliveredForMs: WEEK_MS, aheadDays: 9, ...OFTEN } });
     await eventually(async () => expect(await partitionsOf(first)).not.toContain(partitionOf(21)));
     await eventually(async () => expect(await partitionsOf(first)).toContain(partitionOf(-9)));
-    const stays = () => said.filter((line) => line.includes('partition stays'));
+    const stays = () => said.filter((line) => line.includes('partition kept'));
     await eventually(() => expect(stays()).toHaveLength(1));
     const runs = vi.spyOn(dispatching.module.get(PartitionService), 'maintain');
     await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(2));
     await database.query('update outbox_delivery set status = 0');
     await eventually(() => expect(stays()).toHaveLength(2));
     expect(stays()).toEqual([
-      `warn: partition stays partition="${partitionOf(20)}" reason="1 dead letters"`,
-      `warn: partition stays partition="${partitionOf(20)}" reason="1 undelivered"`,
+      `warn: partition kept partition="${partitionOf(20)}" reason="1 dead letters"`,
+      `warn: partition kept partition="${partitionOf(20)}" reason="1 undelivered"`,
     ]);
   });
 
@@ -91,7 +91,7 @@ describe('retention by itself', () => {
     const attempts = vi.spyOn(app.dataSource, 'createQueryRunner');
     await eventually(() => expect(attempts.mock.calls.length).toBeGreaterThan(2));
     await database.query('alter table gone rename to outbox_delivery_archive');
-    await eventually(() => expect(said).toContain('log: retention works again'));
+    await eventually(() => expect(said).toContain('log: retention recovered'));
     expect(said.filter((line) => line.startsWith('error'))).toHaveLength(1);
   });
 

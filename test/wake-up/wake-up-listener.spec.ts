@@ -119,7 +119,7 @@ describe('a listener', () => {
     await isListening(told);
     proxy.swallowFrames('A'); // NotificationResponse
     await eventually(() => expect(told.lost).toHaveLength(1));
-    expect(told.lost[0]).toContain('got no notification');
+    expect(told.lost[0]).toContain('received no notification');
     await eventually(() => expect(proxy.knocks(LISTENING).length).toBeGreaterThan(3));
     expect(told.listening).toEqual([true, false]);
     proxy.swallowFrames(undefined);
@@ -157,7 +157,7 @@ describe('a listener', () => {
     await eventually(() => expect(told.woken).toEqual([undefined]));
     proxy.swallow(LISTENING);
     await eventually(() => expect(told.woken).toEqual([undefined, undefined]));
-    expect(told.lost[0]).toContain('did not answer');
+    expect(told.lost[0]).toContain('did not respond');
   });
 
   it('is not woken by probes, neither its own nor those of others, and one probes for all', async () => {

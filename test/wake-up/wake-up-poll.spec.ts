@@ -143,7 +143,7 @@ describe('a dispatcher at its defaults', () => {
     expect(Math.max(...(await waitsBetweenLooks(4)))).toBeLessThan(2000);
     const said = vi.spyOn(Logger.prototype, 'log');
     proxy.refuse(undefined);
-    await eventually(() => expect(said).toHaveBeenCalledWith('wake-ups of other processes arrive again'));
+    await eventually(() => expect(said).toHaveBeenCalledWith('wake-up connection restored'));
     said.mockRestore();
     // The first looks that come from now on may be the second one after LISTEN, and the one that waits for less.
     const [, settled] = await waitsBetweenLooks(2);

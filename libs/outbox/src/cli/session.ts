@@ -50,7 +50,7 @@ export class Session {
     const found = databaseIn(dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file });
     if (found !== undefined) return found;
     throw new UsageError(
-      'no database. Name a configuration file with --config, or the database with --url or DATABASE_URL (in the environment or in .env).',
+      'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
     );
   }
 

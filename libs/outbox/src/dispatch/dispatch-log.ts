@@ -41,7 +41,7 @@ export class DispatchLog {
   }
 
   duplicate(eventId: string | undefined): void {
-    this.logger.log(logLine('delivered before', { ...this.where(), eventId }));
+    this.logger.log(logLine('duplicate delivery acknowledged', { ...this.where(), eventId }));
   }
 
   dead(eventId: string | undefined, attempts: number, error: string): void {
@@ -50,7 +50,11 @@ export class DispatchLog {
 
   unreachable(error: string, pauseMs: number): void {
     this.logger.warn(
-      logLine('destination unreachable, pausing', { ...this.where(), pauseMs: Math.round(pauseMs), error }),
+      logLine('destination unreachable, circuit breaker open', {
+        ...this.where(),
+        pauseMs: Math.round(pauseMs),
+        error,
+      }),
     );
   }
 
@@ -59,11 +63,11 @@ export class DispatchLog {
   }
 
   pausedByHand(): void {
-    this.logger.log(logLine('destination paused by hand', this.where()));
+    this.logger.log(logLine('destination paused by an operator', this.where()));
   }
 
   resumedByHand(): void {
-    this.logger.log(logLine('destination resumed by hand', this.where()));
+    this.logger.log(logLine('destination resumed by an operator', this.where()));
   }
 
   private databaseFailed(action: string, error: unknown, askedAt: number): void {

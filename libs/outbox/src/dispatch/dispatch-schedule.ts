@@ -101,14 +101,14 @@ export class DispatchSchedule {
     const cron = await importOptional<CronPackage>('cron');
     if (cron === undefined) {
       throw new ConfigurationError(
-        `"dispatcher.schedule" is the cron expression "${expression}", but the package "cron" is not installed. Run \`npm install @nestjs/schedule\`, which brings it.`,
+        `"dispatcher.schedule" is the cron expression "${expression}", but the package "cron" is not installed. Run \`npm install @nestjs/schedule\`, which includes it.`,
       );
     }
     try {
       return cron.CronJob.from({ cronTime: expression, onTick: tick, name: this.name });
     } catch (error) {
       throw new ConfigurationError(
-        `"dispatcher.schedule" is "${expression}", which is no cron expression. Use 'loop', false, or five or six cron fields.`,
+        `"dispatcher.schedule" is "${expression}", which is not a cron expression. Use 'loop', false, or five or six cron fields.`,
         error,
       );
     }

@@ -146,6 +146,6 @@ export class DispatcherEngine {
   }
 
   private reportFault(destination: string, error: unknown): void {
-    this.logger.error(logLine('dispatcher fault, going on', { destination, error: describeError(error) }));
+    this.logger.error(logLine('dispatcher fault, continuing', { destination, error: describeError(error) }));
   }
 }

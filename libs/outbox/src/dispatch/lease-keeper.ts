@@ -44,7 +44,7 @@ export class LeaseKeeper {
 
   /** False once the lease is lost, or may have ended without our noticing (a blocked event loop, a stopped process). */
   isHeld(): boolean {
-    if (monotonicMs() >= this.deadline) this.lose('the lease ended before it could be renewed');
+    if (monotonicMs() >= this.deadline) this.lose('the lease expired before it could be renewed');
     return !this.interruption.signal.aborted;
   }
 

@@ -173,7 +173,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     if (this.engine !== undefined) return this.engine;
     const problem = this.parts.options.dispatcher.enabled
       ? 'the dispatcher is not running: the application has not started yet, or is shutting down'
-      : 'the dispatcher is switched off in this process by "dispatcher.enabled": false';
-    throw new ConfigurationError(`${problem}. Call it in a process in which it runs.`);
+      : 'the dispatcher is disabled in this process by "dispatcher.enabled": false';
+    throw new ConfigurationError(`${problem}. Call this method in a process with a running dispatcher.`);
   }
 }

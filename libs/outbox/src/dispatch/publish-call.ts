@@ -35,7 +35,7 @@ export async function callTransport(
   };
   // Made only when it is needed: an exception takes a stack trace with it.
   const timer = setTimeout(
-    () => interrupt(new DOMException(`no answer within ${timeoutMs} ms`, 'TimeoutError')),
+    () => interrupt(new DOMException(`no response within ${timeoutMs} ms`, 'TimeoutError')),
     timeoutMs,
   );
   const onAbort = (): void => interrupt(new Error(`interrupted, outcome unknown: ${describeReason(signal.reason)}`));
@@ -61,7 +61,7 @@ async function publish(
   try {
     const outcomes = await transport.publish(events, signal);
     if (outcomes.length === events.length) return outcomes.map(checked);
-    const error = `the transport answered ${outcomes.length} outcomes for ${events.length} events`;
+    const error = `the transport returned ${outcomes.length} outcomes for ${events.length} events`;
     return sameForAll(events, { kind: 'retry', error }, true);
   } catch (error) {
     // An interrupted call may well reject; that says nothing about the event, and nothing new about the transport.
@@ -86,7 +86,7 @@ function withoutAttempt(answer: CallOutcome): CallOutcome {
 function checked(outcome: PublishOutcome): CallOutcome {
   if (isOutcome(outcome)) return { outcome, isUnclassified: false };
   return {
-    outcome: { kind: 'retry', error: 'the transport answered no outcome for this event' },
+    outcome: { kind: 'retry', error: 'the transport returned no outcome for this event' },
     isUnclassified: true,
   };
 }

@@ -60,7 +60,7 @@ export async function reportReaped(
   { destination, reaped }: Claim,
 ): Promise<DispatchSummary> {
   for (const { eventId, attempts } of reaped) {
-    const error = new Error('the lease of the last attempt ended without an outcome');
+    const error = new Error('the lease of the last attempt expired without an outcome');
     log.dead(eventId, attempts, error.message);
     hooks?.onDeadLettered?.({ destination, eventId, envelope: undefined, attempt: attempts, error });
   }

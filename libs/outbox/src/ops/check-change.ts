@@ -9,18 +9,18 @@ const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 export function checkCondition(action: string, filter: object): void {
   if (Object.values(filter).some((condition) => condition !== undefined)) return;
   throw new ConfigurationError(
-    `${action}() got an empty filter, which would select everything. Name at least one condition.`,
+    `${action}() received an empty filter, which would select everything. Specify at least one condition.`,
   );
 }
 
 /** @throws ConfigurationError for an id that no delivery can have. */
 export function checkDeliveryIds(ids: readonly string[] | undefined): void {
-  refuseOther(ids, BIGINT, 'no id of a delivery; those are numbers, as the list shows them');
+  refuseOther(ids, BIGINT, 'not a delivery id; use the number shown in the list');
 }
 
 /** @throws ConfigurationError for an id that no event can have. */
 export function checkEventIds(ids: readonly string[] | undefined): void {
-  refuseOther(ids, UUID, 'no id of an event; those are UUIDs');
+  refuseOther(ids, UUID, 'not an event id; use a UUID');
 }
 
 function refuseOther(ids: readonly string[] | undefined, form: RegExp, problem: string): void {

@@ -49,7 +49,7 @@ export class DestinationService {
     const known = [...new Set([...this.configured, ...seen])];
     if (known.includes(destination)) return;
     throw new ConfigurationError(
-      `${action}() got ${JSON.stringify(destination)}, which is no destination. Known are: ${known.join(', ') || 'none yet'}.`,
+      `${action}() received ${JSON.stringify(destination)}, which is not a destination. Known destinations: ${known.join(', ') || 'none yet'}.`,
     );
   }
 }

@@ -63,17 +63,21 @@ export function judgeDestination(
   const idleMs = Math.min(Math.max(dueMs, signs.failures > 0 ? (oldestMs ?? 0) : 0), progressMs);
   const isStalled = !isPaused && idleMs > stalledAfterMs;
   const found = new Map<DestinationCondition, string>();
-  if (isPaused) found.set('paused', 'paused by hand');
+  if (isPaused) found.set('paused', 'paused by an operator');
   if (signs.failures > 0) found.set('unreachable', `cannot be reached: ${error}`);
   else {
     if (signs.failedAttempts >= FAILING_AFTER_ATTEMPTS && progressMs > PROGRESS_DELAY_MS) {
       found.set('failing', `all recent attempts failed: ${error}`);
     }
     if (isStalled) {
-      found.set('stopped', `nothing delivered for ${inWords(idleMs)} although there is work: does a dispatcher run?`);
+      found.set(
+        'stopped',
+        `nothing delivered for ${inWords(idleMs)} although events are due: check that a dispatcher is running`,
+      );
     }
   }
-  if ((oldestMs ?? 0) > laggingAfterMs) found.set('lagging', `the oldest event waits for ${inWords(oldestMs ?? 0)}`);
+  if ((oldestMs ?? 0) > laggingAfterMs)
+    found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   const status = isStalled ? 'down' : found.size > 0 ? 'degraded' : 'up';

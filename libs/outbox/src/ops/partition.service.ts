@@ -117,7 +117,7 @@ export class PartitionService {
     } catch (error) {
       await repeat(() => this.conversion.withdraw(timeoutMs), attempts).catch(() => {
         throw new UpkeepPostponedError(
-          'the event log could not be partitioned, nor what was prepared be taken back. Run maintain() within a week, which does: after that nothing could be stored.',
+          'partitioning the event log failed and left a temporary check constraint. Run maintain() within six days to remove it, or inserts will fail.',
           error,
         );
       });
@@ -202,7 +202,7 @@ class Report implements MaintainedPartitions {
       this.yielded = true;
     } catch (error) {
       if (!isLockTimeout(error)) throw error;
-      this.postponed.push({ name, reason: 'no lock within the lock timeout' });
+      this.postponed.push({ name, reason: 'lock timeout exceeded' });
     }
     return undefined;
   }
@@ -228,7 +228,7 @@ async function repeat<T>(step: () => Promise<Turn<T>>, attempts: number, signal?
     signal?.throwIfAborted();
   }
   throw new UpkeepPostponedError(
-    `a table of the outbox was not to be had in ${attempts} attempts: long transactions hold it, or another process is busy with its upkeep. Try again when there are none.`,
+    `could not lock an outbox table after ${attempts} attempts, because of long transactions or maintenance by another process. Try again when they have finished.`,
     cause,
   );
 }
@@ -238,7 +238,7 @@ function reasonOf({ undelivered, deadLetters, kept, young }: PartitionContents):
     [undelivered, 'undelivered'],
     [deadLetters, 'dead letters'],
     [kept, 'delivered and kept'],
-    [young, 'younger than the retention'],
+    [young, 'within the retention period'],
   ]
     .filter(([count]) => count !== 0)
     .map(([count, what]) => `${count} ${what}`)

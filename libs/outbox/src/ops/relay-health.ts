@@ -17,7 +17,7 @@ export function relayHealthOf({ slotState, lost, reader, error, unreadBytes, ret
   const reasons: string[] = [];
   if (slotState === 'lost') reasons.push(`the replication slot is lost: ${lost}`);
   if (reader === undefined) {
-    reasons.push("nobody reads the WAL: does an application with `relay: 'wal'` run?");
+    reasons.push("the WAL has no active reader: check that an application with `relay: 'wal'` is running");
   }
   // A reader holds the lease while it tries to reconnect. Its first progress clears the error.
   if (error !== undefined) reasons.push(error);

@@ -149,10 +149,10 @@ export class RelayService {
       if (reader !== undefined && slotState === 'active') return;
       await pause(LOOK_EVERY_MS);
     }
-    const undo = { by: change.by, reason: 'no process has begun to read' };
+    const undo = { by: change.by, reason: 'no WAL reader started' };
     await this.endReading(undo, { lockTimeoutMs, catchUpMs: 0 });
     throw new RelayNotChangedError(
-      `no process has begun to read the WAL within ${withinMs} ms, so events are polled again. Start an application with \`relay: 'wal'\` first; its log says what keeps it from reading.`,
+      `no WAL reader started within ${withinMs} ms, so the mode was reset to polling. Start an application with \`relay: 'wal'\` first. If one is running, check its application log.`,
     );
   }
 }
@@ -163,8 +163,8 @@ const NOTHING_CHANGED: Changed = { isChanged: false, queued: 0, destinations: []
 
 const OBSTACLES = {
   'log in use':
-    'a transaction that emits did not end in time. End it (pg_stat_activity shows the oldest), or try again when there is less to do.',
-  'another is at it': 'another process is changing it. Look at `outbox relay status`, and try again.',
+    'an emitting transaction did not end in time. End it (pg_stat_activity shows the oldest), or try again under lower load.',
+  'another is at it': 'another process is changing it. Check `outbox relay status`, and try again.',
   'not read to the end':
-    'the reader has not come to the end of the WAL in time, where events stand that are nowhere else. Look at `outbox relay status`, or give it more time (`--catch-up`).',
+    'the reader did not reach the end of the WAL in time, and unread events are stored only there. Check `outbox relay status`, or allow more time (`--catch-up`).',
 } as const;

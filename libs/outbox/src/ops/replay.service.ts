@@ -60,7 +60,7 @@ export class ReplayService {
     const selected = await this.store.select(filter, atMost + 1);
     if (selected.length > atMost) {
       throw new ConfigurationError(
-        `replay() got a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
+        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
       );
     }
     if (selected.length === 0) return 0;

@@ -21,7 +21,7 @@ export class RetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
     const events = {
       onFailed: (error: unknown) =>
         this.logger.error(logLine('retention failed, trying again', { error: describeError(error) })),
-      onRecovered: () => this.logger.log('retention works again'),
+      onRecovered: () => this.logger.log('retention recovered'),
     };
     this.recurrence = new Recurrence(policy.everyMs, (signal) => this.enforce(policy, signal), events, systemRandom);
   }
@@ -54,7 +54,7 @@ export class RetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
 
   private tell(kept: readonly KeptPartition[]): void {
     for (const { name, reason } of kept) {
-      if (this.told.get(name) !== reason) this.logger.warn(logLine('partition stays', { partition: name, reason }));
+      if (this.told.get(name) !== reason) this.logger.warn(logLine('partition kept', { partition: name, reason }));
     }
     this.told = new Map(kept.map(({ name, reason }) => [name, reason]));
   }

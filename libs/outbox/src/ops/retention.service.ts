@@ -72,7 +72,7 @@ export class RetentionService {
 
 function requestOf(age: number, { batchSize, lockTimeoutMs: given }: BatchOptions): PruneRequest {
   return {
-    olderThanMs: ageMs('the age of what may go', age),
+    olderThanMs: ageMs('retention period', age),
     batchSize: wholeNumber('batchSize', batchSize, 1000, 1, 100_000),
     lockTimeoutMs: lockTimeoutMs(given),
   };

@@ -17,7 +17,7 @@ export function observeBacklog(base: Attributes, read: () => Promise<readonly Ba
   const meter = libraryMeter();
   const oldestAge = meter.createObservableGauge('outbox.backlog.oldest_age', {
     unit: 's',
-    description: 'Age of the oldest event that is neither delivered nor dead; 0 without one.',
+    description: 'Age of the oldest event that is neither delivered nor dead, or 0 if there is none.',
   });
   const deliveries = meter.createObservableGauge('outbox.backlog.deliveries', {
     unit: '{delivery}',

@@ -35,7 +35,7 @@ export class DestinationTelemetry {
     const meter = libraryMeter();
     this.duration = meter.createHistogram('messaging.client.operation.duration', {
       unit: 's',
-      description: 'How long a call of the transport took, with one event or a batch.',
+      description: 'Duration of one transport call, with one event or a batch.',
       advice: { explicitBucketBoundaries: DURATION_BUCKETS },
     });
     this.sent = meter.createCounter('messaging.client.sent.messages', {
@@ -44,7 +44,7 @@ export class DestinationTelemetry {
     });
     this.attempts = meter.createCounter('outbox.delivery.attempts', {
       unit: '{attempt}',
-      description: 'Attempts to deliver, by what became of them: delivered, retry, defer, unreachable or dead.',
+      description: 'Delivery attempts by outcome: delivered, retry, defer, unreachable or dead.',
     });
     this.lost = meter.createCounter('outbox.lease.lost', {
       unit: '{delivery}',

@@ -28,7 +28,7 @@ export class InboxTelemetry {
     const meter = libraryMeter();
     this.duration = meter.createHistogram('messaging.process.duration', {
       unit: 's',
-      description: 'How long a message took from its record to the commit, whatever became of it.',
+      description: 'Processing time of a message from the inbox insert to the commit, for all outcomes.',
       advice: { explicitBucketBoundaries: DURATION_BUCKETS },
     });
     this.consumed = meter.createCounter('messaging.client.consumed.messages', {
@@ -37,11 +37,11 @@ export class InboxTelemetry {
     });
     this.messages = meter.createCounter('inbox.messages', {
       unit: '{message}',
-      description: `Messages, by what became of them: ${OUTCOMES.join(', ')}.`,
+      description: `Messages by outcome: ${OUTCOMES.join(', ')}.`,
     });
     this.parkedMessages = meter.createCounter('inbox.parked.messages', {
       unit: '{message}',
-      description: 'Messages that are kept until somebody decides about them.',
+      description: 'Messages parked for an operator to redrive or discard.',
     });
   }
 

@@ -14,15 +14,15 @@ export function observeRelay(base: Attributes, read: () => Promise<RelayFigures 
   const meter = libraryMeter();
   const reader = meter.createObservableGauge('outbox.relay.reader', {
     unit: '{reader}',
-    description: 'Whether a process reads the WAL: 1, or 0.',
+    description: '1 if a WAL reader is active, otherwise 0.',
   });
   const unread = meter.createObservableGauge('outbox.relay.unread', {
     unit: 'By',
-    description: 'WAL that was written since the position of the reader.',
+    description: "WAL written since the reader's position.",
   });
   const retained = meter.createObservableGauge('outbox.relay.retained', {
     unit: 'By',
-    description: 'WAL that the server keeps for the reader.',
+    description: 'WAL that the server retains for the reader.',
   });
   const observe: Parameters<typeof meter.addBatchObservableCallback>[0] = async (result) => {
     const figures = await read();

@@ -82,7 +82,7 @@ async function redrive(call: Call<Change>): Promise<Answer> {
   warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
   const { limit, perSecond } = options;
   const chosen = Math.min(count, limit ?? count);
-  const rate = perSecond === undefined ? '' : ` at ${perSecond} a second`;
+  const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
   const plan = { says: `Redrive ${counted(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
   return approved(plan, options, terminal, async () => {
     const redriven = await deadLetters.redrive(filter, change, givenOf({ limit, perSecond }));

@@ -58,7 +58,7 @@ async function redrive(call: Call<InboxChange>): Promise<Answer> {
   const { app } = session.config ?? {};
   if (app === undefined) {
     throw new UsageError(
-      'redriving calls the handlers of the application. Give the configuration "app", a function that starts it. Nothing was changed.',
+      'redriving calls the application\'s handlers. Set "app" in the configuration to a function that starts the application. Nothing was changed.',
     );
   }
   await session.requireConfiguredDatabase();

@@ -86,7 +86,7 @@ function readingOf(state: RelayState): RelayHealth | undefined {
 }
 
 function relayInWords({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }: RelayHealth): string {
-  const who = status === 'up' ? `${reader} reads the WAL` : `The WAL is not read: ${reasons.join('; ')}`;
+  const who = status === 'up' ? `${reader} reads the WAL` : `The WAL relay is down: ${reasons.join('; ')}`;
   return `${who} (unread: ${bytesInWords(unreadBytes)}, retained: ${bytesInWords(retainedBytes)})`;
 }
 

@@ -54,7 +54,7 @@ async function load(path: string, importer: typeof importFile): Promise<OutboxCo
   const given = await importer(path)
     .then(exportedConfig)
     .catch((error: unknown) => {
-      throw new UsageError(`the configuration file ${path} does not load: ${describeError(error)}.`, error);
+      throw new UsageError(`the configuration file ${path} could not be loaded: ${describeError(error)}.`, error);
     });
   return checked(given, path);
 }
@@ -87,7 +87,7 @@ function defaultOf({ default: given }: { readonly default?: unknown }): unknown 
 
 function checked(given: unknown, path: string): OutboxConfig {
   const wrong = (what: string): UsageError =>
-    new UsageError(`the configuration file ${path} ${what}. It exports { dataSource, outbox, … } as default.`);
+    new UsageError(`the configuration file ${path} ${what}. Its default export must be { dataSource, outbox, … }.`);
   if (typeof given !== 'object' || given === null) throw wrong('has no default export, or it is not an object');
   const unknown = Object.keys(given).find((key) => !KEYS.includes(key));
   if (unknown !== undefined) throw wrong(`has "${unknown}", which is not an option`);

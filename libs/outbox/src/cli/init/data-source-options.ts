@@ -29,13 +29,13 @@ export function findDataSourceOptions(sources: readonly SourceText[]): readonly 
   }
   const named = literals.find(({ options }) => options.properties.some(({ name }) => name?.getText() === 'name'));
   if (named !== undefined) {
-    throw new CannotEdit(`${named.source.path} has a DataSource with a name, and it is not clear which one is meant.`);
+    throw new CannotEdit(`${named.source.path} has a named DataSource, so the DataSource for the outbox is ambiguous.`);
   }
   const withMigrations = literals.filter(({ migrations }) => migrations !== undefined);
   if (withMigrations.length > 0) return withMigrations;
   if (literals.length === 1) return [first];
   const places = literals.map(({ source }) => source.path).join(', ');
-  throw new CannotEdit(`several DataSources (${places}), and none of them has "migrations" yet.`);
+  throw new CannotEdit(`there are several DataSources (${places}), and none of them has "migrations" yet.`);
 }
 
 function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourceLiteral[] {

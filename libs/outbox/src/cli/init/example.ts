@@ -17,7 +17,7 @@ export function exampleFiles({ isEsm }: Project): ReadonlyMap<string, string> {
 
 const EVENT = `import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 
-/** A fact, in the past tense. */
+/** Name an event after what happened, in the past tense. */
 @OutboxEvent('greeting.sent', { aggregate: 'person' })
 export class GreetingSent {
   @AggregateId()
@@ -31,7 +31,7 @@ import { GreetingSent } from './greeting-sent.event.EXTENSION';
 
 @Controller('greetings')
 export class GreetingController {
-  /** One transaction: what injected repositories do in here, and the event. */
+  /** Writes by injected repositories and the event commit in one transaction. */
   @Post(':name')
   @EmitsEvent(GreetingSent, ({ name }: { name: string }) => ({ name }))
   async send(@Param('name') name: string): Promise<{ name: string }> {

@@ -17,7 +17,7 @@ export function loadTypeScript(directory: string): TypeScript {
   const found = required(ofProject, 'typescript') ?? required(ofOtherPackage(ofProject, '@nestjs/cli'), 'typescript');
   if (found !== undefined) return found;
   throw new UsageError(
-    `no TypeScript compiler that can be used as a library is installed in ${directory}. Install your dependencies (npm install), or typescript 6, first.`,
+    `the TypeScript compiler API is not installed in ${directory}. Install your dependencies (npm install), or typescript 6, first.`,
   );
 }
 

@@ -14,14 +14,16 @@ export interface Project {
 export function readProject(directory: string): Project {
   const path = join(directory, 'package.json');
   if (!existsSync(path)) {
-    throw new UsageError(`${directory} has no package.json. Go to the folder of your NestJS application.`);
+    throw new UsageError(
+      `${directory} has no package.json. Run this command in the folder of your NestJS application.`,
+    );
   }
   const manifest = parsed(path);
   const declared = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.peerDependencies };
   const missing = NEEDED.filter((name) => !(name in declared));
   if (missing.length > 0) {
     throw new UsageError(
-      `${path} does not name ${missing.join(', ')}. The outbox stores events by TypeORM in PostgreSQL: npm install ${missing.join(' ')}, and set TypeOrmModule up, first.`,
+      `${path} does not list ${missing.join(', ')}. The outbox requires TypeORM and PostgreSQL: run npm install ${missing.join(' ')}, and configure TypeOrmModule first.`,
     );
   }
   return { directory, isEsm: manifest.type === 'module' };
@@ -38,6 +40,6 @@ function parsed(path: string): Manifest {
   try {
     return JSON.parse(readFileSync(path, 'utf8')) as Manifest; // npm has read it before
   } catch (error) {
-    throw new UsageError(`${path} is no JSON. Mend it first.`, error);
+    throw new UsageError(`${path} is not valid JSON. Fix it first.`, error);
   }
 }

@@ -18,7 +18,7 @@ export function findRootModule(source: SourceText): RootModule {
   const root = modules.length === 1 ? modules[0] : modules.find(({ name }) => name === 'AppModule');
   if (root === undefined) {
     throw new CannotEdit(
-      `${path} has ${modules.length === 0 ? 'no class' : 'several classes'} with @Module. Name the file of the root module with --module.`,
+      `${path} has ${modules.length === 0 ? 'no class' : 'several classes'} with @Module. Specify the file of the root module with --module.`,
     );
   }
   const [options, ...more] = root.decorator.arguments;
@@ -41,7 +41,7 @@ function importsOf(
   options: ts.ObjectLiteralExpression,
 ): ts.ArrayLiteralExpression | undefined {
   if (options.properties.some(compiler.isSpreadAssignment)) {
-    throw new CannotEdit(`${path}: @Module takes options from elsewhere by "...".`);
+    throw new CannotEdit(`${path}: the @Module argument uses spread syntax ("...").`);
   }
   const property = options.properties.find(({ name }) => name?.getText() === 'imports');
   if (property === undefined) return undefined;

@@ -48,7 +48,7 @@ export class SourceText implements ParsedFile {
       position = edit.to;
     }
     text += this.before.slice(position);
-    this.refuseSyntaxErrors(text, 'would not be TypeScript after the change');
+    this.refuseSyntaxErrors(text, 'would not be valid TypeScript after the change');
     return text;
   }
 

@@ -20,7 +20,7 @@ export function readSources(compiler: TypeScript, directory: string, modulePath:
   const path = join(directory, modulePath);
   if (!existsSync(path)) {
     throw new UsageError(
-      `${modulePath} does not exist in ${directory}. Name the file of the root module with --module.`,
+      `${modulePath} does not exist in ${directory}. Specify the file of the root module with --module.`,
     );
   }
   const rootModule = new SourceText(compiler, relative(directory, path), readFileSync(path, 'utf8'));

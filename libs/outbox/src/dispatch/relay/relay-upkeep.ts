@@ -8,7 +8,7 @@ import { lsnText, type RelayChange, type RelayControl, type RelayState } from '.
 /** How often a switch to the WAL that the server did not allow is tried again. */
 const BEGIN_AGAIN_MS = 30_000;
 /** When a slot is given up, the reader may come to the end of the WAL, or what is unread is queued from the log. */
-const FIRST_CHOICE = 'the options say so, and nobody had chosen before';
+const FIRST_CHOICE = 'initial mode from the "relay" option';
 const HOLD = { lockTimeoutMs: 3000, catchUpMs: 2000 };
 
 /**
@@ -41,7 +41,11 @@ export class RelayUpkeep {
     if (isGivenUp) return this.giveUp(state);
     if (retainedBytes >= warnRetainedBytes && !this.isWarned) {
       this.logger.warn(
-        logLine('the replication slot holds much WAL back', { slot: state.slot, retainedBytes, warnRetainedBytes }),
+        logLine('the replication slot retains a large amount of WAL', {
+          slot: state.slot,
+          retainedBytes,
+          warnRetainedBytes,
+        }),
       );
     }
     this.isWarned = retainedBytes >= warnRetainedBytes;
@@ -57,33 +61,31 @@ export class RelayUpkeep {
         this.beginAgainAt = 0;
         return;
       }
-      this.logger.log('events are read from the WAL from now on');
+      this.logger.log('switched to the WAL relay');
       this.isToSendOnly = this.options.relay === 'wal-only';
     } catch (error) {
-      this.logger.error(
-        logLine('events are polled, they cannot be read from the WAL', { error: describeError(error) }),
-      );
+      this.logger.error(logLine('cannot switch to the WAL relay, polling continues', { error: describeError(error) }));
     }
   }
 
   private async sendOnly(): Promise<void> {
     const change = await this.control.sendOnly(byTheRelay(FIRST_CHOICE), HOLD);
-    if (change.kind === 'changed') this.logger.log('events have no rows until they are read from now on');
+    if (change.kind === 'changed') this.logger.log('switched to wal-only mode');
     this.isToSendOnly = change.kind !== 'changed' && change.kind !== 'it was so';
   }
 
   private async replace({ slot, lost }: RelayState): Promise<void> {
     const change = await this.control.replaceLostSlot(byTheRelay(`the replication slot was lost: ${lost}`));
-    this.tell(change, 'the replication slot was lost, what may not have been read is queued from the log', {
+    this.tell(change, 'the replication slot was lost, possibly unread events were queued from the event log', {
       slot,
       lost,
     });
   }
 
   private async giveUp({ slot, retainedBytes }: RelayState): Promise<void> {
-    const reason = `the slot held ${retainedBytes} bytes of WAL back, the limit is ${this.options.wal.giveUpRetainedBytes}`;
+    const reason = `the slot retained ${retainedBytes} bytes of WAL, the limit is ${this.options.wal.giveUpRetainedBytes}`;
     const change = await this.control.endReading(byTheRelay(reason), HOLD);
-    this.tell(change, 'the replication slot is given up, events are polled from now on', { slot, retainedBytes });
+    this.tell(change, 'the replication slot was dropped, switched to polling', { slot, retainedBytes });
   }
 
   private tell(
@@ -96,7 +98,7 @@ export class RelayUpkeep {
     if (change.lost !== undefined) {
       const { fromPosition, toPosition, since, until } = change.lost;
       this.logger.error(
-        logLine('events may be lost, they stood in the WAL alone', {
+        logLine('events may be lost, they were stored only in the WAL', {
           from: fromPosition === undefined ? undefined : lsnText(fromPosition),
           to: lsnText(toPosition),
           since: since?.toISOString(),

@@ -236,9 +236,9 @@ export class WalReader {
     while (!this.stopped.aborted) {
       const answer = await this.store.queue(this.reading, progress);
       if (answer.kind === 'queued') return answer;
-      if (answer.kind === 'fenced off') throw new FencedOffError('another process reads the WAL now');
+      if (answer.kind === 'fenced off') throw new FencedOffError('another process has taken over as the WAL reader');
       if (answer.kind === 'publication changed') {
-        throw new Error('the publication of the slot was changed or dropped, so events may have been passed over');
+        throw new Error('the publication of the slot was changed or dropped, so events may have been skipped');
       }
       await waitFor(waitMs, this.stopped);
       waitMs = Math.min(waitMs * 2, LONGEST_VISIBILITY_WAIT_MS);

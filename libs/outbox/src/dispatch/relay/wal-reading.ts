@@ -48,11 +48,13 @@ export class WalReading {
           if (destinations.length > 0) parts.onQueued(destinations);
         },
         onGone: (ids) =>
-          parts.logger.error(logLine('events are gone from the log before they were read', { ids: ids.join(',') })),
+          parts.logger.error(
+            logLine('events were deleted from the event log before they were read', { ids: ids.join(',') }),
+          ),
         onPassedOver: (problems) => {
           for (const problem of problems) {
             parts.logger.error(
-              logLine('an event in the WAL is passed over; its content is in the record of operations', { problem }),
+              logLine('an event in the WAL was skipped; its content is in the audit log', { problem }),
             );
           }
         },

@@ -111,11 +111,11 @@ export class WalRelay {
 
   private report(error: unknown): void {
     if (this.failures > 0) return;
-    this.parts.logger.error(logLine('the WAL cannot be read, it is tried again', { error: describeError(error) }));
+    this.parts.logger.error(logLine('the WAL cannot be read, retrying', { error: describeError(error) }));
   }
 
   private recover(): void {
-    if (this.failures > 0) this.parts.logger.log('the WAL is read again');
+    if (this.failures > 0) this.parts.logger.log('WAL reading resumed');
     this.failures = 0;
   }
 }

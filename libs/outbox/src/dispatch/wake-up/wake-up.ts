@@ -45,7 +45,7 @@ export class WakeUp {
     const { emitted, destinations, logger, betweenProcesses } = this.parts;
     if (loop !== undefined) {
       const looks = new Signal<string>((error) =>
-        logger.error(logLine('wake-up failed, going on', { error: describeError(error) })),
+        logger.error(logLine('wake-up failed, continuing', { error: describeError(error) })),
       );
       looks.subscribe((destination) => loop.wake(destination));
       this.pacer = new LookPacer(destinations, (destination) => looks.announce(destination));
@@ -85,17 +85,17 @@ export class WakeUp {
     this.listener = new WakeUpListener(dataSource, wakeUpChannel(names), new ApplicationPool(dataSource), {
       onWake: (destination) => pacer.wake(destination),
       onListening: (areArriving) => {
-        if (areArriving && isLost) logger.log('wake-ups of other processes arrive again');
+        if (areArriving && isLost) logger.log('wake-up connection restored');
         if (areArriving) isLost = false;
         loop.relyOnWakeUps(areArriving);
       },
       onLost: (error) => {
         isLost = true;
-        logger.warn(logLine('wake-up connection lost, polling goes on', { error: describeError(error) }));
+        logger.warn(logLine('wake-up connection lost, polling continues', { error: describeError(error) }));
       },
       onPooled: () =>
         logger.warn(
-          'wake-ups of other processes do not come through the connection pooler (PgBouncer in transaction mode?), polling finds their events. Give the DataSource a direct connection, or switch "dispatcher.wakeUp" off',
+          'wake-ups are blocked by the connection pooler (possibly PgBouncer in transaction mode), so events from other processes wait for the next poll. Give the DataSource a direct connection, or set "dispatcher.wakeUp" to false',
         ),
     });
     this.listener.start();

@@ -60,7 +60,8 @@ export class DashboardHistory implements OnApplicationShutdown {
       this.keep(wallClockMs(), await this.figures.read({ maxAgeMs: AS_GOOD_AS_NEW_MS }));
       this.isFailing = false;
     } catch (error) {
-      if (!this.isFailing) this.logger.warn(logLine('no figures, going on', { error: describeError(error) }));
+      if (!this.isFailing)
+        this.logger.warn(logLine('could not sample dashboard metrics, retrying', { error: describeError(error) }));
       this.isFailing = true;
     }
   }

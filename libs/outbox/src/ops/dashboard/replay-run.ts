@@ -40,7 +40,8 @@ export class ReplayRun implements OnApplicationShutdown {
     change: ManualChange,
     limits: { readonly perSecond: number | undefined; readonly atMost: number },
   ): Promise<ReplayProgress> {
-    if (this.running !== undefined) throw new ConflictException('A replay runs already. Wait for its end, or stop it.');
+    if (this.running !== undefined)
+      throw new ConflictException('A replay is already running. Wait for it to finish, or stop it.');
     this.stopping = new AbortController();
     const { signal } = this.stopping;
     let progress: ReplayProgress = { ...change, queued: 0, total: 0, state: 'running', error: undefined };

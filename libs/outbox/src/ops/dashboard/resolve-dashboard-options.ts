@@ -25,7 +25,7 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions): Resolv
   const path = options.path?.replace(/^\/|\/$/g, '');
   if (typeof path !== 'string' || !PATH.test(path)) {
     throw new ConfigurationError(
-      `the outbox dashboard got the path ${JSON.stringify(options.path)}. Give segments of letters, digits, "-", "_", "~" and ".", such as "outbox".`,
+      `the outbox dashboard has the invalid path ${JSON.stringify(options.path)}. Use segments of letters, digits, "-", "_", "~" and ".", such as "outbox".`,
     );
   }
   return {
@@ -55,7 +55,7 @@ function refuseWithoutGuard({ guards = [], path }: OutboxDashboardOptions): void
   const environment = process.env.NODE_ENV;
   if (guards.length > 0 || WITHOUT_GUARD.has(environment)) return;
   throw new ConfigurationError(
-    `the outbox dashboard at "${path}" has no guard, and NODE_ENV is ${environment === undefined ? 'not set' : JSON.stringify(environment)}: anybody could read payloads and drop events. Give OutboxDashboardModule.forRoot({ guards: [...] }), or set NODE_ENV=development on your own machine.`,
+    `the outbox dashboard at "${path}" has no guard, and NODE_ENV is ${environment === undefined ? 'not set' : JSON.stringify(environment)}: anyone could read payloads and discard events. Use OutboxDashboardModule.forRoot({ guards: [...] }), or set NODE_ENV=development for local development.`,
   );
 }
 
@@ -63,6 +63,6 @@ function originOf(text: string): string {
   const origin = URL.canParse(text) ? new URL(text).origin : undefined;
   if (origin === text) return text;
   throw new ConfigurationError(
-    `"allowedOrigins" has ${JSON.stringify(text)}, which is no origin. Write scheme and host only, such as "https://admin.example.com".`,
+    `"allowedOrigins" contains ${JSON.stringify(text)}, which is not an origin. Use only the scheme and host, such as "https://admin.example.com".`,
   );
 }

@@ -22,7 +22,7 @@ export async function checkAtStart(
   const refused = findings.find(({ status }) => startUpChecks === 'refuse' && status === 'problem');
   if (refused !== undefined) {
     throw new ConfigurationError(
-      `the start-up check "${refused.check}" found a problem: ${refused.found}. ${refused.advice} To start all the same, set startUpChecks: 'warn'.`,
+      `the startup check "${refused.check}" found a problem: ${refused.found}. ${refused.advice} To start anyway, set startUpChecks: 'warn'.`,
     );
   }
   logFindings(findings);
@@ -36,6 +36,6 @@ export async function checkInboxAtStart(examined: Examined): Promise<void> {
 function logFindings(findings: readonly Finding[]): void {
   const logger = new Logger('OutboxDoctor');
   for (const { check, status, found, advice } of findings) {
-    if (status !== 'ok') logger.warn(logLine(`start-up check found a ${status}`, { check, found, advice }));
+    if (status !== 'ok') logger.warn(logLine(`startup check found a ${status}`, { check, found, advice }));
   }
 }

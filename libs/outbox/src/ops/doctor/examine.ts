@@ -34,7 +34,7 @@ async function lookWith({ look }: Check, examined: Examined): Promise<Verdict | 
   } catch (error) {
     return warning(
       `the check failed: ${describeError(error)}`,
-      'Make sure that the tables are there and that this role may read them.',
+      'Check that the tables exist and that this role can read them.',
     );
   }
 }

@@ -27,7 +27,7 @@ export async function ensureSchema(
   if (found.version > needed) {
     if (found.compatibleFrom > needed) throw newerThanLibrary(component, found.version, needed);
     new Logger('OutboxSchema').log(
-      logLine('tables are newer than this library, and it can work with them', {
+      logLine('tables are newer than this library, but compatible', {
         component: component.name,
         ...found,
         needed,
@@ -59,7 +59,7 @@ async function reachable<T>(ask: () => Promise<T>): Promise<T> {
     return await ask();
   } catch (error) {
     throw new DatabaseUnreachableError(
-      'the outbox could not ask PostgreSQL for its schema version. Check that the server runs and that the DataSource may read the schema.',
+      'the outbox could not read its schema version. Check that PostgreSQL is running and that the DataSource can read the schema.',
       error,
     );
   }
@@ -77,6 +77,6 @@ function olderThanLibrary(component: SchemaComponent, found: number, needed: num
 
 function newerThanLibrary(component: SchemaComponent, found: number, needed: number): SchemaVersionError {
   return new SchemaVersionError(
-    `the ${component.name} tables in schema ${component.schema} have version ${found}, this library knows only up to ${needed}. Install the version of nestjs-transactional-outbox that migrated them.`,
+    `the ${component.name} tables in schema ${component.schema} have version ${found}, this library supports only up to ${needed}. Install the version of nestjs-transactional-outbox that migrated them.`,
   );
 }

@@ -37,7 +37,7 @@ export async function readLogLayout(client: SqlClient, names: OutboxNames): Prom
   const key = first.partition_key;
   if (key !== null && key !== 'RANGE (id)') {
     throw new ConfigurationError(
-      `the event log ${names.event} is partitioned by ${String(key)}, and not by this library, which partitions by RANGE (id). Look after its partitions as before.`,
+      `the event log ${names.event} is partitioned by ${String(key)}, but this library supports only RANGE (id). Continue to manage its partitions yourself.`,
     );
   }
   return {

@@ -43,14 +43,14 @@ export class PostgresLogConversion implements LogConversion {
       ...obstacles.map(({ obstacle, advice }) => `${obstacle}: ${advice}`),
       ...others.map(
         ({ id }) =>
-          `event ${id} has an id that is no UUID version 7, which says nothing of its day: write events by emit(), or wait until retention has removed those of others`,
+          `event ${id} has an id that is not a version 7 UUID and has no usable timestamp: write events with emit(), and wait until retention has removed those with other ids`,
       ),
     ];
     if (problems.length === 0) return;
     // Another process may have moved it since: its partitions are what stands in the way.
     if ((await readLogLayout(this.client, this.names)).isPartitioned) return;
     throw new ConfigurationError(
-      `the event log ${this.names.event} cannot be partitioned as it is. ${problems.join('; ')}. Nothing was changed.`,
+      `the event log ${this.names.event} cannot be partitioned: ${problems.join('; ')}. Nothing was changed.`,
     );
   }
 
@@ -73,7 +73,7 @@ export class PostgresLogConversion implements LogConversion {
     } catch (error) {
       if (sqlStateOf(error) !== CHECK_VIOLATION) throw error;
       throw new ConfigurationError(
-        `the event log ${this.names.event} holds ids of a time that is yet to come: the clock of a process that emits was days ahead. Remove these events once they are delivered, and try again. Nothing was changed.`,
+        `the event log ${this.names.event} contains ids with future timestamps: the clock of an emitting process was days ahead. Remove these events once they are delivered, and try again. Nothing was changed.`,
         error,
       );
     }

@@ -30,19 +30,19 @@ export function readEventMessage(content: Uint8Array): EventMessage {
     if (problem === undefined) return { kind: 'sent', text };
     return { kind: 'unreadable', problem, content };
   } catch (error) {
-    return { kind: 'unreadable', problem: `it is no JSON (${(error as Error).message})`, content };
+    return { kind: 'unreadable', problem: `it is not valid JSON (${(error as Error).message})`, content };
   }
 }
 
 function problemIn(event: unknown): string | undefined {
-  if (typeof event !== 'object' || event === null) return 'it is no object';
+  if (typeof event !== 'object' || event === null) return 'it is not an object';
   const { format, destinations, version } = event as Record<string, unknown>;
   if (format !== MESSAGE_FORMAT) {
-    return `it is of format ${JSON.stringify(format)}, this library reads ${MESSAGE_FORMAT}`;
+    return `it has format ${JSON.stringify(format)}, this library reads ${MESSAGE_FORMAT}`;
   }
   const missing = TEXTS.find((name) => typeof (event as Record<string, unknown>)[name] !== 'string');
-  if (missing !== undefined) return `its "${missing}" is no text`;
-  if (!Number.isInteger(version)) return 'its "version" is no whole number';
+  if (missing !== undefined) return `its "${missing}" is not a string`;
+  if (!Number.isInteger(version)) return 'its "version" is not an integer';
   const areNames = Array.isArray(destinations) && destinations.every((name) => typeof name === 'string');
-  return areNames ? undefined : 'its "destinations" are no list of names';
+  return areNames ? undefined : 'its "destinations" is not a list of names';
 }

@@ -133,7 +133,7 @@ function toAnswer(facts: ProgressFacts, problems: readonly string[]): QueueAnswe
     kind: 'queued',
     destinations,
     gone: gone ?? [],
-    problems: [...problems, ...doubles.map((id) => `its id ${id} is in the log already`)],
+    problems: [...problems, ...doubles.map((id) => `its id ${id} is already in the event log`)],
   };
 }
 

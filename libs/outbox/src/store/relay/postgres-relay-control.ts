@@ -317,7 +317,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       since: state.readUntil,
       until: rows[0]?.at as Date, // a timestamp of the statement
     };
-    const change = byTheRelay('the replication slot was lost, and these events stood nowhere else');
+    const change = byTheRelay('the replication slot was lost, and these events were stored only in the WAL');
     const { fromPosition, toPosition, since, until } = lost;
     const details = {
       slot: state.slot ?? null,

@@ -10,6 +10,6 @@ export async function readRelay(client: SqlClient, names: OutboxNames): Promise<
   const [row] = rows;
   if (row !== undefined) return toRelayState(row);
   throw new ConfigurationError(
-    `the table ${names.relay} has no row, so nobody knows how events get into the queue. Write it again: insert into ${names.relay} default values.`,
+    `the table ${names.relay} has no row, so the relay state is unknown. Restore it with: insert into ${names.relay} default values.`,
   );
 }

@@ -40,7 +40,7 @@ export class RelaySlots {
     });
     if (problems.length === 0) return;
     throw new RelayNotChangedError(
-      `the events cannot be read from the WAL of this server: ${problems.join('; ')}. They go on being polled; nothing was changed.`,
+      `the events cannot be read from the WAL of this server: ${problems.join('; ')}. Polling continues; nothing was changed.`,
     );
   }
 
@@ -60,7 +60,7 @@ export class RelaySlots {
       await this.client.query(createPublicationSql(this.names, name), []);
     } catch (error) {
       throw new RelayNotChangedError(
-        `the publication ${name} could not be made (${describeError(error)}). The role needs to own ${this.names.event} and to have CREATE on the database; or let the owner run: ${dropPublicationSql(name)}; ${createPublicationSql(this.names, name)}.`,
+        `the publication ${name} could not be created (${describeError(error)}). The role must own ${this.names.event} and have CREATE on the database. Alternatively, run as the owner: ${dropPublicationSql(name)}; ${createPublicationSql(this.names, name)}.`,
         error,
       );
     }
@@ -84,7 +84,7 @@ export class RelaySlots {
     } catch (error) {
       if (sqlStateOf(error) !== QUERY_CANCELED) throw error;
       throw new RelayNotChangedError(
-        `the replication slot ${slot} was not made within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for every transaction that has written anything, in any database of the server. End the oldest one (pg_stat_activity, pg_prepared_xacts) and try again. Nothing was changed.`,
+        `the replication slot ${slot} was not created within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for all open write transactions in every database of the server. End the oldest one (pg_stat_activity, pg_prepared_xacts) and try again. Nothing was changed.`,
         error,
       );
     }
@@ -101,7 +101,7 @@ export class RelaySlots {
       await this.client.query(DROP_SLOT_SQL, [slot]);
       if (monotonicMs() > giveUpAt) {
         throw new RelayNotChangedError(
-          `the replication slot ${slot} is in use by another program, and holds WAL back. End it, then: select pg_drop_replication_slot('${slot}').`,
+          `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: select pg_drop_replication_slot('${slot}').`,
         );
       }
       if (pid != null) await pause(LOOK_EVERY_MS);

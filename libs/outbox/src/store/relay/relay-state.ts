@@ -62,12 +62,12 @@ function slotStateOf(row: SqlRow): Pick<RelayState, 'slotState' | 'lost'> {
 }
 
 function lostBecause(row: SqlRow): string | undefined {
-  if (row.is_same_server !== true) return 'the tables are on another server than the slot';
+  if (row.is_same_server !== true) return 'the tables and the slot are on different servers';
   if (row.has_slot !== true) return 'the server has no slot by that name';
-  if (row.wal_status === 'lost') return 'the server has given up the WAL that it needs';
+  if (row.wal_status === 'lost') return 'the server has removed the WAL that it needs';
   // The server gives the WAL back only up to what the tables have noted; so they were taken back, and the queue with them.
   if (row.is_ahead === true) return 'it is ahead of the tables, as after a failover to a standby that lagged';
-  if (row.is_published !== true) return 'its publication was changed or dropped, so events may have been passed over';
+  if (row.is_published !== true) return 'its publication was changed or dropped, so events may have been skipped';
   return undefined;
 }
 

@@ -17,10 +17,10 @@ export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }
     ...(mayReplicate
       ? []
       : [
-          'the role may not replicate: `alter role … replication` (a managed server has a role to grant for it, as rds_replication)',
+          "the role lacks the replication privilege: run `alter role … replication` (on a managed server, grant the provider's role, such as rds_replication)",
         ]),
     ...(slots < maxSlots
       ? []
-      : [`all ${maxSlots} replication slots are taken: raise max_replication_slots, or drop one that nobody reads`]),
+      : [`all ${maxSlots} replication slots are taken: raise max_replication_slots, or drop an unused slot`]),
   ];
 }

@@ -105,7 +105,7 @@ export class WalStream {
     stream.watch(timeoutMs);
     const started = new Promise<void>((resolve) => service.once('start', () => resolve()));
     const subscription = service.subscribe(plugin, options.slot, lsnText(options.position)).then(
-      () => new Error('the server has ended the replication'),
+      () => new Error('the server ended the replication stream'),
       (error: unknown) => error,
     );
     void subscription.then((reason) => stream.end(reason));
@@ -191,14 +191,14 @@ function explained(failure: unknown, slot: string): unknown {
     // A pooler does not know the parameter by which a connection says that it wants the WAL.
     case PROTOCOL_VIOLATION:
       return new ConfigurationError(
-        `the WAL cannot be read by this connection (${describeError(failure)}): a pooler, as PgBouncer, seems to answer in the place of PostgreSQL. Set "wal.connection" to the URL of PostgreSQL itself; everything else may go through the pooler.`,
+        `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
         failure,
       );
     // PostgreSQL 18 goes on without a publication. There may also be no such slot.
     case UNDEFINED_OBJECT:
       if (!describeError(failure).includes('publication')) return failure;
       return new ConfigurationError(
-        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is made anew in a moment, and nothing is lost. With "wal-only", what was written since waits in the slot and cannot be read: save it as the guide "Events in the WAL alone" shows, then give it up by \`select pg_drop_replication_slot('${slot}')\`.`,
+        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal-only.md, then run \`select pg_drop_replication_slot('${slot}')\`.`,
         failure,
       );
     default:
@@ -211,7 +211,7 @@ async function importClient(): Promise<Packet> {
     return await import('pg-logical-replication');
   } catch (error) {
     throw new ConfigurationError(
-      'the WAL cannot be read: the package "pg-logical-replication" is not installed. Run `npm install pg-logical-replication`, or let the events be polled (`relay: \'poll\'`).',
+      'the WAL cannot be read: the package "pg-logical-replication" is not installed. Run `npm install pg-logical-replication`, or use polling (`relay: \'poll\'`).',
       error,
     );
   }

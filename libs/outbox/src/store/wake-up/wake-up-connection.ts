@@ -61,7 +61,7 @@ export class WakeUpConnection {
       client.on('notification', (message: Notification) => this.hear(message));
       await client.query(`listen ${quoteIdentifier(channel)}; listen ${quoteIdentifier(probeChannel(channel))}`);
     };
-    await within(timeoutMs, `the listening connection was not there within ${timeoutMs} ms`, listen(), signal);
+    await within(timeoutMs, `the listening connection was not established within ${timeoutMs} ms`, listen(), signal);
   }
 
   /** Resolves when this probe has come in. */

@@ -43,7 +43,7 @@ class DeafConnectionError extends Error {
     readonly isPooled: boolean,
     cause: unknown,
   ) {
-    super('the listening connection got no notification', { cause });
+    super('the listening connection received no notification', { cause });
   }
 }
 
@@ -134,10 +134,10 @@ export class WakeUpListener {
       () => undefined, // judged by `isSent`; whoever uses that pool hears of its troubles
     );
     try {
-      await within(checkTimeoutMs, `no notification came within ${checkTimeoutMs} ms`, arrival, signal);
+      await within(checkTimeoutMs, `no notification arrived within ${checkTimeoutMs} ms`, arrival, signal);
     } catch (error) {
       if (isSent) throw new DeafConnectionError(connection.isPooled, error);
-      const complaint = `the listening connection did not answer within ${checkTimeoutMs} ms`;
+      const complaint = `the listening connection did not respond within ${checkTimeoutMs} ms`;
       await within(checkTimeoutMs, complaint, connection.answer(), signal);
     }
   }

@@ -34,7 +34,8 @@ export class BlockedKeyController {
       aggregateId: fields.requiredText('aggregateId'),
     };
     const count = await this.services.blockedKeys.release(key, this.operator.changeOf(request, fields));
-    if (count === 0) throw new ConflictException('It is not held by a dead letter any more. Look again.');
+    if (count === 0)
+      throw new ConflictException('The aggregate is no longer blocked by a dead letter. Refresh the page.');
     this.replies.json(response, { count });
   }
 }

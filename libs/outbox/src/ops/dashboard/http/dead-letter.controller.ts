@@ -70,7 +70,8 @@ export class DeadLetterController {
 
   private async find(id: string): Promise<DeadLetterDetails> {
     const found = await this.services.deadLetters.show(id);
-    if (found === undefined) throw new NotFoundException(`${id} is no dead letter, or none any more.`);
+    if (found === undefined)
+      throw new NotFoundException(`There is no dead letter ${id}. It may have been redriven or discarded.`);
     return found;
   }
 }

@@ -17,7 +17,7 @@ export class DestinationController {
     const fields = Fields.of(body, ['destination', ...CHANGE]);
     const destination = fields.requiredText('destination', 100);
     const isPaused = await this.services.destinations.pause(destination, this.operator.changeOf(request, fields));
-    if (!isPaused) throw new ConflictException(`"${destination}" is paused already.`);
+    if (!isPaused) throw new ConflictException(`"${destination}" is already paused.`);
     this.replies.json(response, { count: 1 });
   }
 

@@ -15,7 +15,9 @@ export class Fields {
     }
     const unknown = Object.keys(given).find((name) => !known.includes(name));
     if (unknown !== undefined) {
-      throw new BadRequestException(`${JSON.stringify(unknown)} is not known here. Known are: ${known.join(', ')}.`);
+      throw new BadRequestException(
+        `${JSON.stringify(unknown)} is not a known field. Known fields: ${known.join(', ')}.`,
+      );
     }
     return new Fields({ ...given });
   }
@@ -25,7 +27,7 @@ export class Fields {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
     if (typeof value !== 'string' || value.length > longest || value.includes('\u0000')) {
-      throw new BadRequestException(`"${name}" must be text of at most ${longest} characters.`);
+      throw new BadRequestException(`"${name}" must be a string of at most ${longest} characters.`);
     }
     return value.trim() === '' ? undefined : value.trim();
   }

@@ -49,9 +49,10 @@ export class InboxController {
 
   @Get('parked/:id/body')
   async body(@Param('id') id: string, @Res() response: unknown): Promise<void> {
-    if (!/^\d{1,18}$/.test(id)) throw new BadRequestException('Ids of parked messages are numbers.');
+    if (!/^\d{1,18}$/.test(id)) throw new BadRequestException('The id of a parked message must be a number.');
     const [message] = await this.inbox().parked.list({ ids: [id] });
-    if (message === undefined) throw new NotFoundException(`${id} is not parked, or not any more.`);
+    if (message === undefined)
+      throw new NotFoundException(`There is no parked message ${id}. It may have been redriven or discarded.`);
     this.replies.json(response, { payload: message.body.toString('utf8'), headers: message.headers });
   }
 
@@ -69,7 +70,10 @@ export class InboxController {
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
     const { ids, change } = await this.asked(body, request);
     const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change);
-    this.note('parked messages redriven by hand', change, { processed: processed.length, failed: failed.length });
+    this.note('parked messages redriven by an operator', change, {
+      processed: processed.length,
+      failed: failed.length,
+    });
     this.replies.json(response, { count: processed.length, failed: failed.length });
   }
 
@@ -77,7 +81,7 @@ export class InboxController {
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
     const { ids, change } = await this.asked(body, request);
     const count = await this.inbox().parked.discard({ ids }, change);
-    this.note('parked messages discarded by hand', change, { count });
+    this.note('parked messages discarded by an operator', change, { count });
     this.replies.json(response, { count });
   }
 
@@ -87,7 +91,7 @@ export class InboxController {
     if (ids === undefined) throw new BadRequestException('"ids" is missing.');
     const change = this.operator.changeOf(request, fields);
     const messages = await this.inbox().parked.list({ ids, limit: 1 });
-    if (messages.length === 0) throw new ConflictException('Not parked any more. Refresh the page.');
+    if (messages.length === 0) throw new ConflictException('The messages are no longer parked. Refresh the page.');
     return { ids, change };
   }
 
@@ -105,5 +109,5 @@ export class InboxController {
 function parkedIds(fields: Fields): readonly string[] | undefined {
   const ids = fields.ids('ids');
   if (ids === undefined || ids.every((id) => /^\d+$/.test(id))) return ids;
-  throw new BadRequestException('"ids" must name parked messages by their numbers.');
+  throw new BadRequestException('"ids" must contain the numeric ids of parked messages.');
 }

@@ -18,7 +18,9 @@ export class Operator {
     if (operator === undefined) return undefined;
     const name: unknown = operator(request);
     if (typeof name === 'string' && name.trim() !== '') return name;
-    throw new ForbiddenException('The application does not say who you are, so nothing can be changed.');
+    throw new ForbiddenException(
+      'The application could not identify you for the audit log, so changes are not allowed.',
+    );
   }
 
   changeOf(request: unknown, fields: Fields): ManualChange {

@@ -24,7 +24,7 @@ export class OverviewController {
   async overview(@Req() request: unknown, @Res() response: unknown): Promise<void> {
     const [destinations, relay] = await Promise.all([this.figures.read(), this.services.relay.status()]).catch(
       (error: unknown) => {
-        throw new ServiceUnavailableException('The database does not answer.', { cause: error });
+        throw new ServiceUnavailableException('The database is unavailable.', { cause: error });
       },
     );
     this.replies.json(response, {

@@ -41,7 +41,7 @@ export class ReplayController {
   @Post('stop')
   stop(@Body() body: unknown, @Res() response: unknown): void {
     Fields.of(body, []);
-    if (!this.run.stop()) throw new ConflictException('No replay runs here.');
+    if (!this.run.stop()) throw new ConflictException('No replay is running in this process.');
     this.replies.json(response, {});
   }
 }

@@ -24,11 +24,11 @@ export class SameOriginGuard implements CanActivate {
     const site = headers['sec-fetch-site'];
     if (site !== undefined) {
       if (site === 'same-origin' || (isRead && site === 'none')) return true;
-      throw new ForbiddenException('This comes from another site. Use the page itself.');
+      throw new ForbiddenException('Cross-site requests are not allowed. Use the dashboard page.');
     }
     if (this.isOwn(headers)) return true;
     throw new ForbiddenException(
-      'Origin and Host differ. Use the page itself; behind a proxy that replaces Host, name its origin in "allowedOrigins".',
+      'Origin and Host differ. Use the dashboard page; behind a proxy that replaces Host, add its origin to "allowedOrigins".',
     );
   }
 

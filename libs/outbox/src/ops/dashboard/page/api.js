@@ -29,7 +29,7 @@ export function post(path, body) {
 
 async function answerOf(url, init) {
   const response = await fetch(url, { ...init, cache: 'no-store', credentials: 'same-origin' }).catch(() => {
-    throw new Refusal('The application does not answer.', 0);
+    throw new Refusal('The application is not responding.', 0);
   });
   const data = await response.json().catch(() => undefined);
   if (response.ok && data !== undefined) return data;
@@ -37,8 +37,8 @@ async function answerOf(url, init) {
 }
 
 function reasonOf({ ok, status, statusText }, data) {
-  if (status === 401) return 'You are not signed in any more. Reload the page.';
+  if (status === 401) return 'You are no longer signed in. Reload the page.';
   const said = typeof data?.message === 'string' ? data.message : undefined;
-  if (status === 403) return `You may not do this. ${said ?? ''}`;
-  return said ?? (ok ? 'The answer cannot be read.' : `The application answered ${status} ${statusText}.`);
+  if (status === 403) return `Permission denied. ${said ?? ''}`;
+  return said ?? (ok ? 'The response could not be read.' : `The application returned ${status} ${statusText}.`);
 }

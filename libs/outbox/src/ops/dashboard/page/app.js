@@ -46,7 +46,7 @@ async function look() {
     shown?.tick?.();
   } catch (error) {
     showTrouble(
-      `${error.message} What you see is ${state.at === undefined ? 'nothing yet' : `as of ${new Date(state.at).toLocaleTimeString('en-GB')}`}.`,
+      `${error.message} ${state.at === undefined ? 'No data has been loaded yet' : `Showing data as of ${new Date(state.at).toLocaleTimeString('en-GB')}`}.`,
     );
   }
 }

@@ -20,7 +20,7 @@ export class BlockedKeys {
       this.element.replaceChildren(
         nothing(
           'No aggregate is blocked',
-          'Events of ordered types go out one after the other. When one of them fails, those behind it wait here.',
+          'An aggregate appears here when one of its ordered events fails and blocks the later ones.',
         ),
       );
       return;
@@ -75,9 +75,9 @@ export class BlockedKeys {
             'p',
             {},
             el('strong', {}, several(followers, 'event')),
-            ` of ${aggregateType} ${aggregateId} ${followers === 1 ? 'goes' : 'go'} on to ${destination}, in order.`,
+            ` of ${aggregateType} ${aggregateId} will be delivered to ${destination}, in order.`,
           ),
-          `Dead letter ${heldBy.id} stays one. Redriven later, its event arrives after those that passed it; to keep the order, redrive or discard it instead.`,
+          `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive or discard it instead.`,
         ],
       }),
       perform: async (change) => {

@@ -44,11 +44,11 @@ export class Chart {
     const from = Math.min(points[0]?.[0] ?? nowMs, nowMs - SHORTEST_MS);
     const highest = Math.max(0, ...known.map(([, value]) => value));
     setText(this.#now, nowText);
-    setText(this.#highest, known.length === 0 ? 'no figures yet' : `peak ${this.#describe(highest)}`);
+    setText(this.#highest, known.length === 0 ? 'no data yet' : `peak ${this.#describe(highest)}`);
     setText(this.#since, `last ${Math.round((nowMs - from) / 60_000)} min`);
     this.#drawing.setAttribute(
       'aria-label',
-      `${this.#name}: ${nowText} now, ${known.length === 0 ? 'no figures yet' : `at most ${this.#describe(highest)}`}`,
+      `${this.#name}: ${nowText} now, ${known.length === 0 ? 'no data yet' : `at most ${this.#describe(highest)}`}`,
     );
     const place = ([atMs, value]) => [
       ((atMs - from) / (nowMs - from)) * WIDTH,

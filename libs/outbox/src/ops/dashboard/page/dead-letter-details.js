@@ -30,7 +30,7 @@ function parts(letter) {
       : table('History of attempts', ['Time', 'Result', 'Error'], letter.history.map(entry)),
     el('h3', {}, 'Payload and headers'),
     letter.payloadCharacters === undefined
-      ? el('p', { class: 'minor' }, 'The event is not in the log any more.')
+      ? el('p', { class: 'minor' }, 'The event is no longer in the event log.')
       : hiddenPayload(
           `dead-letters/${encodeURIComponent(letter.id)}/payload`,
           `${several(letter.payloadCharacters, 'character')} of JSON`,
@@ -56,7 +56,7 @@ function facts(letter) {
 
 function entry({ at, attempt, error, redrivenBy }) {
   return {
-    cells: [time(at), attempt === undefined ? `sent again by ${redrivenBy}` : `attempt ${attempt} failed`, error ?? ''],
+    cells: [time(at), attempt === undefined ? `redriven by ${redrivenBy}` : `attempt ${attempt} failed`, error ?? ''],
   };
 }
 

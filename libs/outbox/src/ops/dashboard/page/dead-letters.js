@@ -66,7 +66,7 @@ export class DeadLetters {
     this.#list.replaceChildren(
       deadLetters.length === 0
         ? isFiltered
-          ? nothing('Nothing matches', 'No dead letter fulfils all conditions of the filter.')
+          ? nothing('Nothing matches', 'No dead letter matches the filter.')
           : nothing(
               'No dead letters',
               'An event appears here when its last attempt fails or a destination rejects it permanently.',

@@ -17,7 +17,7 @@ export class DestinationCard {
   #rate = el('dd', { class: 'big' });
   #numbers = {};
   #flowChart = new Chart('Delivered', (value) => `${rate(value)}/s`);
-  #ageChart = new Chart('Age of the oldest', briefDuration);
+  #ageChart = new Chart('Oldest event age', briefDuration);
   #toggle;
 
   /** @param {() => unknown} onDone after a change */
@@ -96,7 +96,7 @@ export class DestinationCard {
   #openToggle(onDone) {
     const { pending, processing, pause } = this.#figures;
     const isPaused = pause !== undefined;
-    const waiting = `${several(pending, 'event')} ${pending === 1 ? 'waits' : 'wait'} for it now.`;
+    const waiting = `${several(pending, 'event')} ${pending === 1 ? 'is' : 'are'} pending.`;
     openAction({
       title: `${isPaused ? 'Resume' : 'Pause'} ${this.#name}`,
       verb: isPaused ? 'Resume' : 'Pause',

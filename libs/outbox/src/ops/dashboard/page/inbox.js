@@ -21,7 +21,7 @@ export class Inbox {
     this.element.replaceChildren(
       consumers.length === 0
         ? nothing(
-            'Nothing was processed lately',
+            'No recent activity',
             'Consumers appear when they have processed an event within the last five minutes, or when a message has failed.',
           )
         : table(
@@ -38,7 +38,7 @@ export class Inbox {
           ),
       el('h3', {}, 'Parked messages'),
       parked.length === 0
-        ? nothing('No message is parked', 'A message of a broker is parked when its handler has failed too often.')
+        ? nothing('No message is parked', 'A broker message is parked when its handler has failed too many times.')
         : table(
             'Parked messages',
             ['Id', 'Consumer', 'Event', 'Error', { title: 'Attempts', isNumber: true }, 'Parked', 'Actions'],
@@ -86,14 +86,14 @@ export class Inbox {
         warning: isRedrive && (await post('inbox/preview', { ids: [id] })).warning,
         lines: [
           isRedrive
-            ? `Message ${id} (${eventType ?? '?'}) is processed by "${consumer}" now, in this process, as if it had just come.`
-            : `Message ${id} (${eventType ?? '?'}) is deleted permanently; "${consumer}" never processes it.`,
+            ? `Message ${id} (${eventType ?? '?'}) will be processed by "${consumer}" now, in this process.`
+            : `Message ${id} (${eventType ?? '?'}) will be deleted permanently; "${consumer}" will never process it.`,
         ],
       }),
       perform: async (change) => {
         const done = await post(`inbox/${verb}`, { ids: [id], ...change });
-        if (!isRedrive) return `Message ${id} is discarded.`;
-        return done.count > 0 ? `Message ${id} is processed.` : `Message ${id} has failed again and stays parked.`;
+        if (!isRedrive) return `Message ${id} was discarded.`;
+        return done.count > 0 ? `Message ${id} was processed.` : `Message ${id} has failed again and stays parked.`;
       },
       onDone: this.#onDone,
     });

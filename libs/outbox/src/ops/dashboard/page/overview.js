@@ -54,7 +54,7 @@ export class Overview {
       place.replaceChildren(...[...this.#cards.values()].map(({ element }) => element));
     }
     if (names.length === 0) {
-      place.replaceChildren(nothing('Nothing to see yet', 'Emit an event, or start a dispatcher.'));
+      place.replaceChildren(nothing('No activity yet', 'Emit an event, or start a dispatcher.'));
     }
     for (const figures of destinations) this.#cards.get(figures.name).show(figures, this.#samples, nowMs);
   }

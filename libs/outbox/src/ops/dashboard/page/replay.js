@@ -76,7 +76,7 @@ export class Replay {
   async #stop() {
     try {
       await post('replay/stop', {});
-      announce('The replay stops after the part that is being queued.');
+      announce('The replay will stop after the current batch.');
     } catch (error) {
       announce(error.message);
     }
@@ -86,7 +86,7 @@ export class Replay {
     const filter = this.#form.read();
     if (Object.keys(filter).length === 0) {
       this.#found.replaceChildren(
-        nothing('Name at least one condition', 'Without one it would be everything that was ever delivered.'),
+        nothing('Specify at least one condition', 'An empty filter would select every delivered event.'),
       );
       return;
     }
@@ -94,7 +94,7 @@ export class Replay {
       const { destinations } = await post('replay/preview', filter);
       this.#found.replaceChildren(
         ...(destinations.length === 0
-          ? [nothing('Nothing matches', 'No delivered event fulfils all conditions.')]
+          ? [nothing('Nothing matches', 'No delivered event matches the filter.')]
           : this.#offer(filter, destinations)),
       );
     } catch (error) {
@@ -108,7 +108,7 @@ export class Replay {
       cells: [one.destination, count(one.count), moment(one.oldest), moment(one.newest)],
     }));
     return [
-      table('What a replay would send', ['Destination', { title: 'Events', isNumber: true }, 'Oldest', 'Newest'], rows),
+      table('Replay preview', ['Destination', { title: 'Events', isNumber: true }, 'Oldest', 'Newest'], rows),
       el(
         'div',
         { class: 'actions' },
@@ -146,7 +146,7 @@ export class Replay {
         });
         return replay.state === 'done'
           ? `${several(replay.queued, 'event')} queued again.`
-          : `The replay of ${several(replay.total, 'event')} runs.`;
+          : `The replay of ${several(replay.total, 'event')} has started.`;
       },
       onDone: async () => {
         this.#found.replaceChildren();

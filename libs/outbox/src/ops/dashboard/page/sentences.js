@@ -8,23 +8,22 @@ export function headline(destinations, relay) {
     return [
       'unknown',
       'No destination yet',
-      'The first one appears when a dispatcher has served it, or when an event waits for it.',
+      'A destination appears once a dispatcher has served it or an event is queued for it.',
     ];
   const status = WORST_FIRST.find((one) => destinations.some((destination) => destination.status === one));
   const names = destinations.filter((one) => one.status === status).map(({ name }) => name);
   const dead = destinations.reduce((sum, one) => sum + one.dead, 0);
   const isGood = status === 'healthy';
   const title = {
-    healthy: 'Events flow',
+    healthy: 'Delivery is healthy',
     degraded: `${list(names)} ${names.length === 1 ? 'needs' : 'need'} attention`,
     failing: `Deliveries to ${list(names)} are failing`,
-    lagging: `${list(names)} ${names.length === 1 ? 'lags' : 'lag'} behind`,
+    lagging: `${list(names)} ${names.length === 1 ? 'is' : 'are'} lagging`,
     paused: `${list(names)} ${names.length === 1 ? 'is' : 'are'} paused`,
-    stopped: `Nothing moves to ${list(names)}`,
+    stopped: `Delivery to ${list(names)} has stopped`,
     unreachable: `${list(names)} cannot be reached`,
   }[status];
-  const deadWords =
-    dead === 0 ? 'no dead letters' : `${several(dead, 'dead letter')} ${dead === 1 ? 'waits' : 'wait'} for a decision`;
+  const deadWords = dead === 0 ? 'no dead letters' : `${several(dead, 'dead letter')} to resolve`;
   const healthy = destinations.filter((one) => one.status === 'healthy').length;
   const rest = isGood
     ? `${several(healthy, 'destination')}, ${destinations.length === 1 ? 'healthy' : 'all healthy'}`
@@ -41,7 +40,7 @@ export function because(destination) {
 
 function cause(destination) {
   const { status, pause, failures, error, resumeAt, progressedAt, pending, processing, expiredLeases } = destination;
-  const last = progressedAt === undefined ? 'nothing was delivered yet' : `last delivery ${ago(progressedAt)}`;
+  const last = progressedAt === undefined ? 'no deliveries yet' : `last delivery ${ago(progressedAt)}`;
   switch (status) {
     case 'paused':
       return `Since ${moment(pause.at)} by ${pause.by}: ${pause.reason}`;
@@ -52,20 +51,22 @@ function cause(destination) {
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;
     case 'stopped':
-      return `${several(pending + expiredLeases, 'event')} wait and nobody takes them; ${last}. Does a dispatcher run?`;
+      return `${several(pending + expiredLeases, 'event')} queued but not being claimed; ${last}. Check that a dispatcher is running.`;
     case 'lagging':
-      return `More comes than goes, or events wait for a retry; ${last}.`;
+      return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;
     default:
       if (pending + processing === 0)
-        return progressedAt === undefined ? 'Nothing to deliver yet.' : `Nothing waits; ${last}.`;
-      return `${several(pending + processing, 'event')} on the way; ${last}.`;
+        return progressedAt === undefined ? 'Nothing to deliver yet.' : `The queue is empty; ${last}.`;
+      return `${several(pending + processing, 'event')} pending or in flight; ${last}.`;
   }
 }
 
 /** Whether the WAL is read, by whom, and what that holds back. */
 export function relayLine({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }) {
-  const held = `${size(unreadBytes)} of WAL unread, ${size(retainedBytes)} held back.`;
-  return status === 'up' ? `${reader} reads the WAL; ${held}` : `The WAL is not read: ${reasons.join('; ')}; ${held}`;
+  const held = `${size(unreadBytes)} of WAL unread, ${size(retainedBytes)} retained.`;
+  return status === 'up'
+    ? `${reader} reads the WAL; ${held}`
+    : `The WAL is not being read: ${reasons.join('; ')}; ${held}`;
 }
 
 export const age = (ms) => (ms === undefined ? 'none' : duration(ms));

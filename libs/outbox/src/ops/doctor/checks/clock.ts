@@ -17,7 +17,7 @@ export const clockCheck: Check = {
     const offMs = there < asked ? asked - there : Math.max(0, there - answered);
     if (offMs <= MUCH_MS) return ok(`this machine and the database differ by ${durationInWords(offMs)} or less`);
     return warning(
-      `this machine and the database differ by ${durationInWords(offMs)}: ids of events and signatures carry a wrong time`,
+      `this machine and the database differ by ${durationInWords(offMs)}: the timestamps in event ids and signatures will be wrong`,
       'Synchronize both clocks with NTP.',
     );
   },

@@ -9,11 +9,11 @@ export const debeziumFailoverCheck: Check = {
     const slot = await debezium.replication.slot(debezium.slot);
     const { physicalSlots } = await debezium.replication.settings();
     if (slot === undefined || physicalSlots === 0) return undefined;
-    if (slot.isKeptInFailover === true) return ok('standbys that synchronise slots keep a copy of it');
+    if (slot.isKeptInFailover === true) return ok('standbys that synchronize slots keep a copy of the slot');
     return warning(
-      `there are standbys, and the slot "${debezium.slot}" is not copied to them: after a failover events are missing`,
+      `there are standbys, and the slot "${debezium.slot}" is not copied to them: a failover would skip events`,
       slot.isKeptInFailover === undefined
-        ? 'PostgreSQL 17 can copy it; until then, let the connector take a snapshot after a failover: the whole event log is sent again.'
+        ? 'Slot synchronization requires PostgreSQL 17. On older versions, take a connector snapshot after a failover, which sends the whole event log again.'
         : 'Create it with `failover => true`, set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.',
     );
   },

@@ -17,14 +17,14 @@ export const debeziumGrowthCheck: Check = {
     const limit = slotLimitMb === undefined ? 'without a limit' : `of ${bytesInWords(slotLimitMb * 1024 ** 2)} at most`;
     if (slot.walStatus === 'unreserved') {
       return problem(
-        `${kept}, ${limit}: the next checkpoint may remove what was not read yet`,
+        `${kept}, ${limit}: the next checkpoint may remove unread WAL`,
         'Start the connector or make it faster now, or raise "max_slot_wal_keep_size".',
       );
     }
     if (slot.walStatus === 'extended' || slot.keptBytes > LARGE_BYTES) {
       return warning(
         `${kept}, ${limit}`,
-        'Check whether the connector keeps up; where other databases write and this one does not, give it heartbeats.',
+        'Check whether the connector keeps up. If this database is idle while others on the server are busy, enable heartbeats.',
       );
     }
     return ok(`${kept}, ${limit}`);

@@ -13,7 +13,7 @@ export const debeziumIdentityCheck: Check = {
     if (table === undefined || publication === undefined) return undefined;
     if (table.withoutIdentity.length > 0 && publication.hasDeletes) {
       return problem(
-        `${namesInWords(table.withoutIdentity)}: without a replica identity, and deletes are published, so retention fails`,
+        `${namesInWords(table.withoutIdentity)}: no replica identity is set and deletes are published, so retention fails`,
         'Publish inserts only, and `alter table … replica identity default`.',
       );
     }

@@ -12,9 +12,9 @@ export const debeziumOperationsCheck: Check = {
     const others = [hasUpdates && 'updates', hasDeletes && 'deletes', hasTruncates && 'truncates'].filter(
       (operation) => operation !== false,
     );
-    if (others.length === 0) return ok('nothing but inserts is published');
+    if (others.length === 0) return ok('only inserts are published');
     return warning(
-      `${others.join(', ')} are published too, and dropped by the router: retention sends every event that it removes once more`,
+      `${others.join(', ')} are published too, and dropped by the router: each event that retention deletes causes extra replication traffic`,
       `\`alter publication "${debezium.publication}" set (publish = 'insert')\`.`,
     );
   },

@@ -19,7 +19,7 @@ export const debeziumPublicationCheck: Check = {
       const root = isPartitioned ? ', publish_via_partition_root = true' : '';
       return problem(
         `there is no publication "${name}" in this database`,
-        `As ${table?.owner}, who owns the log: \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.`,
+        `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.`,
       );
     }
     if (!publication.hasTable && !publication.hasPartitions) {
@@ -30,19 +30,19 @@ export const debeziumPublicationCheck: Check = {
     }
     if (isPartitioned && !publication.isViaRoot) {
       return problem(
-        `the publication "${name}" publishes each partition of the event log under a name of its own`,
+        `the publication "${name}" publishes each partition of the event log under the partition's name`,
         `\`alter publication "${name}" set (publish_via_partition_root = true)\`, and "publish.via.partition.root" in the connector.`,
       );
     }
     if (!publication.hasTable) {
       return problem(
-        `the publication "${name}" includes partitions, but not the event log: a partition to come is not published`,
+        `the publication "${name}" includes partitions, but not the event log: future partitions will not be published`,
         `\`alter publication "${name}" add table ${log}\`.`,
       );
     }
     if (!publication.hasInserts) {
       return problem(
-        `the publication "${name}" has no inserts, so no events`,
+        `the publication "${name}" does not publish inserts, so it contains no events`,
         `\`alter publication "${name}" set (publish = 'insert')\`.`,
       );
     }
@@ -50,7 +50,7 @@ export const debeziumPublicationCheck: Check = {
     if (missing.length > 0) {
       return problem(
         `the publication "${name}" leaves out columns that the router reads: ${namesInWords(missing)}`,
-        `\`alter publication "${name}" set table ${log}\`, with what else is in it.`,
+        `Run \`alter publication "${name}" set table ${log}\`, and list its other tables too.`,
       );
     }
     if (publication.rowFilter !== undefined) {
@@ -59,6 +59,6 @@ export const debeziumPublicationCheck: Check = {
         'Make sure that the other events are delivered another way.',
       );
     }
-    return ok(`"${name}" publishes what is inserted into the event log`);
+    return ok(`"${name}" publishes inserts into the event log`);
   },
 };

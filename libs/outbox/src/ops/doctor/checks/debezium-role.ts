@@ -15,18 +15,20 @@ export const debeziumRoleCheck: Check = {
     }
     if (!role.mayReplicate && debezium.role === undefined) {
       return warning(
-        `the role of this connection, "${role.name}", may not replicate; that of the connector is not known`,
-        'Name it with --debezium-role.',
+        `the current role, "${role.name}", lacks the replication privilege; the connector's role is unknown`,
+        'Specify it with --debezium-role.',
       );
     }
     if (!role.mayReplicate) {
-      return problem(`the role "${role.name}" may not replicate`, `\`alter role "${role.name}" replication\`.`);
+      return problem(
+        `the role "${role.name}" lacks the replication privilege`,
+        `\`alter role "${role.name}" replication\`.`,
+      );
     }
-    if (!role.mayLogIn)
-      return problem(`the role "${role.name}" may not log in`, `\`alter role "${role.name}" login\`.`);
+    if (!role.mayLogIn) return problem(`the role "${role.name}" cannot log in`, `\`alter role "${role.name}" login\`.`);
     if (!role.mayRead) {
       return warning(
-        `the role "${role.name}" may not read the event log: it streams, but cannot take a snapshot`,
+        `the role "${role.name}" cannot read the event log: it can stream changes, but cannot take a snapshot`,
         `\`grant select on ${log} to "${role.name}"\`, and usage on its schema.`,
       );
     }

@@ -10,20 +10,20 @@ export const debeziumServerCheck: Check = {
     const slot = await debezium.replication.slot(debezium.slot);
     if (walLevel !== 'logical') {
       return problem(
-        `"wal_level" is ${walLevel}: the WAL does not say which rows were inserted`,
-        'Set "wal_level" to logical and restart the server; a managed one has a parameter of its own for it.',
+        `"wal_level" is ${walLevel}, which does not support logical decoding`,
+        'Set "wal_level" to logical and restart the server. On a managed server, use the provider\'s setting for logical replication.',
       );
     }
     if (slot === undefined && slotsUsed >= slotsAllowed) {
       return problem(
         `all ${slotsAllowed} replication slots of the server are taken`,
-        'Raise "max_replication_slots" and restart the server, or drop a slot of pg_replication_slots that nobody needs.',
+        'Raise "max_replication_slots" and restart the server, or drop an unused slot (see pg_replication_slots).',
       );
     }
     if (slot?.isActive !== true && sendersUsed >= sendersAllowed) {
       return problem(
         `all ${sendersAllowed} WAL senders of the server are taken`,
-        'Raise "max_wal_senders" and restart the server, or end one of pg_stat_replication that nobody needs.',
+        'Raise "max_wal_senders" and restart the server, or terminate an unused sender (see pg_stat_replication).',
       );
     }
     return ok(

@@ -12,14 +12,14 @@ export const debeziumSlotCheck: Check = {
     const again = `drop it, and \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\` in this database`;
     if (slot === undefined) {
       return problem(
-        `there is no slot "${name}": what is committed before there is one never comes to Debezium`,
+        `there is no slot "${name}": events committed before it is created are not streamed to Debezium`,
         `Before dispatching stops: \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\`.`,
       );
     }
     if (slot.plugin !== 'pgoutput') {
       return problem(
         `the slot "${name}" is ${slot.plugin === undefined ? 'a physical one' : `read with ${slot.plugin}`}, not with pgoutput`,
-        `Name another slot ("slot.name"), or ${again}.`,
+        `Choose another slot ("slot.name"), or ${again}.`,
       );
     }
     if (!slot.isOfThisDatabase) {
@@ -30,7 +30,7 @@ export const debeziumSlotCheck: Check = {
     }
     if (slot.walStatus === 'lost' || slot.invalidated !== undefined) {
       return problem(
-        `the slot "${name}" is lost (${slot.invalidated ?? 'no reason is known'}): what was committed since its reader stopped is not in it`,
+        `the slot "${name}" is lost (${slot.invalidated ?? 'reason unknown'}): events committed since its reader stopped cannot be streamed`,
         `Stop the connector, ${again}, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
       );
     }
@@ -40,10 +40,10 @@ export const debeziumSlotCheck: Check = {
     if (!slot.isActive) {
       const since = slot.inactiveMs === undefined ? '' : `, for ${durationInWords(slot.inactiveMs)} now`;
       return warning(
-        `nobody reads the slot "${name}"${since}; ${bytesInWords(slot.behindBytes ?? 0)} of WAL wait for it`,
-        'Start the connector. If it is not to come back, drop the slot, or it keeps WAL until the disk is full.',
+        `the slot "${name}" has no reader${since}; ${bytesInWords(slot.behindBytes ?? 0)} of WAL are unread`,
+        'Start the connector. If it is no longer needed, drop the slot, which otherwise retains WAL until the disk is full.',
       );
     }
-    return ok(`"${name}" is read; its reader is ${bytesInWords(slot.behindBytes ?? 0)} of WAL behind`);
+    return ok(`"${name}" is active; its reader is ${bytesInWords(slot.behindBytes ?? 0)} of WAL behind`);
   },
 };

@@ -25,7 +25,7 @@ async function inboxVerdict(
   const promisedMs = Math.max(inbox.longestRedeliveryMs, sentMs);
   if (promisedMs >= dedupeWindowMs) {
     return problem(
-      `an event may come again after ${words(promisedMs)}, and is recognised for ${words(dedupeWindowMs)}`,
+      `an event may be redelivered after ${words(promisedMs)}, but the dedupe window is ${words(dedupeWindowMs)}`,
       'Raise "dedupeWindowMs" of the inbox.',
     );
   }
@@ -33,11 +33,11 @@ async function inboxVerdict(
   const oldestMs = Math.max(deadMs ?? 0, parkedMs ?? 0);
   if (oldestMs >= dedupeWindowMs) {
     return problem(
-      `a failed event has waited for ${words(oldestMs)}, and is recognised for ${words(dedupeWindowMs)}: redriven now it may be applied twice`,
+      `a failed event has waited for ${words(oldestMs)}, and the dedupe window is ${words(dedupeWindowMs)}: a redrive may apply it twice`,
       'Make sure that it was not applied before you redrive it, or discard it; then raise "dedupeWindowMs" of the inbox.',
     );
   }
-  return ok(`events are recognised for ${words(dedupeWindowMs)}; the longest redelivery is ${words(promisedMs)}`);
+  return ok(`the dedupe window is ${words(dedupeWindowMs)}; the longest redelivery is ${words(promisedMs)}`);
 }
 
 /** The consumers are elsewhere: nothing but what they must bear is known. */
@@ -46,7 +46,7 @@ function outboxVerdict(outbox: ExaminedOutbox, deadMs: number | undefined): Verd
   const sentMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));
   if (deadMs !== undefined && deadMs > sentMs) {
     return warning(
-      `a dead letter has waited for ${words(deadMs)}; consumers must recognise events for longer than that, or redriven it may be applied twice`,
+      `a dead letter has waited for ${words(deadMs)}; a redrive may apply it twice at a consumer with a shorter dedupe window`,
       'Redrive or discard old dead letters, and set "dedupeWindowMs" of the consumers accordingly.',
     );
   }

@@ -10,7 +10,7 @@ export const durabilityCheck: Check = {
     if (off.length === 0) return ok('committed events survive a server crash');
     return warning(
       `${off.map(([name]) => `"${name}"`).join(' and ')} off: a crash of the server loses committed events`,
-      'Switch it on, unless all of this data may be lost.',
+      'Enable each of these settings, unless data loss is acceptable.',
     );
   },
 };

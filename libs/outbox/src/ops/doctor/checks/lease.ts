@@ -19,7 +19,7 @@ export const leaseCheck: Check = {
       );
     }
     const margins = destinations.map(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs);
-    if (margins.length === 0) return ok('no destinations, no leases');
-    return ok(`each lease outlives its longest publish, by ${durationInWords(Math.min(...margins))} or more`);
+    if (margins.length === 0) return ok('no destinations are configured');
+    return ok(`each lease exceeds its publish timeout by ${durationInWords(Math.min(...margins))} or more`);
   },
 };

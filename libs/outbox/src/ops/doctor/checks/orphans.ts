@@ -13,10 +13,10 @@ export const orphansCheck: Check = {
       for (const { destination } of await outbox.destinations.list()) destinations.add(destination);
     }
     const unknown = (await database.queuedDestinations(outbox.names)).filter((name) => !destinations.has(name));
-    if (unknown.length === 0) return ok('everything in the queue is for a destination of this configuration');
+    if (unknown.length === 0) return ok('every queued event has a configured destination');
     return problem(
-      `events are kept for ${namesInWords(unknown)}, which this configuration does not have`,
-      'Put the destination back, also under its old name, until it is empty; or serve it by another process; dead letters can be discarded.',
+      `events are queued for ${namesInWords(unknown)}, which this configuration does not define`,
+      'Restore the destination under its old name until its queue is empty, or serve it from another process. Dead letters can be discarded.',
     );
   },
 };

@@ -14,7 +14,7 @@ export const partitionsCheck: Check = {
     const fallback = partitions.find(({ kind }) => kind === 'default');
     if (fallback !== undefined && !(await database.isEmpty(outbox.names, fallback.name))) {
       return warning(
-        `the default partition ${fallback.name} holds events: at some time there was no partition ahead`,
+        `the default partition ${fallback.name} holds events: their daily partition was not created in time`,
         'Create partitions in advance regularly; retention deletes from the default partition row by row.',
       );
     }
@@ -25,6 +25,6 @@ export const partitionsCheck: Check = {
         'Create partitions in advance regularly, at least once a day.',
       );
     }
-    return ok(`${partitions.length} partitions, made ahead for ${AHEAD_DAYS} days or more`);
+    return ok(`${partitions.length} partitions, covering at least the next ${AHEAD_DAYS} days`);
   },
 };

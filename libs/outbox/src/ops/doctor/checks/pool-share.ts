@@ -9,7 +9,7 @@ export const poolShareCheck: Check = {
   isAtStart: true,
   async look({ database, outbox, applicationPoolSize }) {
     const { allowed, used, listening } = await database.connections();
-    const advice = 'Lower the pool size or "dispatcher.poolSize", raise "max_connections", or put a pooler in between.';
+    const advice = 'Lower the pool size or "dispatcher.poolSize", raise "max_connections", or use a connection pooler.';
     if (applicationPoolSize === undefined) {
       const found = `${used} of ${allowed} connections are in use; pool sizes are unknown without --config`;
       return used > MUCH * allowed ? warning(found, advice) : ok(found);

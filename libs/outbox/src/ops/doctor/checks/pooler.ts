@@ -10,8 +10,8 @@ export const poolerCheck: Check = {
       return ok('connections go through a pooler, and no wake-ups are expected through it');
     }
     return warning(
-      'connections go through a pooler: in transaction mode no wake-up comes through it, and events wait for the next poll',
-      'Set "dispatcher.wakeUp" to false, or let the pooler work in session mode.',
+      'connections go through a pooler: transaction mode blocks wake-ups, so events wait for the next poll',
+      'Set "dispatcher.wakeUp" to false, or run the pooler in session mode.',
     );
   },
 };

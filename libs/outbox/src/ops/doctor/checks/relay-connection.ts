@@ -7,11 +7,11 @@ export const relayConnectionCheck: Check = {
   async look({ database, outbox }) {
     const options = outbox?.options;
     if (options === undefined || options.relay === 'poll') return undefined;
-    if (options.wal.connection !== undefined) return ok('"wal.connection" says where the WAL is read');
+    if (options.wal.connection !== undefined) return ok('the WAL is read through "wal.connection"');
     if (!(await database.isPooled())) return ok('connections reach PostgreSQL directly');
     return problem(
       'connections go through a pooler, and the WAL cannot be read through it',
-      'Set "wal.connection" to the URL of PostgreSQL itself; everything else may go through the pooler.',
+      'Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.',
     );
   },
 };

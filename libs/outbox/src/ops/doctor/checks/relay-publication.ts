@@ -12,19 +12,19 @@ export const relayPublicationCheck: Check = {
     const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
     if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
     return problem(
-      `the publication ${slot} is not what the reader relies on: ${wrong}`,
+      `the publication ${slot} is misconfigured: ${wrong}`,
       'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
     );
   },
 };
 
 function wrongWith({ publication, isLogPartitioned }: Replication): string | undefined {
-  if (publication === undefined) return 'it is not there';
-  if (!publication.hasLog) return 'the log is not in it';
+  if (publication === undefined) return 'it does not exist';
+  if (!publication.hasLog) return 'it does not include the event log';
   if (publication.hasFilter) return 'it has a row filter';
-  if (publication.hasColumns) return 'it has a list of columns';
+  if (publication.hasColumns) return 'it has a column list';
   if (!publication.inserts) return 'it does not publish inserts';
   if (isLogPartitioned && !publication.byRoot)
-    return 'it names partitions, because it lacks publish_via_partition_root';
+    return 'it publishes under partition names, because it lacks publish_via_partition_root';
   return undefined;
 }

@@ -21,35 +21,38 @@ export const relayReaderCheck: Check = {
     if (slot === undefined && relay === 'poll') {
       return options !== undefined && options.relay !== 'poll'
         ? warning(
-            `the configuration says \`relay: '${options.relay}'\`, and the tables are polled`,
-            `Run \`outbox relay switch ${options.relay}\`, when the application runs; its log says why it did not switch automatically.`,
+            `the configuration has \`relay: '${options.relay}'\`, but the active mode is "poll"`,
+            `Run \`outbox relay switch ${options.relay}\` while the application is running. The application log shows why it did not switch automatically.`,
           )
         : undefined;
     }
     const needed = relay === 'wal-only' ? relay : 'wal';
     if (slotState === 'lost') {
       return problem(
-        `the replication slot ${slot} is lost: ${lost}; ${relay === 'wal-only' ? 'what was unread in it is lost' : 'events wait in the log'}`,
-        `Start an application with \`relay: '${needed}'\`, which replaces it; its log says what keeps it from that.`,
+        `the replication slot ${slot} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread events are lost' : 'unread events remain in the event log'}`,
+        `Start an application with \`relay: '${needed}'\`, which replaces the slot. If that fails, check the application log.`,
       );
     }
     if (reader === undefined) {
       return problem(
-        `events are read from the WAL, and nobody reads${error === undefined ? '' : ` (${error})`}; ${bytesInWords(unreadBytes)} are unread`,
-        `Start an application with \`relay: '${needed}'\`${relay === 'wal-only' ? '' : ', or let the events be polled: `outbox relay switch poll`'}.`,
+        `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}; ${bytesInWords(unreadBytes)} are unread`,
+        `Start an application with \`relay: '${needed}'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
       );
     }
     if (error !== undefined) {
-      return problem(`${reader} cannot read the WAL (${error})`, 'Check its replication connection and its log.');
+      return problem(
+        `${reader} cannot read the WAL (${error})`,
+        'Check its replication connection and its application log.',
+      );
     }
     if (options !== undefined && retainedBytes >= options.wal.warnRetainedBytes) {
       return warning(
-        `the slot ${slot} holds ${bytesInWords(retainedBytes)} of WAL back`,
-        'Check whether the reader advances (`outbox relay status`), and whether a transaction has been open for long.',
+        `the slot ${slot} retains ${bytesInWords(retainedBytes)} of WAL`,
+        'Check whether the reader advances (`outbox relay status`), and look for long-running transactions.',
       );
     }
     const hint =
-      options?.relay === 'poll' ? "; not by an application of this configuration, which says `relay: 'poll'`" : '';
+      options?.relay === 'poll' ? "; the reader uses another configuration, because this one has `relay: 'poll'`" : '';
     return ok(`${reader} reads the WAL${hint}`);
   },
 };

@@ -24,13 +24,13 @@ export const relayServerCheck: Check = {
     if (obstacles.length > 0) {
       return problem(
         `the WAL cannot be read: ${obstacles.join('; ')}`,
-        slot === undefined ? 'Events are polled until then.' : 'Events wait until then.',
+        slot === undefined ? 'Events are polled until this is fixed.' : 'Events are not delivered until this is fixed.',
       );
     }
     if (idleTimeoutMs !== undefined && idleTimeoutMs < DAY_MS) {
       return warning(
         `"idle_replication_slot_timeout" is ${durationInWords(idleTimeoutMs)}: PostgreSQL invalidates the slot after that much idle time`,
-        'Set it to 0, or to longer than your longest downtime. A slot that is lost is replaced, but locks the log for a moment.',
+        'Set it to 0, or to longer than your longest downtime. Replacing a lost slot briefly locks the event log.',
       );
     }
     const leastKept = Math.max(GIB, outbox.options?.wal.warnRetainedBytes ?? 0);
@@ -40,6 +40,8 @@ export const relayServerCheck: Check = {
         `Set it to more than ${bytesInWords(leastKept)}, the warning threshold, or to -1.`,
       );
     }
-    return ok(`the server lets the WAL be read; ${replication.slots} of ${maxSlots} replication slots are taken`);
+    return ok(
+      `the server supports logical replication; ${replication.slots} of ${maxSlots} replication slots are taken`,
+    );
   },
 };

@@ -9,8 +9,8 @@ export const relaySlotCheck: Check = {
     const { slot, isLeftOver } = await database.replication(outbox.names);
     if (isLeftOver) {
       return warning(
-        `the replication slot ${slot} is there, nobody reads it, and it holds WAL back: a switch was interrupted`,
-        `Unless one is going on: select pg_drop_replication_slot('${slot}'). The next switch to "wal" takes it away, too.`,
+        `an interrupted switch left the replication slot ${slot}, which has no reader and retains WAL`,
+        `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
       );
     }
     const { relay, slot: known } = await outbox.relay.read();

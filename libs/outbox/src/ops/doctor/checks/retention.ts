@@ -13,7 +13,7 @@ export const retentionCheck: Check = {
     if (outbox === undefined) return undefined;
     const { names, options, retainForMs } = outbox;
     const { oldestEventMs = 0 } = await database.ages(names);
-    const oldest = oldestEventMs === 0 ? 'the log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
+    const oldest = oldestEventMs === 0 ? 'the event log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
     if (retainForMs === undefined) {
       return warning(
         `no retention is configured; ${oldest}`,
@@ -23,14 +23,14 @@ export const retentionCheck: Check = {
     const neededMs = Math.max(0, ...[...(options?.destinations.values() ?? [])].map(longestRedeliveryMs));
     if (retainForMs < neededMs) {
       return problem(
-        `events are removed after ${words(retainForMs)}, and may still be on their way to another destination after ${words(neededMs)}`,
+        `events are removed after ${words(retainForMs)}, but delivery to another destination can take up to ${words(neededMs)}`,
         `Keep them for longer than ${words(neededMs)}.`,
       );
     }
     if (oldestEventMs > Math.max(LONG_MS, 2 * retainForMs)) {
       return warning(
-        `events are to be removed after ${words(retainForMs)}, but ${oldest}`,
-        'Find out why retention does not run, or what keeps that event: a delivery that never ends.',
+        `the retention period is ${words(retainForMs)}, but ${oldest}`,
+        'Check that retention runs, and whether that event has an unfinished delivery or a dead letter.',
       );
     }
     return ok(`delivered events are kept for ${words(retainForMs)}; ${oldest}`);

@@ -9,10 +9,10 @@ export function schemaVerdict(component: SchemaComponent, { version, compatibleF
   if (version === 0) return problem(`the ${component.name} tables in schema ${component.schema} are missing`, migrate);
   if (version < known) return problem(`${have}, this library needs ${known}`, migrate);
   if (compatibleFrom > known) {
-    return problem(`${have}, this library knows only up to ${known}`, 'Install the version that migrated them.');
+    return problem(`${have}, this library supports only up to ${known}`, 'Install the version that migrated them.');
   }
   return warning(
-    `${have}; this library knows ${known} and can work with them`,
+    `${have}; this library uses version ${known} and is compatible with them`,
     'Install the version that migrated them.',
   );
 }

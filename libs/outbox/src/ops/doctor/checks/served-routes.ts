@@ -10,13 +10,14 @@ export const servedRoutesCheck: Check = {
     const { destinations, routes } = outbox.options;
     const served = new Set((await outbox.destinations.list()).map(({ destination }) => destination));
     const unserved = [...destinations.keys()].filter((name) => !served.has(name) && routes.typesTo(name).length > 0);
-    if (unserved.length === 0) return ok(`each of the ${destinations.size} destinations has a dispatcher, or had one`);
+    if (unserved.length === 0)
+      return ok(`each of the ${destinations.size} destinations has been served by a dispatcher`);
     const queued = new Set(await database.queuedDestinations(outbox.names));
     const waiting = unserved.filter((name) => queued.has(name));
     const advice = 'Start a process with "dispatcher.enabled" and this configuration.';
     if (waiting.length > 0) {
-      return problem(`events wait for ${namesInWords(waiting)}, and no dispatcher has ever served that`, advice);
+      return problem(`events are queued for ${namesInWords(waiting)}, which no dispatcher has ever served`, advice);
     }
-    return warning(`events are routed to ${namesInWords(unserved)}, and no dispatcher has ever served that`, advice);
+    return warning(`events are routed to ${namesInWords(unserved)}, which no dispatcher has ever served`, advice);
   },
 };

@@ -13,7 +13,10 @@ export const vacuumCheck: Check = {
     const { isOn, deadRows, liveRows, oldestTransactionMs } = await database.vacuum(outbox.names);
     const rows = `the queue has ${deadRows} dead rows and ${liveRows} live ones`;
     if (!isOn) {
-      return problem(`autovacuum is off; ${rows}`, 'Set "autovacuum" and "track_counts" on, for the queue as well.');
+      return problem(
+        `autovacuum is off; ${rows}`,
+        'Enable "autovacuum" and "track_counts", and check that autovacuum is enabled for the queue table.',
+      );
     }
     if (oldestTransactionMs > LONG_TRANSACTION_MS) {
       return warning(
