@@ -1,16 +1,16 @@
-/** What became of the deliveries of one or several claims. */
+/** Counts the delivery outcomes of one or more claims. */
 export interface DispatchSummary {
   readonly claimed: number;
   readonly delivered: number;
-  /** Of the delivered ones: the destination said that it had the event before. */
+  /** Delivered events that the destination reported as duplicates. */
   readonly duplicates: number;
-  /** Will be tried again after a back-off; an attempt was spent. */
+  /** Failed attempts that will be retried after a backoff. */
   readonly retried: number;
-  /** Put off without spending an attempt: business reasons, Retry-After, or an unreachable destination. */
+  /** Postponed without using an attempt: by a deferral, Retry-After, or an unreachable destination. */
   readonly deferred: number;
-  /** Became dead letters, reaped ones included. */
+  /** New dead letters, including those whose last lease expired. */
   readonly dead: number;
-  /** Not tried and given back. */
+  /** Returned to the queue without an attempt. */
   readonly released: number;
   /** Outcomes that could not be written because another dispatcher had taken the delivery over. */
   readonly leaseLost: number;

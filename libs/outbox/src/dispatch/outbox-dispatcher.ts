@@ -27,8 +27,8 @@ export interface OutboxDispatcherParts {
 }
 
 /**
- * The dispatcher (message relay) of one outbox: moves committed events to their destinations, each at least once, by
- * itself or when asked to. Starts with the application unless switched off, and ends with it.
+ * Delivers the committed events of one outbox to their destinations, at least once. Unless it is disabled, it starts
+ * and stops with the application.
  */
 export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
@@ -44,7 +44,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
   }
 
-  /** Starts the loop or the cron job, as `schedule` says; called by Nest. */
+  /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
     await this.detached(async () => {
       const { dataSource, names, options, emitted, moduleRef, telemetry } = this.parts;
@@ -87,10 +87,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     });
   }
 
-  /**
-   * Stops claiming, waits up to `shutdownGraceMs` for what is being published, and gives the rest back; called by
-   * Nest.
-   */
+  /** Stops claiming, waits up to `shutdownGraceMs` for deliveries in flight, and releases the rest. Called by Nest. */
   async onModuleDestroy(): Promise<void> {
     const { engine, wakeUp, relay } = this;
     this.engine = undefined;
@@ -100,15 +97,15 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     if (engine !== undefined) await wakeUp?.tellOthers();
   }
 
-  /** Requests that were being answered may have committed until now. */
+  /** Stops wake-ups last, because requests in progress can commit events until this point. Called by Nest. */
   async onApplicationShutdown(): Promise<void> {
     await this.wakeUp?.stop();
   }
 
   /**
-   * Claims one batch of each destination, publishes it and writes the outcomes.
+   * Claims one batch for each destination, publishes it and records the outcomes.
    *
-   * @throws ConfigurationError when the dispatcher is switched off or not running.
+   * @throws ConfigurationError if the dispatcher is disabled or not running.
    */
   async dispatchOnce(): Promise<DispatchSummary> {
     return this.detached(async () => {
@@ -119,9 +116,9 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   }
 
   /**
-   * As `dispatchOnce`, again and again until nothing is due. Events that wait for a retry are not due.
+   * Dispatches until no event is due. Events that wait for a retry are not due.
    *
-   * @throws ConfigurationError when the dispatcher is switched off or not running.
+   * @throws ConfigurationError if the dispatcher is disabled or not running.
    */
   async drain(): Promise<DispatchSummary> {
     return this.detached(() => this.drainWithScheduled(this.requireEngine()));

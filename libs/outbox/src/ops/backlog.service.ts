@@ -7,8 +7,8 @@ interface Reading {
 }
 
 /**
- * Answers the questions of whoever is on call: how many wait, in which state, how old the oldest is, whose lease ended
- * without an outcome, how often things were tried, and how many were given up. See docs/operations/monitoring.md.
+ * Reports queue depth by state, the age of the oldest event, expired leases, attempts and dead letters. See
+ * docs/operations/monitoring.md.
  */
 export class BacklogService {
   private last: Reading | undefined;
@@ -16,10 +16,10 @@ export class BacklogService {
   constructor(private readonly store: BacklogStore) {}
 
   /**
-   * One entry for each destination that has something undelivered or dead; all figures of the same moment. Counts the queue,
-   * which takes PostgreSQL a moment where a million events wait.
+   * Returns a consistent snapshot with one entry for each destination that has undelivered events or dead letters. It
+   * scans the queue, so its cost grows with the backlog.
    *
-   * @param options.maxAgeMs figures this old will do, so that many who look share one count; default 0: count now.
+   * @param options.maxAgeMs maximum age of a cached result, which lets callers share one scan; default 0.
    */
   read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationBacklog[]> {
     const { maxAgeMs = 0 } = options;

@@ -6,7 +6,7 @@ import { checkChange, checkCondition } from './check-change.js';
 
 const MAX_LISTED = 10_000;
 
-/** Shows which aggregates wait behind what, and lets them go on. */
+/** Lists and releases blocked aggregates. */
 export class BlockedKeyService {
   constructor(
     private readonly store: BlockedKeyStore,
@@ -15,7 +15,7 @@ export class BlockedKeyService {
   ) {}
 
   /**
-   * Aggregates that are held back by a dead letter or by an event that waits for its next attempt, oldest first.
+   * Lists aggregates that are blocked by a dead letter or a retrying event, oldest first.
    *
    * @param options.limit 1 to 10,000, default 100.
    */
@@ -24,11 +24,11 @@ export class BlockedKeyService {
   }
 
   /**
-   * Lets what waits behind a dead letter go on, in order. The dead letter stays one; redriven later, its event arrives
-   * after those that passed it. To keep the order, redrive or discard it instead (DeadLetterService).
+   * Lets later events pass a dead letter, in order. The dead letter is kept, and arrives out of order if it is
+   * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead.
    *
-   * @returns how many aggregates go on.
-   * @throws ConfigurationError for an empty filter, which would be everything, and for a change without a name or a reason.
+   * @returns the number of released aggregates.
+   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
    */
   async release(filter: BlockedKeyFilter, change: ManualChange): Promise<number> {
     checkCondition('release', filter);

@@ -14,15 +14,15 @@ const MAX_LISTED = 10_000;
 /** PostgreSQL's largest integer: no limit. */
 const NO_LIMIT = 2_147_483_647;
 
-/** How many dead letters a redrive takes, and how fast. */
+/** Limits the size and rate of a redrive. */
 export interface RedriveOptions {
-  /** How many a second; 1 to 10,000, default all at once. */
+  /** Dead letters per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
-  /** The oldest ones, at most so many; default all. */
+  /** Maximum number of dead letters, oldest first; default all. */
   readonly limit?: number;
 }
 
-/** Shows what was given up, and lets a person decide about it. Every decision is recorded with who and why. */
+/** Lists, redrives and discards dead letters. Changes are recorded in the audit log. */
 export class DeadLetterService {
   constructor(
     private readonly store: DeadLetterStore & DeadLetterReader,
@@ -31,10 +31,10 @@ export class DeadLetterService {
   ) {}
 
   /**
-   * Oldest first.
+   * Lists dead letters, oldest first.
    *
    * @param options.limit 1 to 10,000, default 100.
-   * @param options.after id of the last one of the page before; the first page without it.
+   * @param options.after the last id of the previous page.
    */
   async list(
     filter: DeadLetterFilter = {},
@@ -45,7 +45,7 @@ export class DeadLetterService {
     return this.store.list(filter, wholeNumber('limit', options.limit, 100, 1, MAX_LISTED), options.after);
   }
 
-  /** How many dead letters a filter selects. */
+  /** Counts the dead letters that match a filter. */
   async count(filter: DeadLetterFilter = {}): Promise<number> {
     checkDeliveryIds(filter.ids);
     return this.store.count(filter);
@@ -57,18 +57,18 @@ export class DeadLetterService {
     return this.store.oldestEmittedAt(filter);
   }
 
-  /** One dead letter with its event and its attempts; undefined when there is none of this id, or none any more. */
+  /** Returns a dead letter with its event and attempts, or undefined if it does not exist. */
   async show(id: string): Promise<DeadLetterDetails | undefined> {
     checkDeliveryIds([id]);
     return this.store.show(id);
   }
 
   /**
-   * Tries again what the filter selects, from the first attempt on, with the same event ids. A dead letter that blocks
-   * its aggregate goes first, then its followers in order.
+   * Queues the matching dead letters again, with the same event ids and their attempts reset. A dead letter that blocks
+   * its aggregate is sent before the aggregate's later events.
    *
-   * @returns how many.
-   * @throws ConfigurationError for an empty filter, which would be everything, and for a change without a name or a reason.
+   * @returns the number of redriven dead letters.
+   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
    */
   async redrive(filter: DeadLetterFilter, change: ManualChange, options: RedriveOptions = {}): Promise<number> {
     this.check('redrive', filter, change);
@@ -79,11 +79,11 @@ export class DeadLetterService {
   }
 
   /**
-   * Gives up for good what the filter selects. The events stay in the log; an aggregate that was blocked goes on.
+   * Permanently discards the matching dead letters and unblocks their aggregates. The events stay in the event log.
    *
-   * @param options.limit the oldest ones, at most so many; default all.
-   * @returns how many.
-   * @throws ConfigurationError for an empty filter, which would be everything, and for a change without a name or a reason.
+   * @param options.limit maximum number, oldest first; default all.
+   * @returns the number of discarded dead letters.
+   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
    */
   async discard(
     filter: DeadLetterFilter,

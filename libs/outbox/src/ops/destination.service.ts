@@ -4,7 +4,7 @@ import type { ManualChange } from '../store/audit/index.js';
 import type { DestinationState, DestinationStore } from '../store/destinations/index.js';
 import { checkChange } from './check-change.js';
 
-/** Shows whether destinations can be reached and how much goes through them; pauses and resumes them for all dispatchers. */
+/** Reports the circuit breaker state and progress of destinations, and pauses or resumes them in all dispatchers. */
 export class DestinationService {
   constructor(
     private readonly store: DestinationStore,
@@ -14,16 +14,16 @@ export class DestinationService {
     private readonly emitted: Signal<string>,
   ) {}
 
-  /** Those that any dispatcher has served, and those that were paused before. */
+  /** Lists every destination that has been served by a dispatcher or paused. */
   list(): Promise<readonly DestinationState[]> {
     return this.store.list();
   }
 
   /**
-   * Dispatchers take nothing more for it, within a second; what they have in hand is finished. Events are stored as ever.
+   * Stops claims for the destination within a second. Deliveries in flight finish, and new events are still stored.
    *
-   * @returns false when it was paused already.
-   * @throws ConfigurationError for a name that nobody knows, and for a change without a name or a reason.
+   * @returns false if it was already paused.
+   * @throws ConfigurationError for an unknown destination, or a change without a name or a reason.
    */
   async pause(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('pause', destination, change);
@@ -31,10 +31,10 @@ export class DestinationService {
   }
 
   /**
-   * Dispatchers go on with it, within a second.
+   * Resumes delivery within a second.
    *
-   * @returns false when it was not paused.
-   * @throws ConfigurationError for a name that nobody knows, and for a change without a name or a reason.
+   * @returns false if it was not paused.
+   * @throws ConfigurationError for an unknown destination, or a change without a name or a reason.
    */
   async resume(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('resume', destination, change);

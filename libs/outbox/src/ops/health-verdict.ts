@@ -1,14 +1,19 @@
 import type { DestinationBacklog, VitalSigns } from '../store/backlog/index.js';
 
-/** From when on a destination is not well. */
+/** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
-  /** There is work, and nothing was delivered for so long: down. 1,000 to a day; default 60,000 ms. */
+  /**
+   * The status is `down` when events have been due for this long without any delivery. 1,000 to a day; default 60,000
+   * ms.
+   */
   readonly stalledAfterMs?: number;
-  /** The oldest event is older than this: degraded. 1,000 to a week; default 300,000 ms. */
+  /**
+   * The status is `degraded` when the oldest undelivered event exceeds this age. 1,000 to a week; default 300,000 ms.
+   */
   readonly laggingAfterMs?: number;
 }
 
-/** `degraded`: an operator should check the reasons. `down`: there is work, and nothing is delivered. */
+/** `degraded`: an operator should check the reasons. `down`: events are due, but none is delivered. */
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /** A cause of a status other than `up`. `failing`: three or more attempts failed since the last delivery. */
@@ -25,7 +30,7 @@ export type DestinationCondition =
 export interface DestinationHealth {
   readonly destination: string;
   readonly status: HealthStatus;
-  /** Why it is not `up`, in words for the person on call; empty when it is. */
+  /** Human-readable reasons for the status; empty if it is `up`. */
   readonly reasons: readonly string[];
   /** The reasons as fixed values, in the same order. `check()` always sets it. */
   readonly conditions?: readonly DestinationCondition[];

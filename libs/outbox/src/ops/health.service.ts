@@ -13,18 +13,18 @@ import { type RelayHealth, relayHealthOf } from './relay-health.js';
 
 const DAY_MS = 86_400_000;
 
-/** How the outbox does, destination by destination. */
+/** The health of the outbox and each of its destinations. */
 export interface OutboxHealth {
-  /** That of the destination which is worst off, or of the relay. */
+  /** The worst status of all destinations and the WAL relay. */
   readonly status: HealthStatus;
   readonly destinations: readonly DestinationHealth[];
-  /** Of the reading of the WAL; undefined while events are polled. */
+  /** The health of the WAL relay; undefined in `poll` mode. */
   readonly relay: RelayHealth | undefined;
 }
 
 /**
- * Tells whether events flow, and not whether a process lives: any process of the application may ask, the one that dispatches
- * or another. Costs the same beside a million waiting events.
+ * Reports whether events are being delivered. It reads the database, so it also works in a process without a
+ * dispatcher. Its cost does not grow with the backlog.
  */
 export class OutboxHealthService {
   constructor(

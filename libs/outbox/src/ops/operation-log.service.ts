@@ -1,7 +1,7 @@
 import { wholeNumber } from '../config/index.js';
 import type { Operation, OperationStore } from '../store/audit/index.js';
 
-/** Who changed what by hand, and why. */
+/** Reads the audit log of operator actions. */
 export class OperationLogService {
   constructor(private readonly store: OperationStore) {}
 

@@ -23,57 +23,60 @@ const PAUSE_BASE_MS = 50;
 const PAUSE_CAP_MS = 2000;
 const DEFAULT_AHEAD_DAYS = 7;
 
-/** How long upkeep waits for others. */
+/** The lock timeout for maintenance. */
 export interface LockOptions {
-  /** Longest wait for a lock in ms, and so the longest that others wait behind this one; 1 to 60,000, default 200. */
+  /**
+   * Maximum wait for a lock in ms, which also limits how long other transactions queue behind the request; 1 to 60,000,
+   * default 200.
+   */
   readonly lockTimeoutMs?: number;
 }
 
-/** How patiently the log is moved to partitions. */
+/** Options for converting the event log to a partitioned table. */
 export interface PartitionOptions extends LockOptions {
   /**
-   * How often a step is tried that finds the log in use or does not get its lock in time, with a random pause of up to
-   * 2 s; 1 to 10,000, default 50.
+   * Maximum attempts for a step that cannot lock the event log, with a random delay of up to 2 s between them; 1 to
+   * 10,000, default 50.
    */
   readonly attempts?: number;
 }
 
-/** Which days have a partition. */
+/** Options for creating and dropping daily partitions. */
 export interface MaintainOptions extends LockOptions {
-  /** Days after today that have a partition of their own; 1 to 60, default 7. */
+  /** Number of future days to create partitions for; 1 to 60, default 7. */
   readonly aheadDays?: number;
-  /** Age from which a partition with nothing but delivered events is dropped; default: none is. */
+  /** Age in ms at which a fully delivered partition is dropped. If omitted, no partition is dropped. */
   readonly deliveredForMs?: number;
 }
 
-/** A partition that is old enough to go, or that should be there, and why it did not come to it. */
+/** A partition that could not be dropped or created, with the reason. */
 export interface KeptPartition {
   readonly name: string;
   readonly reason: string;
-  /** What is in it that has to stay. */
+  /** The rows that prevent it from being dropped. */
   readonly contents?: PartitionContents;
 }
 
-/** What upkeep did to the partitions of the event log. */
+/** The result of partition maintenance. */
 export interface MaintainedPartitions {
   readonly isPartitioned: boolean;
-  /** Names of the tables. */
+  /** Names of the created partitions. */
   readonly made: readonly string[];
   readonly dropped: readonly string[];
-  /** Events that went from the default partition to that of their day. */
+  /** Number of events moved from the default partition to a daily one. */
   readonly moved: number;
-  /** To be told to whoever operates: look at the dead letters, for example. */
+  /** Partitions that need an operator's attention, for example because of dead letters. */
   readonly kept: readonly KeptPartition[];
-  /** Did not get a lock in time; the next run tries again. */
+  /** Partitions that could not be locked in time. The next run tries again. */
   readonly postponed: readonly KeptPartition[];
-  /** True when it stopped because another process was at it, which goes on. */
+  /** True if the run stopped because another process holds the maintenance lock. */
   readonly yielded: boolean;
 }
 
 /**
- * Keeps the event log in daily partitions, so that old events go by dropping a table instead of deleting rows. A
- * partition is dropped only when a query proves, under its lock, that nothing undelivered, dead, kept or young is in it.
- * Events can always be stored: what has no partition of its own goes to a default one.
+ * Manages daily partitions of the event log, so that retention can drop tables instead of deleting rows. A partition is
+ * dropped only if it has no undelivered events, dead letters, retained deliveries or events within the retention
+ * period. A default partition accepts events that have no daily partition.
  */
 export class PartitionService {
   constructor(
@@ -81,20 +84,19 @@ export class PartitionService {
     private readonly conversion: LogConversion,
   ) {}
 
-  /** The partitions of the log, oldest first; none where it is not partitioned. */
+  /** Lists the partitions, oldest first. The list is empty if the event log is not partitioned. */
   async list(): Promise<readonly LogPartition[]> {
     return (await this.store.layout()).partitions;
   }
 
   /**
-   * Moves the log to partitions, once, empty or full, while events are being emitted, which wait for at most the lock
-   * timeout at a time. What is in the log by then, and what comes in the next week, stays together in one partition;
-   * then each day has its own. May be repeated after a failure, also after the death of the process.
+   * Converts the event log to a partitioned table while emits continue. Existing events, and those of today and the
+   * next six days (UTC), share one partition; later days each have their own. It is safe to repeat after a failure or a
+   * crash.
    *
    * @param signal stops between two attempts.
-   * @returns `already` when there was nothing to do.
-   * @throws ConfigurationError with everything that stands in the way, such as ids that are no UUID version 7, before
-   * anything was changed.
+   * @returns `already` if the event log was already partitioned.
+   * @throws ConfigurationError before any change, listing every obstacle, such as ids that are not version 7 UUIDs.
    */
   async partition(options: PartitionOptions = {}, signal?: AbortSignal): Promise<'partitioned' | 'already'> {
     const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
@@ -128,8 +130,8 @@ export class PartitionService {
   }
 
   /**
-   * Makes the partitions of the days to come, and drops those of which everything is delivered and old. Several
-   * processes may run it at once: one at a time works, the others do nothing.
+   * Creates future partitions and drops expired ones that are fully delivered. Concurrent calls are safe: one process
+   * does the work and the others return.
    */
   async maintain(options: MaintainOptions = {}, signal?: AbortSignal): Promise<MaintainedPartitions> {
     const aheadDays = wholeNumber('aheadDays', options.aheadDays, DEFAULT_AHEAD_DAYS, 1, 60);

@@ -1,15 +1,18 @@
 import type { RelayState } from '../store/relay/index.js';
 
-/** How the reading of the WAL is; bytes. */
+/** The health of the WAL relay. Sizes are in bytes. */
 export interface RelayHealth {
-  /** `down`: events that are emitted now are not delivered until somebody reads. With `wal-only`, those in a lost slot are lost. */
+  /**
+   * `down`: new events are not delivered until a reader is active. With `wal-only`, unread events in a lost slot are
+   * lost.
+   */
   readonly status: 'up' | 'down';
-  /** Why it is not `up`, in words for the person on call; empty when it is. */
+  /** Human-readable reasons for the status; empty if it is `up`. */
   readonly reasons: readonly string[];
   readonly reader: string | undefined;
   /** WAL that was written since the position of the reader. */
   readonly unreadBytes: number | undefined;
-  /** WAL that the server keeps for the reader. */
+  /** WAL that the server retains for the reader. */
   readonly retainedBytes: number | undefined;
 }
 

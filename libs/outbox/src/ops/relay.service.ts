@@ -13,38 +13,40 @@ import type {
 } from '../store/relay/index.js';
 import { checkChange } from './check-change.js';
 
-/** What `switchTo()` came to. */
+/** The result of `switchTo()`. */
 export interface RelaySwitchReport {
   readonly from: Relay;
   readonly to: Relay;
-  /** False when it was so already. */
+  /** False if the requested mode was already active. */
   readonly isChanged: boolean;
-  /** For how long nobody could emit; ms. */
+  /** How long emits were blocked, in ms. */
   readonly pausedMs: number;
   /**
-   * Deliveries that the switch has put into the queue from the log, because nobody could tell whether they had been queued. Those
-   * that were delivered already are delivered a second time, which the inbox of the receiver notices; 0 when the reader had come
-   * to the end of the WAL.
+   * Deliveries queued from the event log because they may not have been read. Any that were already delivered arrive as
+   * duplicates. It is 0 if the reader had reached the end of the WAL.
    */
   readonly queued: number;
-  /** Events that went with a lost slot while they stood in the WAL alone; undefined when none can have. */
+  /** The range of `wal-only` events that may have been lost with the slot; undefined if none can have been lost. */
   readonly lost: LostEvents | undefined;
-  /** Who reads the WAL now. */
+  /** The current WAL reader. */
   readonly reader: string | undefined;
-  /** What became of the events since `since`: each is delivered, pending, dead, discarded or unread. */
+  /** Events emitted since the `since` option, counted as delivered, pending, dead, discarded or unread. */
   readonly since: Date;
   readonly tallies: readonly DestinationTally[];
 }
 
-/** Bounds of `switchTo()`, all in ms, and what its report counts. */
+/** Timeouts of `switchTo()` in ms, and the period that its report covers. */
 export interface RelaySwitchOptions {
-  /** Longest wait for the reader to come to the end of the WAL while nobody can emit; default 5,000 ms. */
+  /** Maximum wait for the reader to reach the end of the WAL while emits are blocked; default 5,000 ms. */
   readonly catchUpMs?: number;
-  /** Longest wait for transactions that emit to end, while no other can begin; tried five times; default 3,000 ms. */
+  /**
+   * Maximum wait for emitting transactions to end while new emits are blocked, for each of five attempts; default 3,000
+   * ms.
+   */
   readonly lockTimeoutMs?: number;
-  /** Longest wait for a process that reads; default 20,000 ms. */
+  /** Maximum wait for a WAL reader to start; default 20,000 ms. */
   readonly readerWithinMs?: number;
-  /** The report counts the events since then; default an hour ago. */
+  /** Start of the period that the report covers; default an hour ago. */
   readonly since?: Date;
 }
 
@@ -54,7 +56,7 @@ const HOUR_MS = 3_600_000;
 /** Times that a change is tried while transactions hold the log, or another process changes the relay. */
 const ATTEMPTS = 5;
 
-/** Shows and changes how events get from the log into the queue, while applications run. */
+/** Reports and switches the relay mode while applications are running. */
 export class RelayService {
   constructor(
     private readonly control: RelayControl,
@@ -63,18 +65,18 @@ export class RelayService {
     private readonly emitted: Signal<string>,
   ) {}
 
-  /** How events get into the queue now, who reads the WAL and how far, and what the slot holds. */
+  /** Returns the relay mode, the WAL reader, its lag and the state of the replication slot. */
   status(): Promise<RelayState> {
     return this.control.read();
   }
 
   /**
-   * Loses nothing, keeps the order of each aggregate, and doubles at most what the report counts as `queued`. To poll, it holds the
-   * emitters up until the reader has come to the end of the WAL. To read the WAL it needs a process with `relay: 'wal'`; when none
-   * begins to read in time, everything is as before.
+   * Switches the relay mode without losing or reordering events. At most `queued` deliveries of the report are
+   * duplicated. A switch to polling blocks emits until the reader reaches the end of the WAL. A switch to the WAL needs
+   * a process with `relay: 'wal'`, and is reverted if no reader starts in time.
    *
-   * @throws RelayNotChangedError when the server does not allow it, no process reads, or transactions hold the log for too long;
-   * nothing is changed then.
+   * @throws RelayNotChangedError if the server does not support the mode, no reader starts, or the event log cannot be
+   * locked.
    * @throws ConfigurationError for a change without a name or a reason.
    */
   async switchTo(relay: Relay, change: ManualChange, options: RelaySwitchOptions = {}): Promise<RelaySwitchReport> {

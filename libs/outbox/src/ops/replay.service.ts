@@ -9,22 +9,24 @@ const DEFAULT_AT_MOST = 100_000;
 const MAX_AT_MOST = 1_000_000;
 const QUEUED_AT_ONCE = 500;
 
-/** How much a replay may send, and how fast. */
+/** Limits the size and rate of a replay. */
 export interface ReplayOptions {
-  /** How many a second are queued; 1 to 10,000, default as fast as it goes. */
+  /** Deliveries queued per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
-  /** Refuses a filter that selects more; 1 to 1,000,000, default 100,000. They are held in memory, some 200 bytes each. */
+  /**
+   * Rejects a filter that selects more deliveries; 1 to 1,000,000, default 100,000. Each uses about 200 bytes of
+   * memory.
+   */
   readonly atMost?: number;
-  /** Told after each step how many of how many are queued. */
+  /** Called after each batch with the queued and total counts. */
   readonly onProgress?: (queued: number, total: number) => void;
-  /** Stops after the step that runs; what is queued stays queued. */
+  /** Stops after the current batch. Deliveries that are already queued are still sent. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Sends events from the log again that were delivered: to a consumer that has lost or misread them. Each keeps its id, so a
- * consumer with an inbox has to forget it first, or it answers that it is a duplicate. Among themselves events of an aggregate
- * come in their order again; they come behind what is on its way already.
+ * Sends delivered events from the event log again. They keep their ids, so an inbox skips those within its dedupe
+ * window. An aggregate's events are queued in order, behind its undelivered events.
  */
 export class ReplayService {
   constructor(
@@ -34,7 +36,7 @@ export class ReplayService {
   ) {}
 
   /**
-   * What a replay would send: the dry run.
+   * Returns what a replay would send, without changing anything.
    *
    * @throws ConfigurationError for an empty filter.
    */
@@ -45,11 +47,12 @@ export class ReplayService {
   }
 
   /**
-   * If the process dies here, what was queued is sent, and the record of the operation says how much that was.
+   * Queues the matching events again. If the process crashes, those queued so far are sent, and the audit log has their
+   * number.
    *
-   * @returns how many were queued. What is on its way, or dead, is not among them.
-   * @throws ConfigurationError for an empty filter, for one that selects more than `atMost`, and for a change without a name
-   *   or a reason; nothing is queued then.
+   * @returns the number of queued deliveries. Undelivered events and dead letters are skipped.
+   * @throws ConfigurationError before queuing anything, for an empty filter, more than `atMost` matches, or a change
+   * without a name or a reason.
    */
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
     checkCondition('replay', conditionsOf(filter));

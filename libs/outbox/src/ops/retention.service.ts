@@ -9,26 +9,32 @@ interface BatchOptions extends LockOptions {
   readonly batchSize?: number;
 }
 
-/** What is old enough to be removed, and in which steps. */
+/** The minimum age and batch settings for `prune()`. */
 export interface RetentionOptions extends BatchOptions {
-  /** Age, in ms by the database's clock, from which delivered events may go. Cover your longest look back and replay. */
+  /**
+   * Age in ms, by the database's clock, at which delivered events are removed. Removed events cannot be searched or
+   * replayed.
+   */
   readonly olderThanMs: number;
 }
 
-/** How long delivered events stay, and in which steps they are removed. */
+/** The retention period, and the batch and partition settings for `enforce()`. */
 export interface RetentionPolicy extends BatchOptions, MaintainOptions {
-  /** Age, in ms by the database's clock, from which delivered events may go. Cover your longest look back and replay. */
+  /**
+   * Age in ms, by the database's clock, at which delivered events are removed. Removed events cannot be searched or
+   * replayed.
+   */
   readonly deliveredForMs: number;
 }
 
-/** Rows that retention removed, and what it did to the partitions. */
+/** The rows that retention removed, and the result of partition maintenance. */
 export interface RetentionReport extends PrunedRows {
   readonly partitions: MaintainedPartitions;
 }
 
 /**
- * Keeps the tables small: removes old events that were delivered everywhere. An undelivered event or a dead letter is
- * never removed, however old. Several processes may run it at once: one at a time works, the others do nothing.
+ * Removes old events that were delivered to all their destinations. It never removes undelivered events or dead
+ * letters. Concurrent calls are safe: one process does the work and the others return.
  */
 export class RetentionService {
   constructor(
@@ -37,10 +43,10 @@ export class RetentionService {
   ) {}
 
   /**
-   * Removes row by row, in small batches, until nothing is left to remove, whether the log is partitioned or not.
+   * Deletes all expired rows in batches, whether or not the event log is partitioned.
    *
-   * @param signal stops after the running batch.
-   * @throws what the database throws, also when a lock is not to be had in time: the batches before stay done.
+   * @param signal stops after the current batch.
+   * @throws the database's error, including a lock timeout. Earlier batches remain committed.
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const rows = new RemovedRows(requestOf(options.olderThanMs, options), signal);
@@ -50,10 +56,10 @@ export class RetentionService {
   }
 
   /**
-   * What the automatic run does, once: makes the partitions of the days to come and drops old ones where the log is
-   * partitioned; row by row goes what is in no partition of a day.
+   * Runs retention once, as the `retention` option does: creates and drops partitions if the event log is partitioned,
+   * and deletes expired rows outside daily partitions.
    *
-   * @param signal stops after the running batch.
+   * @param signal stops after the current batch.
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const rows = new RemovedRows(requestOf(policy.deliveredForMs, policy), signal);

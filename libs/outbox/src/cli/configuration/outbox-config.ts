@@ -3,22 +3,28 @@ import type { DataSource, DataSourceOptions } from 'typeorm';
 import type { OutboxModuleOptions } from '../../config/index.js';
 import type { InboxModuleOptions } from '../../inbox/index.js';
 
-/** What the command line needs to know of an application: the default export of `outbox.config.js`. */
+/** The application's settings for the CLI: the default export of `outbox.config.js`. */
 export interface OutboxConfig {
-  /** The one of the outbox and the inbox. The command line connects by itself: nothing is synchronised or migrated by it. */
+  /**
+   * The DataSource of the outbox and the inbox. The CLI opens a separate connection, without `synchronize` or
+   * `migrationsRun`.
+   */
   readonly dataSource: DataSource | DataSourceOptions;
-  /** What `OutboxModule.forRoot` gets. */
+  /** The options of `OutboxModule.forRoot`. */
   readonly outbox?: OutboxModuleOptions;
-  /** What `InboxModule.forRoot` gets. */
+  /** The options of `InboxModule.forRoot`. */
   readonly inbox?: InboxModuleOptions;
-  /** Starts the application, without listening, for what calls its handlers: `outbox inbox redrive`. It is closed again. */
+  /**
+   * Starts the application without listening, so that `outbox inbox redrive` can call its handlers. The CLI closes it
+   * afterwards.
+   */
   readonly app?: () => Promise<INestApplicationContext>;
 }
 
-/** A configuration, or how it is made. */
+/** A configuration, or a function that returns one. */
 export type OutboxConfigSource = OutboxConfig | Promise<OutboxConfig> | (() => OutboxConfig | Promise<OutboxConfig>);
 
-/** Gives the types of a configuration file: `export default defineOutboxConfig({ … })`. */
+/** Adds type checking to a configuration file: `export default defineOutboxConfig({ … })`. */
 export function defineOutboxConfig<Source extends OutboxConfigSource>(source: Source): Source {
   return source;
 }

@@ -1,12 +1,12 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
 
-/** Where the page is, and who may see it and act on it. */
+/** The dashboard's route, access control and thresholds. */
 export interface OutboxDashboardOptions {
-  /** Where the page is, below the application's global prefix: `outbox`, or `internal/outbox`. */
+  /** The route under the application's global prefix, such as `outbox` or `internal/outbox`. */
   readonly path: string;
   /**
-   * Who may see and act: classes (what they inject comes from `imports`) or instances, as for `@UseGuards()`. Required
-   * unless NODE_ENV is `development` or `test`: whoever passes can read payloads, send events again and drop them.
+   * Guard classes or instances, as for `@UseGuards()`; their dependencies come from `imports`. Required unless NODE_ENV
+   * is `development` or `test`. Anyone who passes them can read payloads, and replay or discard events.
    */
   readonly guards?: readonly (Type<CanActivate> | CanActivate)[];
   /** Applied to every controller of the dashboard, for example `[Public(), SkipThrottle()]`. They do not replace `guards`. */
@@ -14,28 +14,36 @@ export interface OutboxDashboardOptions {
   /** With `bearer`, the browser prompts for a password, and guards receive it as `Authorization: Bearer <password>`. */
   readonly login?: 'bearer';
   /**
-   * The name that is written down with every change, from the request that the guards let through. Without it the page asks,
-   * and the record shows what the person says.
+   * Returns the operator's name for the audit log from the authorized request. Without it, the page asks for a name and
+   * records it unverified.
    */
   readonly operator?: (request: unknown) => string;
-  /** Modules with what the guards inject, and the OutboxModule where that is not global. */
+  /** Modules that provide the guards' dependencies, and `OutboxModule` if it is not global. */
   readonly imports?: ModuleMetadata['imports'];
-  /** DataSource of the outbox; default the default one. */
+  /** The DataSource of the outbox. Default: the default DataSource. */
   readonly dataSource?: InjectionToken;
-  /** DataSource of the inbox, if there is one; default that of the outbox. */
+  /** The DataSource of the inbox, if there is one. Default: that of the outbox. */
   readonly inboxDataSource?: InjectionToken;
   /**
-   * Origins (`https://admin.example.com`) from which changes are taken beside the one of the Host header: for a proxy that
-   * replaces Host and a browser that does not send Sec-Fetch-Site (one on plain http).
+   * Additional origins that may make changes, such as `https://admin.example.com`. Needed behind a proxy that replaces
+   * Host when the browser does not send Sec-Fetch-Site, as on plain HTTP.
    */
   readonly allowedOrigins?: readonly string[];
   /** The consumers' shortest dedupe window in ms. Sending older events again shows a warning. Default: that of this application's inbox, or 30 days. */
   readonly dedupeWindowMs?: number;
-  /** Pause between two samples of flow and age, in ms; 100 to 60,000, default 5,000. Samples are taken while a page is open. */
+  /**
+   * Interval between chart samples, in ms; 100 to 60,000, default 5,000. Samples are taken only while a page is open.
+   */
   readonly sampleEveryMs?: number;
-  /** A destination lags when its oldest undelivered event is older, in ms; 1,000 to a week, default 300,000. */
+  /**
+   * A destination is lagging when its oldest undelivered event exceeds this age, in ms; 1,000 to a week, default
+   * 300,000.
+   */
   readonly laggingAfterMs?: number;
-  /** A destination has stopped when work waits for so long, in ms, and nothing is delivered; 1,000 to a day, default 60,000. */
+  /**
+   * A destination is stopped when events have been due for this long without any delivery, in ms; 1,000 to a day,
+   * default 60,000.
+   */
   readonly stalledAfterMs?: number;
 }
 

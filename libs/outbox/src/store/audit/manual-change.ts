@@ -1,4 +1,4 @@
-/** Who changes something by hand, and why; it is written down together with the change. */
+/** The operator and the reason for a change, which are recorded in the audit log. */
 export interface ManualChange {
   /** 1 to 200 characters. */
   readonly by: string;
@@ -6,7 +6,7 @@ export interface ManualChange {
   readonly reason: string;
 }
 
-/** What a change by hand has reached. */
+/** The deliveries affected by an operator action. */
 export interface ChangedDeliveries {
   readonly count: number;
   readonly destinations: readonly string[];

@@ -2,7 +2,7 @@ import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { listOperationsSql } from './operations.sql.js';
 
-/** A change by hand. */
+/** An entry of the audit log. */
 export interface Operation {
   readonly id: number;
   readonly at: Date;
@@ -19,7 +19,7 @@ export interface Operation {
     | 'inbox-redrive'
     | 'inbox-discard';
   readonly reason: string;
-  /** What was asked for: the filter, or the destination. */
+  /** The filter or destination of the request. */
   readonly details: Readonly<Record<string, unknown>>;
   /** How many deliveries, or destinations, it changed. */
   readonly affected: number;

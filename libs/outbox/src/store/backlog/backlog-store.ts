@@ -1,18 +1,18 @@
 /** The queue of one destination at one moment. */
 export interface DestinationBacklog {
   readonly destination: string;
-  /** Waiting, also for a retry. */
+  /** Waiting for a first attempt or a retry. */
   readonly pending: number;
   /** Of `pending`: tried before, even if the attempt was refunded. Absent if there are none. */
   readonly retrying?: number;
   /** Under a valid lease. */
   readonly processing: number;
-  /** Under a lease that ended without an outcome: a dispatcher died, or the lease is too short. */
+  /** Leases that expired without an outcome, because a dispatcher crashed or `leaseMs` is too short. */
   readonly expiredLeases: number;
   readonly dead: number;
-  /** The headline figure: age in ms of the oldest event that is neither delivered nor dead; undefined without one. */
+  /** Age in ms of the oldest event that is neither delivered nor dead; undefined if there is none. */
   readonly oldestUndeliveredMs: number | undefined;
-  /** How many undelivered events have been tried how often. */
+  /** Undelivered events by number of attempts. */
   readonly attempts: ReadonlyMap<number, number>;
 }
 

@@ -1,17 +1,17 @@
 import type { ChangedDeliveries, ManualChange } from '../audit/manual-change.js';
 
-/** An aggregate whose events for one destination wait for one of them. */
+/** An aggregate whose later events for one destination are blocked by a failed event. */
 export interface BlockedKey {
   readonly destination: string;
   readonly aggregateType: string | undefined;
   readonly aggregateId: string | undefined;
-  /** The event that holds the others back. */
+  /** The blocking event. */
   readonly heldBy: {
     /** Id of its delivery. */
     readonly id: string;
     readonly eventId: string;
     readonly type: string | undefined;
-    /** `dead` waits for a person, `waiting` for its next attempt. */
+    /** `dead` needs an operator; `waiting` will be retried. */
     readonly state: 'dead' | 'waiting';
     readonly availableAt: Date;
     readonly error: string | undefined;
@@ -20,7 +20,7 @@ export interface BlockedKey {
   readonly followers: number;
 }
 
-/** Which aggregates: all conditions given must hold. */
+/** Selects blocked aggregates. All given conditions must hold. */
 export interface BlockedKeyFilter {
   readonly destination?: string;
   readonly aggregateType?: string;

@@ -1,7 +1,7 @@
 import type { EventHeaders } from '../../event/index.js';
 import type { ChangedDeliveries, ManualChange } from '../audit/manual-change.js';
 
-/** An event that was given up for one destination. */
+/** An event whose delivery to one destination has failed permanently. */
 export interface DeadLetter {
   /** Id of the delivery, by which it is redriven or discarded. */
   readonly id: string;
@@ -13,25 +13,25 @@ export interface DeadLetter {
   readonly attempts: number;
   readonly error: string | undefined;
   readonly createdAt: Date;
-  /** True when later events of its aggregate wait for a decision about this one. */
+  /** True if it blocks later events of its aggregate. */
   readonly blocksKey: boolean;
 }
 
-/** One entry of what a delivery went through. */
+/** A failed attempt or a redrive in a delivery's history. */
 export interface AttemptRecord {
   readonly at: Date;
-  /** Number of the attempt that failed, and why; undefined for a redrive. */
+  /** The number of the failed attempt; undefined for a redrive. */
   readonly attempt: number | undefined;
   readonly error: string | undefined;
-  /** Who sent it again; undefined for an attempt. */
+  /** The operator who redrove it; undefined for an attempt. */
   readonly redrivenBy: string | undefined;
 }
 
-/** A dead letter with everything that is known of it. What is of the event is undefined when it is not in the log any more. */
+/** A dead letter with its history and event. The event's fields are undefined if it is no longer in the event log. */
 export interface DeadLetterDetails extends DeadLetter {
   /** The newest 20, oldest first. */
   readonly history: readonly AttemptRecord[];
-  /** Number of the redrive or replay that it was last sent by; 0 for none. */
+  /** The audit log id of its last redrive or replay, or 0. */
   readonly redrives: number;
   /** How many later events of the aggregate wait behind it. */
   readonly followers: number;
@@ -43,7 +43,7 @@ export interface DeadLetterDetails extends DeadLetter {
   readonly payload: string | undefined;
 }
 
-/** Which dead letters: all conditions given must hold. */
+/** Selects dead letters. All given conditions must hold. */
 export interface DeadLetterFilter {
   readonly destination?: string;
   readonly ids?: readonly string[];
@@ -52,16 +52,16 @@ export interface DeadLetterFilter {
   readonly aggregateId?: string;
   /** The cause of a group of `EventLogService.failures()`. */
   readonly cause?: string;
-  /** By the time at which the delivery was written. */
+  /** Compared with the time at which the delivery was queued. */
   readonly createdBefore?: Date;
   readonly createdAfter?: Date;
 }
 
-/** How many dead letters are redriven, and how fast. */
+/** The size and rate of a redrive. */
 export interface RedriveRequest {
-  /** The oldest ones, at most so many. */
+  /** Maximum number of dead letters, oldest first. */
   readonly limit: number;
-  /** One every so many ms; 0 for all at once. */
+  /** Interval between deliveries in ms; 0 makes all due immediately. */
   readonly spacingMs: number;
 }
 
@@ -72,12 +72,12 @@ export interface DeadLetterReader {
   show(id: string): Promise<DeadLetterDetails | undefined>;
 }
 
-/** Contract: each method touches dead letters only, never a delivery that is pending or done. */
+/** Storage operations on dead letters. They must not change pending or completed deliveries. */
 export interface DeadLetterStore {
-  /** Oldest first, those with a higher id than `after`. */
+  /** Lists dead letters with an id greater than `after`, oldest first. */
   list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]>;
-  /** Makes them available with their attempts at zero. */
+  /** Queues the dead letters again and resets their attempts. */
   redrive(filter: DeadLetterFilter, change: ManualChange, request?: RedriveRequest): Promise<ChangedDeliveries>;
-  /** Gives them up on purpose; their events stay in the log, and what they blocked goes on. */
+  /** Discards the dead letters and unblocks their aggregates. The events stay in the event log. */
   discard(filter: DeadLetterFilter, change: ManualChange, limit?: number): Promise<ChangedDeliveries>;
 }

@@ -1,9 +1,9 @@
-/** A destination could not be reached: for how long it is left alone. Times in ms. */
+/** A request to open a destination's circuit breaker. Times are in ms. */
 export interface TripRequest {
   readonly destination: string;
-  /** The failure of a probe lengthens the pause; that of a batch that was under way when it began does not. */
+  /** A failed probe extends the open period. A failure of a batch that was already in flight does not. */
   readonly isProbe: boolean;
-  /** The pause is `jitter` × min(cap, base × 2^failures). */
+  /** The circuit breaker stays open for `jitter` × min(cap, base × 2^failures). */
   readonly baseMs: number;
   readonly capMs: number;
   readonly jitter: number;
@@ -11,14 +11,18 @@ export interface TripRequest {
 }
 
 /**
- * Whether destinations can be reached, known to all dispatchers, so that replicas do not multiply the load on one that
- * is down. Contract: after `trip` no claim but one probe gets deliveries of the destination, until `close`.
+ * Circuit breaker state, shared by all dispatchers. Between `trip` and `close`, only one probe at a time may claim
+ * deliveries for the destination.
  */
 export interface BreakerStore {
-  /** @returns for how long what failed should wait, in ms: until the pause is over, and not for the lease of a probe. */
+  /**
+   * Opens the circuit breaker.
+   *
+   * @returns the delay for the failed deliveries in ms: the rest of the open period, excluding a probe's lease.
+   */
   trip(request: TripRequest): Promise<number>;
-  /** It was reached. */
+  /** Closes the circuit breaker. */
   close(destination: string): Promise<void>;
-  /** The probe had nothing to try; the next claim may be it. */
+  /** Releases a probe that found no delivery, so that the next claim can probe. */
   giveProbeBack(destination: string): Promise<void>;
 }

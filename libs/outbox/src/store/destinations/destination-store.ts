@@ -1,18 +1,18 @@
 import type { ManualChange } from '../audit/manual-change.js';
 
-/** What all dispatchers know of a destination. */
+/** The state of a destination, shared by all dispatchers. */
 export interface DestinationState {
   readonly destination: string;
-  /** How many probes have failed in a row; 0 while it can be reached. */
+  /** Consecutive failed probes; 0 while the circuit breaker is closed. */
   readonly failures: number;
   readonly error: string | undefined;
-  /** When the next probe is due; undefined while it can be reached, or when that is now. */
+  /** When the next probe is due; undefined if the circuit breaker is closed or the probe is already due. */
   readonly resumeAt: Date | undefined;
-  /** Deliveries since the tables were made; counted every second, so a process that dies leaves some out. */
+  /** Total deliveries. It is written every second, so a crash can leave some uncounted. */
   readonly delivered: number;
-  /** When something was last delivered, to within a second. */
+  /** The time of the last delivery, to within a second. */
   readonly progressedAt: Date | undefined;
-  /** Set when somebody has paused it. */
+  /** Set while an operator has paused the destination. */
   readonly pause: { readonly at: Date; readonly by: string; readonly reason: string } | undefined;
 }
 

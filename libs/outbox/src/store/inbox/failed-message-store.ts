@@ -1,12 +1,12 @@
 import type { EntityManager } from 'typeorm';
 import type { FailureCause } from '../db/failure-cause.js';
 
-/** A message as it came, for whoever has to look at it, and for processing it once more. */
+/** A message as it was received, kept for inspection and redrive. */
 export interface RawMessage {
-  /** Where it came from, for people: the queue, or topic, partition and offset. */
+  /** Its human-readable origin: the queue, or the topic, partition and offset. */
   readonly source: string;
   readonly contentType: string;
-  /** What was beside the body, as text. */
+  /** The message headers, as strings. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
 }
@@ -25,14 +25,14 @@ export interface MessageFailure extends FailedMessageKey {
   readonly error: string;
 }
 
-/** A message that is not delivered again until somebody decides about it. */
+/** A message that is held until an operator redrives or discards it. */
 export interface ParkedMessage extends MessageFailure, RawMessage {
   readonly id: string;
   readonly attempts: number;
   readonly parkedAt: Date;
 }
 
-/** Which parked messages: all conditions given must hold. */
+/** Selects parked messages. All given conditions must hold. */
 export interface ParkedMessageFilter {
   readonly consumer?: string | undefined;
   readonly ids?: readonly string[] | undefined;

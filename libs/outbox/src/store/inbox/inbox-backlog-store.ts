@@ -2,14 +2,14 @@ import type { SqlClient } from '../db/sql-client.js';
 import type { InboxNames } from '../table-names.js';
 import { readInboxBacklogOnSqliteSql, readInboxBacklogSql } from './read-inbox-backlog.sql.js';
 
-/** What one consumer does and does not get done. */
+/** Counts of one consumer's processed, failing and parked messages. */
 export interface ConsumerBacklog {
   readonly consumer: string;
-  /** Events processed within the window that was asked for. */
+  /** Events processed within the requested window. */
   readonly processed: number;
-  /** Messages that have failed and are delivered again. */
+  /** Failed messages that will be redelivered. */
   readonly failing: number;
-  /** Messages that wait for a person. */
+  /** Messages parked for an operator. */
   readonly parked: number;
 }
 

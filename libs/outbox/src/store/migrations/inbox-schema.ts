@@ -9,7 +9,7 @@ import { componentMigrations, type MigrationClass } from './typeorm-migrations.j
 /** Room for what is appended to the table's name to name its indexes. */
 const MAX_TABLE_BYTES = 48;
 
-/** Where the table of the consuming side is. */
+/** The schema and table name of the inbox. */
 export interface InboxSchemaOptions {
   /** Default `public`. */
   readonly schema?: string;
@@ -17,7 +17,7 @@ export interface InboxSchemaOptions {
   readonly table?: string;
 }
 
-/** Where the table of the consuming side is, and in which database. */
+/** The schema, table name and database type of the inbox. */
 export interface InboxMigrationOptions extends InboxSchemaOptions {
   /** Default `postgres`. SQLite has no schemas. */
   readonly database?: 'postgres' | 'sqlite';
@@ -28,12 +28,12 @@ export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames 
   return inboxNames(resolveSchema(options.schema), tableOf(options));
 }
 
-/** Migration classes for the `migrations` of a DataSource, one for each version of the consuming side's table. */
+/** Returns the inbox's TypeORM migration classes, one for each schema version. */
 export function inboxMigrations(options: InboxMigrationOptions = {}): MigrationClass[] {
   return componentMigrations(componentOf(options));
 }
 
-/** The table of the consuming side as one SQL text, for people who migrate with another tool. */
+/** Returns the inbox schema as one SQL script, for other migration tools. */
 export function inboxSchemaSql(options: InboxMigrationOptions = {}): string {
   return componentSql(componentOf(options));
 }

@@ -4,14 +4,14 @@ import { outboxNames } from '../table-names.js';
 import { outboxComponent } from './outbox-component.js';
 import { type SchemaComponent, stepUp } from './schema-component.js';
 
-/** Where the tables of the producing side are. */
+/** The schema and table names of the outbox. */
 export interface OutboxSchemaOptions {
   /** Default `public`. */
   readonly schema?: string;
   readonly tables?: OutboxTableOptions;
 }
 
-/** All tables of the producing side as one SQL text, for people who migrate with another tool. */
+/** Returns the outbox schema as one SQL script, for other migration tools. */
 export function outboxSchemaSql(options: OutboxSchemaOptions = {}): string {
   return componentSql(outboxComponent(outboxNames(resolveSchema(options.schema), resolveTables(options.tables))));
 }

@@ -7,13 +7,13 @@ import { outboxComponent } from './outbox-component.js';
 import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './schema-component.js';
 import type { OutboxSchemaOptions } from './schema-sql.js';
 
-/** One step, for the `migrations` of a DataSource. */
+/** A migration class for the `migrations` option of a DataSource. */
 export type MigrationClass = new () => MigrationInterface;
 
 /** Steps sort by this time stamp in TypeORM's history; step n of a component is n seconds after it. */
 const FIRST_TIMESTAMP = { outbox: 1_764_400_000_000, inbox: 1_764_410_000_000 } as const;
 
-/** Migration classes for the `migrations` of a DataSource, one for each version of the producing side's tables. */
+/** Returns the outbox's TypeORM migration classes, one for each schema version. */
 export function outboxMigrations(options: OutboxSchemaOptions = {}): MigrationClass[] {
   return componentMigrations(
     outboxComponent(outboxNames(resolveSchema(options.schema), resolveTables(options.tables))),

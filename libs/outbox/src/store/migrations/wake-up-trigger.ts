@@ -4,15 +4,13 @@ import { wakeUpChannel } from '../wake-up/wake-up-channel.js';
 import type { OutboxSchemaOptions } from './schema-sql.js';
 
 /**
- * SQL text of a trigger that wakes the dispatchers when anybody inserts into the delivery table, for writers that are
- * not this library: its own processes wake them without. May be run again. Remove it by `outboxWakeUpTriggerDownSql`
- * before the tables go.
+ * Returns idempotent SQL for a trigger that wakes dispatchers after inserts into the delivery table. Only writers
+ * outside this library need it. Remove it with `outboxWakeUpTriggerDownSql` before dropping the tables.
  *
- * A notification inside a transaction takes a lock of the whole server at its commit. So of the transactions that write
- * to a destination at the same time only one notifies, which the others do not wait for: what they commit later than
- * a few milliseconds after it is found by polling.
+ * NOTIFY inside a transaction takes a server-wide lock at commit, so only one concurrent transaction per destination
+ * notifies. Events that the others commit more than a few milliseconds later are found by polling.
  *
- * @throws ConfigurationError for a schema or table name that cannot be one.
+ * @throws ConfigurationError for an invalid schema or table name.
  */
 export function outboxWakeUpTriggerSql(options: OutboxSchemaOptions = {}): string {
   const names = namesOf(options);
@@ -34,7 +32,7 @@ commit;
 `;
 }
 
-/** SQL text that takes away what `outboxWakeUpTriggerSql` made. May be run again, and without it. */
+/** Returns idempotent SQL that removes the trigger of `outboxWakeUpTriggerSql`. */
 export function outboxWakeUpTriggerDownSql(options: OutboxSchemaOptions = {}): string {
   const names = namesOf(options);
   const { fn, trigger } = triggerNames(names);

@@ -4,19 +4,19 @@ import type { OutboxNames } from '../table-names.js';
 import { DAY_MS, startOfDay, timeOfId } from './event-day.js';
 import { READ_LOG_LAYOUT_SQL } from './read-log-layout.sql.js';
 
-/** A part of a partitioned event log. */
+/** A partition of the event log. */
 export interface LogPartition {
-  /** Name of its table, unquoted; it is in the schema of the log. */
+  /** The unquoted table name, in the schema of the event log. */
   readonly name: string;
-  /** `day`: one day; `default`: what no other takes; `other`: what the log held before it was partitioned. */
+  /** `day`: one day; `default`: events outside all ranges; `other`: the table from before partitioning. */
   readonly kind: 'day' | 'default' | 'other';
-  /** It takes the events whose ids were made from here on; undefined where it has no such bound. */
+  /** Inclusive lower bound on the timestamp in event ids; undefined if unbounded. */
   readonly from: Date | undefined;
-  /** It takes the events whose ids were made before; undefined where it has no such bound. */
+  /** Exclusive upper bound on the timestamp in event ids; undefined if unbounded. */
   readonly to: Date | undefined;
-  /** As of the last analyze. */
+  /** The row count as of the last ANALYZE. */
   readonly estimatedRows: number;
-  /** With indexes. */
+  /** The size including indexes. */
   readonly bytes: number;
 }
 

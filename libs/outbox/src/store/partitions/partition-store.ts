@@ -1,14 +1,14 @@
 import type { Turn } from '../db/turns.js';
 import type { LogLayout, LogPartition } from './log-layout.js';
 
-/** What a partition holds that keeps it from being dropped; all zero when nothing does. */
+/** Counts the rows that prevent a partition from being dropped. */
 export interface PartitionContents {
-  /** Deliveries that wait, are under way, or will be tried again. */
+  /** Deliveries that are pending, in flight or retrying. */
   readonly undelivered: number;
   readonly deadLetters: number;
-  /** Delivered ones that were kept or archived, until retention removes them. */
+  /** Kept or archived deliveries that retention has not removed yet. */
   readonly kept: number;
-  /** Events younger than the retention. */
+  /** Events within the retention period. */
   readonly young: number;
 }
 

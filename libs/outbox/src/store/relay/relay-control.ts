@@ -21,7 +21,7 @@ export type RelayChange =
   /** Events stand in the WAL alone, and the reader has not read them all in time. */
   | { readonly kind: 'not read to the end' };
 
-/** Where and when events were sent that nobody has read and nobody can read any more. */
+/** The WAL range and time range in which unread events may have been lost. */
 export interface LostEvents {
   readonly fromPosition: Lsn | undefined;
   readonly toPosition: Lsn;
@@ -67,7 +67,7 @@ export interface RelayControl {
   endSender(pid: number): Promise<void>;
 }
 
-/** What became of the events that were committed since some moment, to one destination. */
+/** Counts one destination's events since a given time, by state. */
 export interface DestinationTally {
   readonly destination: string;
   readonly committed: number;

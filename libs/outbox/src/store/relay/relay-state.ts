@@ -4,32 +4,32 @@ import type { SqlRow } from '../db/sql-client.js';
 import { type Lsn, parseLsn } from './lsn.js';
 import { SWITCH_TO_POLLING } from './take-reading.sql.js';
 
-/** How events get into the queue, and what the reading of the WAL is like. Sizes in bytes, times in ms. */
+/** The relay mode and the state of the WAL reader. Sizes are in bytes, and times in ms. */
 export interface RelayState {
   readonly relay: Relay;
-  /** Name of the replication slot, and of the publication; undefined while nothing is to be read. */
+  /** The name of the replication slot and the publication; undefined if no slot is in use. */
   readonly slot: string | undefined;
-  /** `lost`: nobody can read on from it, for the reason that `lost` says. */
+  /** `lost` means that the slot can no longer be read. The `lost` field has the reason. */
   readonly slotState: 'none' | 'idle' | 'active' | 'lost';
   /** Why the slot is lost; undefined unless it is. */
   readonly lost: string | undefined;
-  /** The tables were restored here from another server, whose transactions had other ids. */
+  /** True if the tables were restored from another server, which has different transaction ids. */
   readonly isRestored: boolean;
-  /** Who reads; undefined when nobody's lease holds. */
+  /** The current reader; undefined if no process holds the lease. */
   readonly reader: string | undefined;
-  /** A switch to polling has given the slot up, and is queueing what is unread. */
+  /** True while a switch to polling has abandoned the slot and is queuing unread events. */
   readonly isEnding: boolean;
   readonly position: Lsn | undefined;
-  /** Everything that was committed by then has been read. */
+  /** All events committed by this time have been read. */
   readonly readUntil: Date | undefined;
-  /** WAL that the server keeps for the slot. */
+  /** WAL that the server retains for the slot. */
   readonly retainedBytes: number | undefined;
-  /** WAL that was written since the position. */
+  /** WAL written since the reader's position. */
   readonly unreadBytes: number | undefined;
-  /** Process of the server that sends. */
+  /** The process id of the WAL sender. */
   readonly senderPid: number | undefined;
   readonly switchedAt: Date | undefined;
-  /** What keeps the reader from reading on. */
+  /** The error that prevents the reader from continuing. */
   readonly error: string | undefined;
 }
 

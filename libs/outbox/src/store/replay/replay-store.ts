@@ -1,13 +1,13 @@
 import type { ManualChange } from '../audit/manual-change.js';
 
-/** Which delivered events: all conditions given must hold. */
+/** Selects delivered events. All given conditions must hold. */
 export interface ReplayFilter {
   readonly destination?: string;
   readonly eventIds?: readonly string[];
   readonly type?: string;
   readonly aggregateType?: string;
   readonly aggregateId?: string;
-  /** By the time at which the event was emitted. */
+  /** Compared with the time at which the event was emitted. */
   readonly emittedBefore?: Date;
   readonly emittedAfter?: Date;
   /** Also selects discarded dead letters; default false. Events named in `eventIds` are selected regardless. */

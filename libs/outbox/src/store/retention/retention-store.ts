@@ -16,13 +16,13 @@ export interface PrunedBatch {
   readonly next: string | undefined;
 }
 
-/** What pruning removed. */
+/** Counts the rows that retention deleted. */
 export interface PrunedRows {
-  /** Delivered deliveries that were kept or archived. */
+  /** Completed deliveries that had been kept or archived. */
   readonly deliveries: number;
-  /** Events of the log. */
+  /** Rows of the event log. */
   readonly events: number;
-  /** True when it stopped because another process was pruning, which goes on. */
+  /** True if the run stopped because another process holds the retention lock. */
   readonly yielded: boolean;
 }
 

@@ -8,7 +8,7 @@ import { readEmittedEventsSql } from './read-emitted-events.sql.js';
 import { readUnfinishedSql } from './read-unfinished.sql.js';
 import { advanceScheduleSql, clearScheduledSql, readScheduledEventsSql } from './scheduled.sql.js';
 
-/** An event in the log, and where it is to go. */
+/** An emitted event and its destinations. */
 export interface EmittedEvent extends EventEnvelope {
   /** Names of the destinations that its type was routed to when it was emitted. */
   readonly destinations: readonly string[];
@@ -16,16 +16,16 @@ export interface EmittedEvent extends EventEnvelope {
   readonly deliverAt?: Date;
 }
 
-/** A delivery that has not arrived. */
+/** A delivery that has not completed. */
 export interface UnfinishedDelivery {
   readonly id: string;
   readonly eventId: string;
   readonly destination: string;
-  /** Undefined when the event is not in the log any more. */
+  /** Undefined if the event is no longer in the event log. */
   readonly type: string | undefined;
   /**
-   * `waiting` for its retry; `due`, and not claimed yet; `blocked`: behind a dead letter of its aggregate; `unreachable` or `paused`: due, but
-   * its destination could not be reached, or somebody has paused it; `processing`: under a lease; `dead`: a dead letter.
+   * `waiting`: in backoff; `due`: not claimed yet; `blocked`: behind a dead letter of its aggregate; `unreachable`: the
+   * circuit breaker is open; `paused`: an operator paused the destination; `processing`: leased; `dead`: a dead letter.
    */
   readonly state: 'waiting' | 'due' | 'blocked' | 'unreachable' | 'paused' | 'processing' | 'dead';
   readonly attempts: number;
