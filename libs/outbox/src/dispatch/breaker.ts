@@ -1,5 +1,5 @@
 import type { OutboxHooks, ResolvedDestination } from '../config/index.js';
-import { storableText } from '../errors/index.js';
+import { DeliveryError, storableText } from '../errors/index.js';
 import { monotonicMs, type Random } from '../runtime/index.js';
 import type { BreakerStore } from '../store/destinations/index.js';
 import type { DispatchLog } from './dispatch-log.js';
@@ -91,7 +91,7 @@ export class Breaker {
   trip(error: string, cause: TripCause): Promise<number> {
     if (this.tripping !== undefined && !cause.isProbe) return this.tripping;
     this.trips += 1;
-    this.reportOpened(cause.cause ?? new Error(error));
+    this.reportOpened(cause.cause ?? new DeliveryError(error));
     this.tripping = this.open(error, cause).finally(() => {
       this.tripping = undefined;
     });

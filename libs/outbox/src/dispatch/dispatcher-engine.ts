@@ -1,7 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
-import { describeError } from '../errors/index.js';
+import { DeliveryError, describeError } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { detachHooks, logLine, systemRandom } from '../runtime/index.js';
 import { DispatcherPool, type OutboxNames } from '../store/db/index.js';
@@ -107,7 +107,7 @@ export class DispatcherEngine {
   async stop(): Promise<void> {
     this.draining.abort();
     const grace = setTimeout(
-      () => this.cutOff.abort(new Error('the dispatcher is shutting down')),
+      () => this.cutOff.abort(new DeliveryError('the dispatcher is shutting down')),
       this.options.dispatcher.shutdownGraceMs,
     );
     await Promise.allSettled(this.running);

@@ -1,9 +1,10 @@
 import { setMaxListeners } from 'node:events';
+import { DeliveryError } from '../errors/index.js';
 import { monotonicMs } from '../runtime/index.js';
 import type { Claim, ClaimedDelivery, DispatchStore } from '../store/queue/index.js';
 
 /** Why the publishes of a claim are interrupted. */
-export class LeaseLost extends Error {}
+export class LeaseLost extends DeliveryError {}
 
 /**
  * Keeps the lease of one claim while its events are published: renews it every third of its length. When a renewal

@@ -1,4 +1,4 @@
-import { describeError } from '../errors/index.js';
+import { DeliveryError, describeError } from '../errors/index.js';
 import { held, type OutgoingEvent, type PublishOutcome, type Transport } from '../transports/index.js';
 import { LeaseLost } from './lease-keeper.js';
 
@@ -38,7 +38,8 @@ export async function callTransport(
     () => interrupt(new DOMException(`no response within ${timeoutMs} ms`, 'TimeoutError')),
     timeoutMs,
   );
-  const onAbort = (): void => interrupt(new Error(`interrupted, outcome unknown: ${describeReason(signal.reason)}`));
+  const onAbort = (): void =>
+    interrupt(new DeliveryError(`interrupted, outcome unknown: ${describeReason(signal.reason)}`));
   signal.addEventListener('abort', onAbort, { once: true });
   if (signal.aborted) onAbort();
   try {

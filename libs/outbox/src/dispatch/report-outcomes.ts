@@ -1,3 +1,4 @@
+import { DeliveryError } from '../errors/index.js';
 import type { Claim, ClaimOutcomes } from '../store/queue/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
@@ -60,7 +61,7 @@ export async function reportReaped(
   { destination, reaped }: Claim,
 ): Promise<DispatchSummary> {
   for (const { eventId, attempts } of reaped) {
-    const error = new Error('the lease of the last attempt expired without an outcome');
+    const error = new DeliveryError('the lease of the last attempt expired without an outcome');
     log.dead(eventId, attempts, error.message);
     hooks?.onDeadLettered?.({ destination, eventId, envelope: undefined, attempt: attempts, error });
   }

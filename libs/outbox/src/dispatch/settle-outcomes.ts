@@ -1,5 +1,5 @@
 import type { DeliveryReport, FailureReport, ResolvedDestination } from '../config/index.js';
-import { describeError, storableText } from '../errors/index.js';
+import { DeliveryError, describeError, storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
 import { fullJitterMs, type Random } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
@@ -25,7 +25,10 @@ export function deliveryReport(destination: string, delivery: ClaimedDelivery): 
 }
 
 export function failureReport(destination: string, { delivery, outcome }: Published, text: string): FailureReport {
-  return { ...deliveryReport(destination, delivery), error: ('cause' in outcome && outcome.cause) || new Error(text) };
+  return {
+    ...deliveryReport(destination, delivery),
+    error: ('cause' in outcome && outcome.cause) || new DeliveryError(text),
+  };
 }
 
 /** What the decision needs to know beside the outcome. */

@@ -1,4 +1,4 @@
-import { describeError } from '../errors/index.js';
+import { ConnectionError, describeError } from '../errors/index.js';
 import { waitFor } from '../runtime/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
 
@@ -33,7 +33,8 @@ export class TransportConnection {
     this.connecting ??= this.startConnecting();
     const over = new AbortController();
     const tooLate = waitFor(publishTimeoutMs, AbortSignal.any([draining, over.signal])).then(() => {
-      if (!draining.aborted && !over.signal.aborted) throw new Error(`no connection within ${publishTimeoutMs} ms`);
+      if (!draining.aborted && !over.signal.aborted)
+        throw new ConnectionError(`no connection within ${publishTimeoutMs} ms`);
     });
     try {
       await Promise.race([this.connecting, tooLate]);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { DataSourceOptions } from 'typeorm';
-import { describeError } from '../../errors/index.js';
+import { describeError, UnexpectedStateError } from '../../errors/index.js';
 import { UsageError } from '../cli-error.js';
 import { readEnvFile } from './env-file.js';
 import { importFile, importFileAgain } from './import-file.js';
@@ -69,7 +69,8 @@ async function exportedConfig(module: Readonly<Record<string, unknown>>): Promis
   if ('dataSource' in members && !isDataSource(module.dataSource)) return given;
   const exported = await Promise.all([module, ...Object.values(module), ...Object.values(members)]);
   const [dataSource, another] = new Set(exported.filter(isDataSource));
-  if (another !== undefined) throw new Error('it exports several DataSources; make one the default export');
+  if (another !== undefined)
+    throw new UnexpectedStateError('it exports several DataSources; make one the default export');
   if (dataSource !== undefined) return { dataSource };
   return 'type' in members ? { dataSource: given } : given;
 }

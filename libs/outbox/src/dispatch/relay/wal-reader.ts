@@ -1,3 +1,4 @@
+import { UnexpectedStateError } from '../../errors/index.js';
 import { orderingKey } from '../../event/index.js';
 import { monotonicMs, waitFor } from '../../runtime/index.js';
 import {
@@ -238,7 +239,9 @@ export class WalReader {
       if (answer.kind === 'queued') return answer;
       if (answer.kind === 'fenced off') throw new FencedOffError('another process has taken over as the WAL reader');
       if (answer.kind === 'publication changed') {
-        throw new Error('the publication of the slot was changed or dropped, so events may have been skipped');
+        throw new UnexpectedStateError(
+          'the publication of the slot was changed or dropped, so events may have been skipped',
+        );
       }
       await waitFor(waitMs, this.stopped);
       waitMs = Math.min(waitMs * 2, LONGEST_VISIBILITY_WAIT_MS);

@@ -1,5 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
+import { ConnectionError } from '../../errors/index.js';
 import { logLine, waitFor } from '../../runtime/index.js';
 import { type Reading, type ReadingStore, WalStream } from '../../store/relay/index.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
@@ -128,7 +129,7 @@ export class WalReading {
 
   private fail(reason: unknown): void {
     if (!this.ended.signal.aborted)
-      this.failure = reason ?? new Error('the connection to the replication slot was closed');
+      this.failure = reason ?? new ConnectionError('the connection to the replication slot was closed');
     this.ended.abort();
   }
 }

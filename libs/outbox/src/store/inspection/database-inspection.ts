@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import { UnexpectedStateError } from '../../errors/index.js';
 import { withConnection } from '../../transaction/index.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { detectPooler } from '../db/detect-pooler.js';
@@ -153,7 +154,7 @@ export class DatabaseInspection {
 
   private async one<Row>(text: string): Promise<Row> {
     const [row] = await this.all<Row>(text);
-    if (row === undefined) throw new Error('the tables are not there');
+    if (row === undefined) throw new UnexpectedStateError('the tables are not there');
     return row;
   }
 

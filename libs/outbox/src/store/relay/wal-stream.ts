@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, ConnectionError, describeError } from '../../errors/index.js';
 import { waitFor } from '../../runtime/index.js';
 import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { sqlStateOf } from '../db/sql-state.js';
@@ -105,7 +105,7 @@ export class WalStream {
     stream.watch(timeoutMs);
     const started = new Promise<void>((resolve) => service.once('start', () => resolve()));
     const subscription = service.subscribe(plugin, options.slot, lsnText(options.position)).then(
-      () => new Error('the server ended the replication stream'),
+      () => new ConnectionError('the server ended the replication stream'),
       (error: unknown) => error,
     );
     void subscription.then((reason) => stream.end(reason));
@@ -140,7 +140,7 @@ export class WalStream {
       // The socket is paused while changes wait for the listener.
       this.silentMs = this.received === this.told ? this.silentMs + intervalMs : 0;
       if (this.silentMs < timeoutMs) this.report({ requestsReply: true });
-      else this.end(new Error(`the replication connection received nothing for ${timeoutMs} ms`));
+      else this.end(new ConnectionError(`the replication connection received nothing for ${timeoutMs} ms`));
     }, intervalMs);
   }
 

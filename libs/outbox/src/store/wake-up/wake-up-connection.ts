@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
+import { ConnectionError } from '../../errors/index.js';
 import { waitFor, within } from '../../runtime/index.js';
 import { detectPooler, type PostgresConnection } from '../db/detect-pooler.js';
 import { quoteIdentifier } from '../table-names.js';
@@ -44,7 +45,7 @@ export class WakeUpConnection {
     this.client = newClient(dataSource);
     this.lost = new Promise<never>((_, reject) => {
       this.client.on('error', reject);
-      this.client.on('end', () => reject(new Error('the listening connection was closed')));
+      this.client.on('end', () => reject(new ConnectionError('the listening connection was closed')));
     });
     // Reported where it is raced; this only keeps a late one from counting as unhandled.
     this.lost.catch(() => {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { DataSource } from 'typeorm';
+import { ConnectionError } from '../../errors/index.js';
 import { type Random, systemRandom, waitFor, within } from '../../runtime/index.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { notifyDestinations, probeChannel } from './wake-up-channel.js';
@@ -38,7 +39,7 @@ const TIMES: WakeUpListenerTimes = {
 };
 
 /** The server took a probe from another connection, and the listening one did not get it. */
-class DeafConnectionError extends Error {
+class DeafConnectionError extends ConnectionError {
   constructor(
     readonly isPooled: boolean,
     cause: unknown,
