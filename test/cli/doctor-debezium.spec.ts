@@ -208,7 +208,7 @@ describe('the doctor, asked for Debezium', () => {
       'read with test_decoding',
       () => run(DROP_SLOT, `select pg_create_logical_replication_slot('${SLOT}', 'test_decoding')`),
     ],
-    ['slot', 'warning', 'the slot "outbox"', () => Promise.resolve()],
+    ['slot', 'warning', 'the slot "outbox" has no reader', () => Promise.resolve()],
     [
       'failover',
       'warning',

@@ -229,7 +229,7 @@ describe('the doctor', () => {
     expect(JSON.parse(out).findings).toContainEqual(expect.objectContaining({ check: 'orphans', status: 'problem' }));
     const inbox = await outbox(['doctor', '--config', INBOX_CONFIG], { env });
     expect([inbox.code, inbox.out]).toEqual([1, expect.stringMatching(/^PROBLEM {2}inbox tables .* are missing$/m)]);
-    expect(inbox.out).not.toContain('could not be found out');
+    expect(inbox.out).not.toContain('the check failed');
   });
 
   describe('at start', () => {

@@ -84,7 +84,7 @@ describe('a destination that somebody pauses', () => {
 
   it('that nobody knows is refused with the names that are known, and nothing is written', async () => {
     await expect(destinations().pause('memroy', byHand)).rejects.toThrow(
-      'pause() got "memroy", which is not a destination. Known destinations: memory, other.',
+      'pause() received "memroy", which is not a destination. Known destinations: memory, other.',
     );
     expect(await app.database.query('select 1 from outbox_destination where paused_at is not null')).toEqual([]);
   });

@@ -107,7 +107,7 @@ describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
 
   it('gets to the first event seen by what outbox init --example wrote', async () => {
     expect((await fetch(`${ordersUrl}/greetings/ada`, { method: 'POST' })).status).toBe(201);
-    await orders?.waitForLine(/\[GreetingListener\].*heard of a greeting for ada/);
+    await orders?.waitForLine(/\[GreetingListener\].*received a greeting for ada/);
   });
 
   it('and from there to a second service, which applies an event that comes twice once', async () => {

@@ -149,7 +149,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     ['unique index once without the column id', 'create unique index once on outbox_event (aggregateid, sequence)'],
     ['rule quiet', 'create rule quiet as on delete to outbox_event do instead nothing'],
     ['inheritance from or by other tables', 'create table more () inherits (outbox_event)'],
-    ['publication cdc would name partitions', 'create publication cdc for table outbox_event'],
+    ['publication cdc would publish under partition names', 'create publication cdc for table outbox_event'],
   ])('is refused, and nothing is changed, for a %s', async (obstacle, statement) => {
     await query(statement);
     await expect(partitions.partition()).rejects.toMatchObject({

@@ -41,7 +41,7 @@ describe('a publication that does not tell of everything', { timeout: 90_000 }, 
       await hasQueued(app, 6);
       expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2, 3, 4, 5, 6]);
       expect(await lastReason()).toBe(
-        'an interrupted switch left the replication slot was lost: its publication was changed or dropped, so events may have been skipped',
+        'the replication slot was lost: its publication was changed or dropped, so events may have been skipped',
       );
     },
   );

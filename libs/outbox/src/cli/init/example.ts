@@ -51,7 +51,7 @@ export class GreetingListener {
   /** Runs after the commit. 'greeting-log' names this listener's queue; give each listener a stable name. */
   @OnOutboxEvent('greeting-log', GreetingSent)
   async onGreetingSent(@InboxEvent(GreetingSent) { name }: GreetingSent): Promise<void> {
-    this.logger.log(\`heard of a greeting for \${name}\`);
+    this.logger.log(\`received a greeting for \${name}\`);
   }
 }
 `;

@@ -17,13 +17,13 @@ import { ReplayRun } from './replay-run.js';
 import { resolveDashboardOptions } from './resolve-dashboard-options.js';
 
 /**
- * One page in the application itself, on Express or Fastify: whether events flow, and what to do when they do not. It needs an
- * OutboxModule, shows an InboxModule where there is one, and asks nobody but the application.
+ * Serves the operations dashboard from the application, on Express or Fastify. It requires an OutboxModule, and shows
+ * the inbox if there is one. The page makes no external requests.
  */
 @Module({})
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest knows a module by its class.
 export class OutboxDashboardModule {
-  /** @throws ConfigurationError without a guard outside of development, and for options that make no sense. */
+  /** @throws ConfigurationError without a guard outside of development, and for invalid options. */
   static forRoot(options: OutboxDashboardOptions): DynamicModule {
     const resolved = resolveDashboardOptions(options);
     const controllers = controllersAt(resolved.path, options.guards ?? [], options.decorators ?? []);

@@ -5,16 +5,15 @@ import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { explainHealth, type HealthThresholds } from '../health-verdict.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
-/** What the health endpoint shows beside the status: for each destination that is not well, and for `the relay`, why. */
+/** The reasons for an unhealthy status, keyed by destination name or `the relay`. */
 interface Details {
   readonly [destination: string]: string;
 }
 
 /**
- * Health indicator for `@nestjs/terminus`: down when there is work and nothing progresses, when events come by the WAL
- * and nobody reads it, or when the database cannot be asked;
- * degraded on lag, dead letters, expired leases, a pause, or a failing or unreachable destination; up otherwise. Before Terminus 12.1 there is no
- * `degraded`, so there it is up with its reasons.
+ * Health indicator for `@nestjs/terminus`. It is `down` if due events are not being delivered, the WAL relay has no
+ * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, or a failing
+ * or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up` with the same details.
  */
 @Injectable()
 export class OutboxHealthIndicator {

@@ -7,7 +7,7 @@ const LONGEST_REASON = 1000;
 /** @throws ConfigurationError when nobody could tell later who changed something, and why. */
 export function checkChange(action: string, change: ManualChange): void {
   checkText(action, 'by', 'who makes the change', change?.by, LONGEST_NAME);
-  checkText(action, 'reason', 'why', change?.reason, LONGEST_REASON);
+  checkText(action, 'reason', 'why the change is made', change?.reason, LONGEST_REASON);
 }
 
 function checkText(action: string, field: string, meaning: string, text: unknown, longest: number): void {

@@ -154,7 +154,7 @@ export class DatabaseInspection {
 
   private async one<Row>(text: string): Promise<Row> {
     const [row] = await this.all<Row>(text);
-    if (row === undefined) throw new UnexpectedStateError('the tables are not there');
+    if (row === undefined) throw new UnexpectedStateError('the tables do not exist');
     return row;
   }
 

@@ -89,7 +89,7 @@ export class ReplicationInspection {
 
   async settings(): Promise<ReplicationSettings> {
     const row = await this.one(READ_REPLICATION_SETTINGS_SQL, []);
-    if (row === undefined) throw new UnexpectedStateError('the server answered nothing about its settings');
+    if (row === undefined) throw new UnexpectedStateError('the server returned no replication settings');
     const limit = Number(row.slot_limit_mb);
     return {
       walLevel: String(row.wal_level),
