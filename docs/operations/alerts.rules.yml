@@ -1,7 +1,7 @@
 # Prometheus alert rules for the outbox and the inbox. The names are those of OpenTelemetry's Prometheus exporter for
-# Node.js; see telemetry.md for those that come by way of an OpenTelemetry Collector. `for` and the bounds are a start.
+# Node.js; see telemetry.md if you use an OpenTelemetry Collector. Adjust the durations and thresholds to your workload.
 #
-# Every process of an application reports the whole backlog, so it is taken by `max`, not by `sum`.
+# Every process of an application reports the whole backlog, so the rules aggregate it with `max`, not `sum`.
 groups:
   - name: outbox
     rules:
@@ -11,7 +11,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The oldest undelivered event for {{ $labels.messaging_destination_name }} is {{ $value | humanizeDuration }} old.
-          description: No dispatcher runs, the destination is down, or there is more than it can take.
+          description: No dispatcher is running, or the destination is down or overloaded.
 
       - alert: OutboxMakesNoProgress
         expr: |
@@ -21,8 +21,8 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: Events wait for {{ $labels.messaging_destination_name }}, and none was delivered for ten minutes.
-          description: Look whether a dispatcher runs at all, then at its log for "destination unreachable".
+          summary: Events are queued for {{ $labels.messaging_destination_name }}, and none was delivered for ten minutes.
+          description: Check that a dispatcher is running, then search its application log for "destination unreachable".
 
       - alert: OutboxIsNotSeen
         expr: absent(outbox_backlog_oldest_age)
@@ -36,31 +36,31 @@ groups:
         expr: max by (messaging_destination_name) (outbox_backlog_deliveries{outbox_delivery_state="dead"}) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} events for {{ $labels.messaging_destination_name }} were given up."
-          description: A person has to look; an aggregate may wait behind each of them. See dead-letters.md.
+          summary: "{{ $value }} events for {{ $labels.messaging_destination_name }} are dead letters."
+          description: Redrive or discard them. Each one may block an aggregate. See dead-letters.md.
 
       - alert: OutboxLeasesExpire
         expr: max by (messaging_destination_name) (outbox_backlog_deliveries{outbox_delivery_state="expired"}) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: Leases of {{ $labels.messaging_destination_name }} end without an outcome.
-          description: Dispatchers die, or leaseMs is too short for publishTimeoutMs.
+          summary: Leases of {{ $labels.messaging_destination_name }} are expiring without an outcome.
+          description: Dispatchers are crashing, or leaseMs is too short for publishTimeoutMs.
 
       - alert: OutboxLosesLeases
         expr: sum by (messaging_destination_name) (increase(outbox_lease_lost_total[15m])) > 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: Outcomes for {{ $labels.messaging_destination_name }} come after the lease was taken over.
-          description: The event loop is blocked for long, leaseMs is too short, or batchSize too large.
+          summary: Outcomes for {{ $labels.messaging_destination_name }} arrive after the lease was taken over.
+          description: The event loop is blocked, leaseMs is too short, or batchSize is too large.
 
       - alert: OutboxErrorsAreUnclassified
         expr: sum by (messaging_destination_name) (increase(outbox_unclassified_errors_total[15m])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: The transport of {{ $labels.messaging_destination_name }} throws what it should classify.
-          description: The log has the error as "unclassified failure".
+          summary: The transport of {{ $labels.messaging_destination_name }} throws errors instead of returning outcomes.
+          description: Search the application log for "unclassified failure".
 
       - alert: OutboxAttemptsFail
         expr: |
@@ -70,7 +70,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: More than half of the attempts to deliver to {{ $labels.messaging_destination_name }} fail.
-          description: What fails to the last attempt becomes a dead letter.
+          description: An event that fails its last attempt becomes a dead letter.
 
       - alert: OutboxPublishesSlowly
         expr: |
@@ -78,8 +78,8 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: One publish of twenty to {{ $labels.messaging_destination_name }} takes longer than 2.5 s.
-          description: Its publishTimeoutMs comes near, and a publish that was cut off is repeated.
+          summary: The p95 publish duration for {{ $labels.messaging_destination_name }} exceeds 2.5 s.
+          description: A publish that exceeds publishTimeoutMs is aborted and retried, which can cause duplicates.
 
   - name: inbox
     rules:
@@ -87,23 +87,23 @@ groups:
         expr: sum by (messaging_consumer_group_name) (increase(inbox_messages_total{inbox_outcome="conflict"}[15m])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.messaging_consumer_group_name }} got event ids again with other content."
-          description: A producer uses one id for two facts. The second one was not processed.
+          summary: "{{ $labels.messaging_consumer_group_name }} received known event ids with different content."
+          description: A producer used one id for two events. The second one was not processed.
 
       - alert: InboxParksMessages
         expr: sum by (messaging_consumer_group_name) (increase(inbox_parked_messages_total[15m])) > 0
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.messaging_consumer_group_name }} parked messages that it could not process."
-          description: They wait for a person; see ParkedMessageService.
+          description: List them with "outbox inbox parked", then redrive or discard them.
 
       - alert: InboxRefusesMessages
         expr: sum by (messaging_consumer_group_name) (increase(inbox_messages_total{inbox_outcome="refused"}[15m])) > 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.messaging_consumer_group_name }} refuses messages."
-          description: They are not signed with a key that it knows, malformed, or of a shape that it does not take.
+          summary: "{{ $labels.messaging_consumer_group_name }} is rejecting messages."
+          description: The messages have an invalid signature, are malformed, or fail validation.
 
       - alert: InboxHandlersFail
         expr: |
@@ -113,4 +113,4 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: The handlers of {{ $labels.messaging_consumer_group_name }} fail for more than a tenth of the messages.
-          description: Nothing is lost; the messages come again or are parked.
+          description: Failed messages are redelivered or parked. Check the application log for the errors.
