@@ -234,7 +234,9 @@ describe('the doctor, asked for Debezium', () => {
   }
 
   it('slot: it is said for how long nobody has read it, where PostgreSQL knows', async () => {
-    const found = expect.stringContaining(isFrom17 ? '"outbox", for ' : '"outbox"; ');
+    const found = expect.stringContaining(
+      isFrom17 ? '"outbox" has no reader (inactive for ' : '"outbox" has no reader; ',
+    );
     expect(await ask('slot')).toMatchObject({ found });
   });
 

@@ -179,7 +179,9 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await ask('dead-letters/redrive', { ...change, atMost: 1 })).toContain('empty filter');
     expect(await ask('dead-letters/redrive', { ...change, ids: ['1'] })).toContain('"atMost" is missing');
     expect(await ask('dead-letters/discard', { ...change, atMost: 1, ids: ['1'] })).toContain('Nothing matches');
-    expect(await ask('dead-letters/discard', { ...change, atMost: 1, typ: 'x' })).toContain('"typ" is not known');
+    expect(await ask('dead-letters/discard', { ...change, atMost: 1, typ: 'x' })).toContain(
+      '"typ" is not a known field',
+    );
     expect(await ask('dead-letters/count', { ids: ['1; drop table'] })).toContain('not a valid id');
     expect(await ask('dead-letters/count', { createdAfter: 'yesterday' })).toContain('must be a time');
     expect(await ask('dead-letters/count', { type: { $gt: '' } })).toContain('must be a string');

@@ -81,7 +81,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ['that events flow', 'Delivery is healthy', 'Healthy', async () => undefined],
       [
         'that a destination lags',
-        'shipping lags behind',
+        'shipping is lagging',
         'Lagging',
         async () => change(`set ${old(400_000)}, attempts = 2, available_at = now() + interval '1 minute'`),
       ],

@@ -202,8 +202,12 @@ describe('a receiver that fails', () => {
     await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('not a delivery id');
     await expect(deadLetters().show('x')).rejects.toThrow('not a delivery id');
     const letters = { destination: 'receiver' };
-    await expect(deadLetters().redrive(letters, { by: '', reason: 'x' })).rejects.toThrow('"by" is text of 1 to 200');
-    await expect(deadLetters().discard(letters, { by: 'x', reason: ' ' })).rejects.toThrow('"reason" is text of 1 to');
+    await expect(deadLetters().redrive(letters, { by: '', reason: 'x' })).rejects.toThrow(
+      '"by" must be a string of 1 to 200',
+    );
+    await expect(deadLetters().discard(letters, { by: 'x', reason: ' ' })).rejects.toThrow(
+      '"reason" must be a string of 1 to',
+    );
     expect(await deadLetters().show('4711')).toBeUndefined();
   });
 

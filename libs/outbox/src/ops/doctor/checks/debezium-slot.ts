@@ -38,7 +38,7 @@ export const debeziumSlotCheck: Check = {
       return problem(`the slot "${name}" is temporary`, `Replace it with a permanent slot.`);
     }
     if (!slot.isActive) {
-      const since = slot.inactiveMs === undefined ? '' : `, for ${durationInWords(slot.inactiveMs)} now`;
+      const since = slot.inactiveMs === undefined ? '' : ` (inactive for ${durationInWords(slot.inactiveMs)})`;
       return warning(
         `the slot "${name}" has no reader${since}; ${bytesInWords(slot.behindBytes ?? 0)} of WAL are unread`,
         'Start the connector. If it is no longer needed, drop the slot, which otherwise retains WAL until the disk is full.',
