@@ -26,13 +26,15 @@ export class PublicApi {
     this.subpaths = entries.map(({ name, file }) => ({ name, exports: this.#exportsOf(file) }));
   }
 
-  /** Every class of the library that is an `OutboxError`, also those that no subpath exports. */
+  /** Every class of the library that defines an error code, whether or not it is exported. */
   errorClasses(): ts.ClassDeclaration[] {
     return this.#program
       .getSourceFiles()
       .filter(({ fileName }) => fileName.startsWith(SOURCES))
       .flatMap(({ statements }) => statements.filter(ts.isClassDeclaration))
-      .filter((declaration) => baseOf(declaration) === 'OutboxError');
+      .filter(
+        (declaration) => baseOf(declaration) === 'OutboxError' || /\breadonly code = '/.test(declaration.getText()),
+      );
   }
 
   /** The interface of that name, wherever it is exported from. */

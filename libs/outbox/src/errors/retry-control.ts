@@ -1,4 +1,5 @@
 import { InboxRefusedError, InboxUnavailableError } from './inbox-errors.js';
+import { OutOfRangeError } from './runtime-errors.js';
 
 /** Longer delays overflow Node's timers. */
 const MAX_DELAY_MS = 2_147_483_647;
@@ -35,7 +36,9 @@ export class RetryLaterError extends InboxUnavailableError {
   /** @throws RangeError unless `delayMs` is a finite number. A negative one, such as the time until a past date, means now. */
   constructor(message: string, delayMs: number, options: { readonly cause?: unknown } = {}) {
     if (!Number.isFinite(delayMs)) {
-      throw new RangeError(`RetryLaterError: "delayMs" is ${String(delayMs)}; pass a finite number of milliseconds.`);
+      throw new OutOfRangeError(
+        `RetryLaterError: "delayMs" is ${String(delayMs)}; pass a finite number of milliseconds.`,
+      );
     }
     const boundedMs = Math.min(MAX_DELAY_MS, Math.max(1, Math.ceil(delayMs)));
     super(message, Math.ceil(boundedMs / 1000), options.cause);

@@ -1,3 +1,5 @@
+import { UnexpectedStateError } from '../errors/index.js';
+
 /** Twice the depth that emit accepts, and well below what exhausts the stack. */
 const MAX_DEPTH = 1000;
 /** A double holds every number that has at most 15 digits and a two-digit exponent. */
@@ -5,7 +7,7 @@ const MAY_BE_ROUNDED = /[\d.]{16}|[eE][+-]?\d{3}/;
 const NUMBER = /[\d.eE+-]+/y;
 
 /** Valid JSON that `JSON.parse` would change. The message names the cause and never contains a value. */
-export class InexactJsonError extends Error {}
+export class InexactJsonError extends UnexpectedStateError {}
 
 /** An object or array that the scan is inside of. */
 interface Level {

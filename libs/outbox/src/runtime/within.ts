@@ -1,3 +1,5 @@
+import { ConnectionError } from '../errors/index.js';
+
 /**
  * What `work` resolves to, or an error with the text `complaint` when that takes longer than `ms`, or when `signal`
  * aborts first. The work itself goes on; what becomes of it then is of no interest.
@@ -6,7 +8,7 @@ export function within<T>(ms: number, complaint: string, work: Promise<T>, signa
   return new Promise((resolve, reject) => {
     const giveUp = (): void => {
       forget();
-      reject(new Error(complaint));
+      reject(new ConnectionError(complaint));
     };
     const timer = setTimeout(giveUp, ms);
     const forget = (): void => {

@@ -1,3 +1,4 @@
+import { OutOfRangeError } from '../errors/index.js';
 import { orderingKey } from '../event/index.js';
 import {
   type Dead,
@@ -117,7 +118,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
 
   #add(count: number, fault: Fault): void {
     if (!Number.isSafeInteger(count) || count < 1)
-      throw new RangeError(`the number of faults is ${count}; give a whole number from 1.`);
+      throw new OutOfRangeError(`the number of faults is ${count}; give a whole number from 1.`);
     for (let added = 0; added < count; added += 1) this.#faults.push(fault);
   }
 

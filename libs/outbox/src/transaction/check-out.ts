@@ -1,5 +1,5 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { DatabaseUnreachableError } from '../errors/index.js';
+import { ConnectionError, DatabaseUnreachableError } from '../errors/index.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
@@ -43,10 +43,12 @@ async function requireIdle(runner: QueryRunner): Promise<void> {
   const state = ConnectionState.of(client);
   try {
     if (await state.isIdle()) return;
-    throw new Error('the pool returned a connection inside a transaction. Commit or roll back before release().');
+    throw new ConnectionError(
+      'the pool returned a connection inside a transaction. Commit or roll back before release().',
+    );
   } catch (error) {
     state.isLost = true;
-    await destroyConnection(runner, new Error('the connection is not idle'));
+    await destroyConnection(runner, new ConnectionError('the connection is not idle'));
     throw error;
   }
 }

@@ -1,4 +1,5 @@
 import type { QueryRunner } from 'typeorm';
+import { ConnectionError } from '../errors/index.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 
 const READ_ONLY_TRANSACTION = '25006';
@@ -52,7 +53,9 @@ export function discardIfReadOnly(runner: QueryRunner, client: PgClient): void {
   const state = ConnectionState.of(client);
   const { release } = runner;
   runner.release = () =>
-    state.isReadOnly ? destroyConnection(runner, new Error('the connection is read-only')) : release.call(runner);
+    state.isReadOnly
+      ? destroyConnection(runner, new ConnectionError('the connection is read-only'))
+      : release.call(runner);
 }
 
 /** True if the runner's connection broke. Also valid after the runner was released. */

@@ -1,4 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { ConnectionError } from '../errors/index.js';
 import { openFrame, runInFrame } from './ambient-frame.js';
 import { checkOut } from './check-out.js';
 import { closeAfterTransaction, commitRolledBack, nestedStillOpen } from './client-gate.js';
@@ -78,7 +79,7 @@ async function rollBack(runner: QueryRunner): Promise<void> {
     } catch (error) {
       const client = clientOf(runner);
       if (client !== undefined) ConnectionState.of(client).isLost = true;
-      await destroyConnection(runner, error instanceof Error ? error : new Error('rollback failed'));
+      await destroyConnection(runner, error instanceof Error ? error : new ConnectionError('rollback failed'));
       return;
     }
   }

@@ -1,4 +1,4 @@
-import { describeError } from '../errors/index.js';
+import { ConnectionError, describeError } from '../errors/index.js';
 import { waitFor } from '../runtime/index.js';
 import { held, type PublishOutcome, withCause } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
@@ -90,7 +90,7 @@ export class Link<T> {
   }
 
   private async open(): Promise<T> {
-    if (this.isClosed) throw new Error('the transport was closed.');
+    if (this.isClosed) throw new ConnectionError('the transport was closed.');
     const attempt = this.actions.open();
     try {
       this.opened = await withDeadline('The broker', OPEN_TIMEOUT_MS, attempt);

@@ -1,4 +1,5 @@
 import { type ExecutionContext, Logger } from '@nestjs/common';
+import { DeliveryError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine, pause } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
@@ -23,7 +24,7 @@ interface Nack {
 }
 
 /** Undoes what the handler did. */
-class HandedBack extends Error {
+class HandedBack extends DeliveryError {
   constructor(readonly nack: Nack) {
     super('the handler returned a Nack');
   }
@@ -63,7 +64,7 @@ export class GolevelupProtocol implements InboundProtocol {
     if (position === undefined) return this.held.repeat(handler, attempt);
     const release = async (): Promise<never> => {
       await pause(HOLD_WHILE_STOPPING_MS);
-      throw new Error('The application is closing, so the message returns to its queue.');
+      throw new DeliveryError('The application is closing, so the message returns to its queue.');
     };
     return this.held.repeatInOrder(handler, attempt, { position, signal: this.held.signal(), release });
   }

@@ -1,6 +1,6 @@
 import { type CanActivate, type NestInterceptor, type PipeTransform, ValidationPipe } from '@nestjs/common';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
-import { ConfigurationError, describeError, OutboxError } from '../../errors/index.js';
+import { ConfigurationError, describeError, OutboxError, UnexpectedStateError } from '../../errors/index.js';
 
 /** Wraps the global enhancers of one handler call, and records which of them made it fail. Errors pass unchanged. */
 export class GlobalEnhancerWatch {
@@ -68,7 +68,9 @@ export class GlobalEnhancerWatch {
         };
         const requireSuccess = defer(() => {
           if (inner === 'called') return EMPTY;
-          throw inner === 'not-called' ? new Error('The interceptor did not call the handler.') : inner.error;
+          if (inner !== 'not-called') throw inner.error;
+          this.blame('interceptor', interceptor, 'failed');
+          throw new UnexpectedStateError('The interceptor did not call the handler.');
         });
         return defer(async () => interceptor.intercept(context, { handle })).pipe(
           mergeAll(),

@@ -7,6 +7,7 @@ import {
 } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
+import { UnexpectedStateError } from '../../errors/index.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 
@@ -53,7 +54,7 @@ export class HandlerCaller {
     context: object,
   ): Promise<void> {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
-    if (method === undefined) throw new Error(`${controller.name} has no method ${name} any more.`);
+    if (method === undefined) throw new UnexpectedStateError(`${controller.name} has no method ${name} any more.`);
     const watch = new GlobalEnhancerWatch(where, context);
     const call = this.creatorFor(watch).create(
       instance as Parameters<ExternalContextCreator['create']>[0],

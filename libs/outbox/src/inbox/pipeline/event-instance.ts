@@ -1,4 +1,4 @@
-import { ConfigurationError, InboxRefusedError, RetryLaterError } from '../../errors/index.js';
+import { ConfigurationError, InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../../errors/index.js';
 import {
   chooseVersion,
   type EventClass,
@@ -50,7 +50,7 @@ async function validInstance(definition: EventDefinition, event: ReceivedEvent):
 async function transform({ eventClass, upcast, type }: EventDefinition, event: ReceivedEvent): Promise<Instantiated> {
   try {
     const payload = upcast === undefined ? event.payload : await upcastPayload(upcast, event.version, event.payload);
-    if (!isObject(payload)) throw new TypeError('the upcast did not return an object');
+    if (!isObject(payload)) throw new UnexpectedStateError('the upcast did not return an object');
     return instantiate(eventClass, payload);
   } catch (error) {
     throw new InboxRefusedError(`the payload of "${type}" cannot be turned into ${eventClass.name}.`, 422, {

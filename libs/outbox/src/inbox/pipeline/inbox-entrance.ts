@@ -30,7 +30,7 @@ export class InboxEntrance {
     if (findDelivery(context) === undefined) this.admit(context, handler);
     const error = new StoppedMessageError(
       `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
-      { cause },
+      cause,
     );
     // This is the path of a failed handler, so duplicates and events of other types are still acknowledged.
     return findDelivery(context)?.apply(context, () => Promise.reject(error));

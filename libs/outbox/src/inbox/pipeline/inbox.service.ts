@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import {
+  ConnectionError,
   InboxConflictError,
   InboxUnavailableError,
   NoActiveTransactionError,
@@ -88,7 +89,8 @@ export class InboxService {
       );
     } catch (error) {
       // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
-      if (opened === undefined && !(error instanceof OutboxError)) throw this.unavailable(message, error);
+      const isConnectionFailure = error instanceof ConnectionError || !(error instanceof OutboxError);
+      if (opened === undefined && isConnectionFailure) throw this.unavailable(message, error);
       throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
     } finally {
       leave();

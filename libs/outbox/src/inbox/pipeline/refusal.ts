@@ -1,3 +1,4 @@
+import { DeliveryError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import { positionOf } from '../order/position.js';
@@ -13,7 +14,7 @@ export interface Refusal {
 }
 
 /** A guard or interceptor of the application stopped the message. Only a new call of the handler runs it again. */
-export class StoppedMessageError extends Error {}
+export class StoppedMessageError extends DeliveryError {}
 
 /** Whether it is an ordered event that the inbox's interceptor can retry. */
 export function keepsPlace({ event, error }: Refusal): boolean {

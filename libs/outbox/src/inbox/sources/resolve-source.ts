@@ -1,5 +1,5 @@
 import type { InjectionToken } from '@nestjs/common';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, describeError, UnexpectedStateError } from '../../errors/index.js';
 import type { InboxSource, InboxSourceFactory } from './inbox-source.js';
 
 export type FindProvider = (token: InjectionToken) => unknown;
@@ -27,5 +27,7 @@ function create(declared: InboxSource | InboxSourceFactory, find: FindProvider):
       ? Reflect.apply(declared.useFactory, declared, (declared.inject ?? []).map(find))
       : declared;
   if (typeof source?.read === 'function') return source;
-  throw new TypeError('Expected an object with a read() method, or a useFactory that returns one synchronously.');
+  throw new UnexpectedStateError(
+    'Expected an object with a read() method, or a useFactory that returns one synchronously.',
+  );
 }

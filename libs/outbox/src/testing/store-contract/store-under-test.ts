@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { ManualChange } from '../../store/audit/index.js';
 import type { DeadLetterStore } from '../../store/dead-letters/index.js';
 import type { BreakerStore } from '../../store/destinations/index.js';
@@ -88,7 +89,7 @@ export async function mustClaim(store: StoreUnderTest, overrides: Partial<ClaimR
 
 /** @throws when nothing was claimed. */
 export function claimIn(answer: ClaimAnswer): Claim {
-  if (answer.kind !== 'claimed') throw new Error(`expected a claim, got ${JSON.stringify(answer)}`);
+  if (answer.kind !== 'claimed') assert.fail(`expected a claim, got ${JSON.stringify(answer)}`);
   return answer.claim;
 }
 

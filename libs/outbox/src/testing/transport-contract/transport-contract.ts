@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { DeliveryError } from '../../errors/index.js';
 import type { OutgoingEvent, Transport } from '../../transports/index.js';
 import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
 import { faultCases } from './fault-cases.js';
@@ -88,7 +89,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       title: 'called off before it began, it sends nothing and says so at once',
       run: withTransport(async (transport) => {
         const startedAt = performance.now();
-        const outcomes = await transport.publish([sampleEvent()], AbortSignal.abort(new Error('called off')));
+        const outcomes = await transport.publish([sampleEvent()], AbortSignal.abort(new DeliveryError('called off')));
         assert.ok(performance.now() - startedAt < PROMPT_MS, 'it did not answer at once');
         assert.ok(['held', 'retry'].includes(outcomes[0]?.kind ?? ''), `it answered ${outcomes[0]?.kind}`);
         await expectNext(transport, under);

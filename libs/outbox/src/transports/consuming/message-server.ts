@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
-import { describeError } from '../../errors/index.js';
+import { ConfigurationError, describeError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
 import { untilAborted } from '../until-aborted.js';
 import { withDeadline } from '../with-deadline.js';
@@ -104,7 +104,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
   }
 
   on(): never {
-    throw new Error(`${this.constructor.name} has no events to listen to.`);
+    throw new ConfigurationError(`${this.constructor.name} has no events to listen to.`);
   }
 
   /** Connects and returns the activities that receive messages. Their steps must end promptly when `closing` aborts. */

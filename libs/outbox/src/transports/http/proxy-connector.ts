@@ -4,7 +4,7 @@ import { request as httpsRequest } from 'node:https';
 import { isIP, isIPv6, type LookupFunction, type Socket } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import type { buildConnector } from 'undici';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, ConnectionError, describeError } from '../../errors/index.js';
 import type { AddressPolicy } from './address-policy.js';
 import type { HttpTlsOptions } from './client-tls.js';
 
@@ -51,7 +51,7 @@ export function proxyConnector(
         failure = error;
       }
     }
-    throw new Error(`the proxy ${proxy.url.origin} opened no tunnel: ${describeError(failure)}`);
+    throw new ConnectionError(`the proxy ${proxy.url.origin} opened no tunnel: ${describeError(failure)}`);
   };
   return (target, callback) => {
     open(target)
@@ -94,7 +94,7 @@ async function openTunnel(
     ca,
     lookup,
   });
-  const cancel = (): void => void request.destroy(new Error('no response in time'));
+  const cancel = (): void => void request.destroy(new ConnectionError('no response in time'));
   const timer = setTimeout(cancel, timeoutMs);
   signal.addEventListener('abort', cancel);
   if (signal.aborted) cancel();
@@ -103,7 +103,7 @@ async function openTunnel(
     socket.on('error', () => undefined); // undici adds its own listeners later
     if (statusCode >= 200 && statusCode < 300) return socket.setNoDelay(true);
     socket.destroy();
-    throw new Error(`status ${statusCode}`);
+    throw new ConnectionError(`status ${statusCode}`);
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', cancel);

@@ -1,3 +1,4 @@
+import { DeliveryError } from '../../errors/index.js';
 import { rejectsSendOptions, sendThroughConfluent, warnAboutWeakAcks } from './confluent-producer.js';
 import { countAttempts } from './count-attempts.js';
 import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';
@@ -75,7 +76,8 @@ export class ProducerGuard {
       const isOtherClient = attempts() === 0 && partitions.length === 0;
       this.#sendsByKey = attempts() !== 1 && !isOtherClient;
       // KafkaJS also skips a partition that does not exist, which a custom partitioner can return.
-      if (attempts() > 0 && Array.isArray(result) && result.length === 0) throw new Error('No partition responded.');
+      if (attempts() > 0 && Array.isArray(result) && result.length === 0)
+        throw new DeliveryError('No partition responded.');
       if (this.#sendsByKey && keys > Math.max(1, partitions.length)) this.#realigned = new Set();
       else if (this.#wereAligned(partitions)) pending.splice(0, keys);
     }

@@ -1,4 +1,5 @@
 import type { Cluster, Redis } from 'ioredis';
+import { ConnectionError } from '../../errors/index.js';
 import { withDeadline } from '../with-deadline.js';
 
 /**
@@ -37,6 +38,6 @@ async function untilReady(client: Redis | Cluster): Promise<void> {
   if (client.status === 'ready') return;
   await new Promise((resolve, reject) => {
     client.once('ready', resolve);
-    client.once('end', () => reject(new Error('The connection to Redis was closed.')));
+    client.once('end', () => reject(new ConnectionError('The connection to Redis was closed.')));
   });
 }

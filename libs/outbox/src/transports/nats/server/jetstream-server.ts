@@ -7,6 +7,7 @@ import {
   jetstreamManager,
 } from '@nats-io/jetstream';
 import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
+import { DeliveryError } from '../../../errors/index.js';
 import { waitFor } from '../../../runtime/index.js';
 import {
   ActiveConsumer,
@@ -134,7 +135,7 @@ export class JetStreamServer extends MessageServer {
     }
     this.lastMissing = missing;
     if (missing > 0 && this.gaps.waitedMs() > this.limits.stalledAfterMs) {
-      throw new Error(
+      throw new DeliveryError(
         `Waiting for ${missing} earlier messages that another process has. Set "activeConsumer" in all processes.`,
       );
     }

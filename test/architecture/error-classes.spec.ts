@@ -1,0 +1,79 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { describe, expect, it } from 'vitest';
+import { ConnectionError, OutOfRangeError, RetryLaterError } from '../../libs/outbox/src/index.js';
+import { within } from '../../libs/outbox/src/runtime/index.js';
+import { FaultyTransport } from '../../libs/outbox/src/testing/index.js';
+import { MemoryTransport } from '../../libs/outbox/src/transports/memory/index.js';
+import { ROOT } from '../docs/pages.js';
+import { PublicApi } from '../docs/reference/public-api.js';
+
+const SOURCES = join(ROOT, 'libs/outbox/src');
+const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMException)$/;
+
+/** Each entry allows one use of a built-in error class, and gives the reason. */
+const ALLOWED: Readonly<Record<string, string>> = {
+  'errors/outbox-error.ts: extends Error': 'The exported base class, which requires a code.',
+  'errors/runtime-errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
+  'cli/cli-error.ts: extends Error': 'The CLI converts it to a message and an exit code.',
+  'ops/input/typed-text.ts: extends Error': 'The CLI converts it to a usage error, and the dashboard to status 400.',
+  'dispatch/relay/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
+  'dispatch/publish-call.ts: new DOMException': 'The documented abort reason, as from AbortSignal.timeout().',
+  'store/queue/claimed-row.ts: new TypeError': 'Narrows a type. The claim converts a mapping error to text.',
+  'store/partitions/postgres-partition-store.ts: new TypeError':
+    'Narrows a type. Range partitions have an upper bound.',
+  'transports/http/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',
+  'transports/http/guarded-lookup.ts: new Error': 'Implements dns.lookup(), so it is a Node error with code ENODATA.',
+};
+
+function builtInUses(source: string): string[] {
+  const uses: string[] = [];
+  const visit = (node: ts.Node): void => {
+    const isCreation = ts.isNewExpression(node) || ts.isCallExpression(node);
+    if (isCreation || ts.isExpressionWithTypeArguments(node)) {
+      const name = ts.isIdentifier(node.expression) ? node.expression.text : '';
+      if (BUILT_IN.test(name)) uses.push(`${isCreation ? 'new' : 'extends'} ${name}`);
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile('source.ts', source, ts.ScriptTarget.Latest));
+  return uses;
+}
+
+describe('error classes', () => {
+  it('the scan finds constructions and subclasses, and ignores comments', () => {
+    const source = 'class A extends Error {} /* new Error() */ f(new AggregateError([]), TypeError(), new A());';
+    expect(builtInUses(source)).toEqual(['extends Error', 'new AggregateError', 'new TypeError']);
+  });
+
+  it('the library uses built-in error classes only in the listed places', () => {
+    const uses = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts') && !file.endsWith('.spec.ts'))
+      .flatMap((file) => builtInUses(readFileSync(join(SOURCES, file), 'utf8')).map((use) => `${file}: ${use}`));
+    expect(uses.sort()).toEqual(Object.keys(ALLOWED).sort());
+  });
+
+  it('every class that defines a code is exported', () => {
+    const api = new PublicApi();
+    const exported = api.subpaths.flatMap(({ exports }) => exports.map(({ name }) => name));
+    const names = api.errorClasses().map(({ name }) => name?.text ?? '');
+    expect(names).toEqual(expect.arrayContaining(['RetryLaterError', 'OutOfRangeError']));
+    expect(names.filter((name) => !exported.includes(name))).toEqual([]);
+  });
+
+  it('a connection timeout is a retryable ConnectionError', async () => {
+    const result = within(1, 'Timed out.', new Promise(() => undefined), new AbortController().signal);
+    await expect(result).rejects.toBeInstanceOf(ConnectionError);
+    await expect(result).rejects.toMatchObject({ code: 'OUTBOX_CONNECTION', retryable: true });
+  });
+
+  it.each([
+    ['RetryLaterError', (): unknown => new RetryLaterError('Busy.', Number.NaN)],
+    ['FaultyTransport', (): unknown => new FaultyTransport(new MemoryTransport()).failNext(0)],
+  ])('an invalid number for %s is a RangeError with a code', (_, call) => {
+    expect(call).toThrow(RangeError);
+    expect(call).toThrow(OutOfRangeError);
+    expect(call).toThrow(expect.objectContaining({ name: 'RangeError', code: 'OUTBOX_OUT_OF_RANGE' }));
+  });
+});
