@@ -67,7 +67,11 @@ const outOfBounds: [string, OutboxModuleOptions][] = [
 const wrong: [string, OutboxModuleOptions, string[]][] = [
   ['no transport', given({ destinations: { memory: {} } }), ['destinations.memory.transport']],
   ['no destination', given({ destinations: { memory: undefined } }), ['destinations.memory.transport']],
-  ['a destination without a name', given({ destinations: { ' ': { transport } } }), ['a destination is named " "']],
+  [
+    'a destination without a name',
+    given({ destinations: { ' ': { transport } } }),
+    ['The destination name " " is invalid'],
+  ],
   ['a long destination', given({ destinations: { ['x'.repeat(101)]: { transport } } }), ['1 to 100 characters']],
   ['an unknown destination', route({ to: ['memroy'] }), ['routes[0].to', '"memroy"', 'Known: "memory"']],
   ['no destination at all', given({ destinations: {} }), ['routes[0].to', '"memory"', 'Known: none']],

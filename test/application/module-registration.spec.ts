@@ -156,7 +156,7 @@ describe('OutboxModule', () => {
     const started = harness.start({
       imports: [await harness.typeOrm(database), OutboxModule.forRootAsync({ useFactory: nothing })],
     });
-    await expect(started).rejects.toThrow('OutboxModule got no options. Give it at least { destinations, routes }.');
+    await expect(started).rejects.toThrow('OutboxModule received no options. Pass at least { destinations, routes }.');
   });
 
   it('exports the services that applications use, and nothing else', () => {

@@ -20,7 +20,8 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'ops/input/typed-text.ts: extends Error': 'The CLI converts it to a usage error, and the dashboard to status 400.',
   'dispatch/relay/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
   'dispatch/publish-call.ts: new DOMException': 'The documented abort reason, as from AbortSignal.timeout().',
-  'store/queue/claimed-row.ts: new TypeError': 'Narrows a type. The claim converts a mapping error to text.',
+  'store/queue/claimed-row.ts: new TypeError':
+    'Narrows a type. The columns are NOT NULL, or the error becomes the text of a dead letter.',
   'store/partitions/postgres-partition-store.ts: new TypeError':
     'Narrows a type. Range partitions have an upper bound.',
   'transports/http/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',

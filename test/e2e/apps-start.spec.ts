@@ -136,7 +136,7 @@ describe('the variables of a sample application', () => {
     const served = (env: Record<string, string>): Promise<unknown> =>
       outboxOptions(readEnvironment(Orders, { DATABASE_URL: 'postgres://127.0.0.1/shop', ...env }));
     await expect(served({ INVENTORY_URL: 'http://me:hush@127.0.0.1/' })).rejects.toThrow(
-      /^HttpTransport: the URL is refused: it contains credentials\. Put them into the option "headers"\.$/,
+      /^HttpTransport: the URL is not allowed: it contains credentials\. Move them to the "headers" option\.$/,
     );
     await expect(served({ WEBHOOK_SECRET: 'short' })).rejects.toThrow(/secret 1 is not 24 to 64 bytes/);
   });

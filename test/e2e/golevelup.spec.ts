@@ -128,7 +128,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
       [event.envelope.id],
     );
     await publish(event);
-    await consumer.waitForLine(new RegExp(`put off.*${event.envelope.id}`));
+    await consumer.waitForLine(new RegExp(`message deferred.*${event.envelope.id}`));
     await giveUp();
     expect(await consumer.waitForLine(new RegExp(`^called ${orderIdOf(event)}`))).not.toContain('again');
     await expect.poll(() => effects(event), PATIENT).toBe(1);
@@ -189,7 +189,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     const letGo = await holdLock(2);
     await publish(event);
     await publish({ ...event, redrives: 1 });
-    await consumer.waitForLine(new RegExp(`put off.*${event.envelope.id}`));
+    await consumer.waitForLine(new RegExp(`message deferred.*${event.envelope.id}`));
     await letGo();
     await expect.poll(() => effects(event), PATIENT).toBe(1);
     await consumer.kill('SIGTERM');
@@ -201,7 +201,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect(await child.exited).toBe(0);
     const answers = child.lines.map((line) => JSON.parse(line) as { name: string; refusal?: string });
     expect(Object.fromEntries(answers.map(({ name, refusal }) => [name, refusal]))).toEqual({
-      rpc: expect.stringContaining('carries @RabbitRPC'),
+      rpc: expect.stringContaining('has @RabbitRPC'),
       batches: expect.stringContaining('batchOptions'),
       noAck: expect.stringContaining('noAck'),
       errorBehavior: expect.stringContaining('REQUEUE'),

@@ -142,7 +142,7 @@ describe('what emit refuses before any SQL', () => {
 
   it('headers that are no text, hold NUL, or are too large, with their name', async () => {
     const numeric = { attempt: 1 } as unknown as Record<string, string>;
-    expect((await refusal(noted(randomUUID()), numeric)).message).toContain('header "attempt" is no text');
+    expect((await refusal(noted(randomUUID()), numeric)).message).toContain('header "attempt" is not a string');
     const error = await refusal(noted(randomUUID()), { tenant: `a${String.fromCharCode(0)}` });
     expect(error).toBeInstanceOf(UnserializablePayloadError);
     expect(error.message).toContain('headers.tenant: contains the NUL character');

@@ -129,7 +129,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
     answer = () => value;
     await expect(service.mapped('result')).rejects.toThrow(InvalidEventError);
     await expect(service.mapped('result')).rejects.toThrow(
-      `@EmitsEvent(OrderNoted) on Mapping.mapped: the mapping gave ${kind}.`,
+      `@EmitsEvent(OrderNoted) on Mapping.mapped: the mapping returned ${kind}.`,
     );
     expect(await delivered()).toEqual([]);
   });
@@ -137,7 +137,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
   it("a promise is no event, and its rejection is nobody else's problem", async () => {
     for (const settle of [() => Promise.resolve(noted(ONE)), () => Promise.reject(new Error('later'))]) {
       answer = settle;
-      await expect(service.mapped('result')).rejects.toThrow('on Mapping.mapped: the mapping gave a promise.');
+      await expect(service.mapped('result')).rejects.toThrow('on Mapping.mapped: the mapping returned a promise.');
     }
     expect(await statements()).toBe(0);
   });

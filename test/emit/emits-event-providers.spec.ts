@@ -191,7 +191,7 @@ describe('providers with @EmitsEvent', () => {
   ])('an instance %s is refused at the call, with class and member', async (_what, call) => {
     const refused = call();
     await expect(refused).rejects.toThrow(ConfigurationError);
-    await expect(refused).rejects.toThrow('Base.place() carries @EmitsEvent, but its instance was not created by Nest');
+    await expect(refused).rejects.toThrow('Base.place() has @EmitsEvent, but its instance was not created by Nest');
     expect(await stored(app)).toEqual([]);
   });
 });

@@ -106,7 +106,7 @@ describe('what @EmitsEvent refuses while the class is defined', () => {
       () => class Later extends OrderNoted {},
       'Later is not an outbox event',
     ],
-    ['a class without @AggregateId()', () => NoAggregate, 'NoAggregate does not say which aggregate it is about'],
+    ['a class without @AggregateId()', () => NoAggregate, 'NoAggregate has no aggregate id'],
     ['undefined, as circular imports leave it', () => undefined, 'the event class is undefined'],
   ])('an event that is %s', (_what, give, message) => {
     const source = 'class Orders { @EmitsEvent(Event) async place() {} }';

@@ -151,6 +151,6 @@ describe('values at the edges', () => {
     const text = 'é😀'.repeat(10);
     const bytes = Buffer.byteLength(JSON.stringify(text));
     expect(toPayloadJson(text, bytes)).toEqual({ text: JSON.stringify(text), bytes: 62 });
-    expect(() => toPayloadJson(text, bytes - 1)).toThrow('payload has 62 bytes, the limit is 61.');
+    expect(() => toPayloadJson(text, bytes - 1)).toThrow('payload has 62 bytes, but the limit is 61.');
   });
 });

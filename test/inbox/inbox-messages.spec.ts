@@ -131,7 +131,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     ['an attribute name that is none', { ...valid, 'not-allowed': 'x' }, 'invalid extension name: not-allowed'],
     ['an older version', { ...valid, specversion: '0.3' }, 'specversion'],
     ['no version', { ...valid, specversion: undefined }, 'specversion'],
-    ['an array', [valid], 'no JSON object'],
+    ['an array', [valid], 'not a JSON object'],
     ['NUL in the type', { ...valid, type: 'order\u0000placed' }, /type|rules/],
     ['a type that is too long', { ...valid, type: 'x'.repeat(256) }, '256 characters'],
   ])('is refused with 400: an event with %s', async (_, event, reason) => {
@@ -167,7 +167,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     await expectNothing(
       await app.deliver({ ...orderPlaced(), id: `${longest}x` }),
       400,
-      'event id has 256 characters, the limit is 255',
+      'event id has 256 characters, but the limit is 255',
     );
     await expectNothing(await app.deliver({ ...orderPlaced(), id: tooLong }), 400, '3000 characters');
     expect((await app.deliver({ ...orderPlaced(), id: longest })).status).toBe(201);
@@ -235,7 +235,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
 
   it('is refused with 422: a type that the handler does not take', async () => {
     const paid = { ...orderPlaced(), type: 'order.paid' };
-    await expectNothing(await app.deliver(paid), 422, 'does not take events of type "order.paid"');
+    await expectNothing(await app.deliver(paid), 422, 'does not accept events of type "order.paid"');
     await expectNothing(await app.deliver(orderPlaced(), { path: '/named' }), 422, '"order.placed"');
     expect((await app.deliver(paid, { path: '/named' })).status).toBe(201);
     expect((await app.deliver({ ...orderPlaced(), type: 'legacy.order' }, { path: '/named' })).status).toBe(201);
@@ -259,7 +259,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     ['text', 'hello'],
     ['nothing', undefined],
   ])('is refused with 422: %s where the class wants an object', async (_, data) => {
-    await expectNothing(await app.deliver({ ...orderPlaced(), data }), 422, 'no JSON object');
+    await expectNothing(await app.deliver({ ...orderPlaced(), data }), 422, 'not a JSON object');
   });
 
   it('is not a newer payload: what the class does not know is kept, not refused', async () => {

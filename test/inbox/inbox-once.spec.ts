@@ -158,7 +158,7 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
     app.app.useLogger(false);
 
     expect(log.errors).toEqual([
-      `an event id came with different content consumer="shipping" handler="ShippingController.onOrderPlaced" id="${message.id}" type="order.placed"`,
+      `event id reused with different content consumer="shipping" handler="ShippingController.onOrderPlaced" id="${message.id}" type="order.placed"`,
     ]);
     expect(forged.status).toBe(409);
     expect(forged.json).toMatchObject({ statusCode: 409, code: 'INBOX_CONFLICT' });

@@ -106,7 +106,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     async (name) => {
       const body = structured(message);
       const { [name]: _, ...headers } = { ...cloudEventHeaders(message), ...signature('message-1', body) };
-      await expectRefused(await app.post('/events', body, headers), 'has the headers');
+      await expectRefused(await app.post('/events', body, headers), 'must have the headers');
     },
   );
 
@@ -116,7 +116,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
       const headers = { 'webhook-timestamp': now(), 'webhook-signature': Buffer.from(given).toString('latin1') };
       await expectRefused(
         await post(structured(message), headers),
-        given === '' ? 'has the headers' : 'no signature matches',
+        given === '' ? 'must have the headers' : 'no signature matches',
       );
     },
   );
@@ -146,7 +146,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
   it.each(['', 'soon', '12e3', '-5', '1764417600.5'])('is refused when its timestamp is %j', async (timestamp) => {
     const body = structured(message);
     const headers = { 'webhook-timestamp': timestamp, 'webhook-signature': hmac('message-1', timestamp, body) };
-    await expectRefused(await post(body, headers), timestamp === '' ? 'has the headers' : 'Unix seconds');
+    await expectRefused(await post(body, headers), timestamp === '' ? 'must have the headers' : 'Unix seconds');
   });
 
   it('is refused when webhook-id contains a dot, with which the signed text could be cut elsewhere', async () => {

@@ -138,9 +138,9 @@ describe('An application with an inbox', () => {
           return;
         }
       }
-      expect(await refusalOf(Unguarded)).toMatch(/Unguarded.handle is a handler of the inbox, but InboxGuard/);
-      expect(await refusalOf(Asking)).toMatch(/Asking.handle is a handler of the inbox, but InboxGuard/);
-      expect(await refusalOf(NamedClass)).toMatch(/NamedClass carries @InboxConsumer, but InboxGuard guards none/);
+      expect(await refusalOf(Unguarded)).toMatch(/Unguarded.handle is an inbox handler, but InboxGuard/);
+      expect(await refusalOf(Asking)).toMatch(/Asking.handle is an inbox handler, but InboxGuard/);
+      expect(await refusalOf(NamedClass)).toMatch(/NamedClass has @InboxConsumer, but InboxGuard guards none/);
     });
 
     it('when two handlers are the same consumer of the same event type', async () => {
@@ -186,7 +186,7 @@ describe('An application with an inbox', () => {
         }
       }
       expect(await refusalOf(Halves)).toMatch(
-        /^Halves.anywhere and Halves.fromKafka both take the pattern "order.placed", and only one of them names its/,
+        /^Halves.anywhere and Halves.fromKafka both handle the pattern "order.placed", and only one of them names its/,
       );
     });
 
@@ -203,7 +203,7 @@ describe('An application with an inbox', () => {
           return;
         }
       }
-      expect(await refusalOf(Early)).toContain(`Early.handle uses ${reason}, so it would answer before the commit`);
+      expect(await refusalOf(Early)).toContain(`Early.handle uses ${reason}, so it would respond before the commit`);
     });
 
     it('when a handler answers by itself with @Sse, @Res or @Next', async () => {
@@ -257,7 +257,7 @@ describe('An application with an inbox', () => {
           return;
         }
       }
-      expect(await refusalOf(Foreign)).toMatch(/inbox of the DataSource OtherDataSource, which has none/);
+      expect(await refusalOf(Foreign)).toMatch(/uses the DataSource OtherDataSource, which has no inbox/);
     });
 
     it('when InboxModule is registered twice for one DataSource, with the same table or with another', async () => {
@@ -326,7 +326,7 @@ describe('An application with an inbox', () => {
         const failure = start({ inbox });
         await expect(failure).rejects.toThrow(ConfigurationError);
         await expect(failure).rejects.toThrow(
-          /ShippingController\.onOrderPlaced takes events by HTTP.*allowUnsigned: true/,
+          /ShippingController\.onOrderPlaced receives events over HTTP.*allowUnsigned: true/,
         );
       },
     );

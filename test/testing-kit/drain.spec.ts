@@ -92,7 +92,7 @@ describe('draining in tests of applications', () => {
     await emit(noted(randomUUID()));
     shipping.answerNext(1000, { kind: 'defer', reason: 'closed for ever', delayMs: DAY_MS });
     await expect(drain(app.module, { retries: 'now', timeoutMs: 200 })).rejects.toThrow(
-      /^drain\(\) did not come to an end within 200 ms\. Left are 1 deliveries:\n {2}order\.noted to memory, \w+, \d attempts: deferred: closed for ever$/,
+      /^drain\(\) did not finish within 200 ms\. Remaining deliveries \(1\):\n {2}order\.noted to memory, \w+, \d attempts: deferred: closed for ever$/,
     );
     shipping.clearFaults();
     await drain(app.module, { retries: 'now' });

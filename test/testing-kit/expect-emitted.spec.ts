@@ -171,7 +171,7 @@ describe('what was emitted, for tests of applications', () => {
         choice,
       );
       expect(await clearOutbox(module, choice)).toBe(0);
-      await expect(clearOutbox(module)).rejects.toThrow('no OutboxModule in that DataSource');
+      await expect(clearOutbox(module)).rejects.toThrow('no OutboxModule for that DataSource');
       expect(module.get<DataSource>('salesDataSource').isInitialized).toBe(true);
     } finally {
       await harness.end();

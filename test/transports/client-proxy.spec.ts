@@ -139,7 +139,7 @@ describe('ClientProxyTransport', () => {
 
 describe('the options of ClientProxyTransport', () => {
   it.each([
-    [{}, /"client" is no ClientProxy/],
+    [{}, /"client" is not a ClientProxy/],
     [{ client: { connect: () => undefined, emit: () => undefined }, method: 'post' }, /"method" is "post"/],
   ])('%j is refused', (options, message) => {
     expect(() => new ClientProxyTransport(options as never)).toThrow(message);

@@ -101,7 +101,7 @@ describe('HttpTransport with the SSRF guard', () => {
     const transport = createTransport(url.replace('PORT', String(port)));
     expect(await publishOne(transport)).toMatchObject({
       kind: 'dead',
-      error: expect.stringContaining('the URL is refused'),
+      error: expect.stringContaining('the URL is not allowed'),
     });
     expect(connections).toBe(0);
   });

@@ -77,7 +77,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
       const outcome = await publishOne(createTransport());
       const elapsedMs = performance.now() - startedAt;
 
-      expect(outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('the time was over') });
+      expect(outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('the request timed out') });
       expect(elapsedMs).toBeGreaterThanOrEqual(TIMEOUT_MS - 5);
       expect(elapsedMs).toBeLessThan(TIMEOUT_MS * 3);
       await expectSocketsClosed();
@@ -90,7 +90,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     const { port } = mute.address() as AddressInfo; // the address of a TCP server that listens
     expect(await publishOne(createTransport({ url: `https://127.0.0.1:${port}` }))).toMatchObject({
       kind: 'unreachable',
-      error: expect.stringContaining('the time was over'),
+      error: expect.stringContaining('the request timed out'),
     });
     await expectSocketsClosed();
     mute.close();
@@ -113,7 +113,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
 
     expect(outcome).toEqual({
       kind: 'retry',
-      error: `${url} answered 200, but not to its end: the body is longer than maxResponseBytes.`,
+      error: `${url} responded 200, but the response was incomplete: the body is longer than maxResponseBytes.`,
       mayBeOutage: false,
     });
     // What the server got rid of is what the kernel buffers of both sides hold, not what was read for 20 seconds.
@@ -136,7 +136,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     };
     expect(await publishOne(createTransport())).toMatchObject({
       kind: 'retry',
-      error: expect.stringContaining('answered 200, but not to its end'),
+      error: expect.stringContaining('responded 200, but the response was incomplete'),
     });
   });
 
@@ -159,7 +159,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     respond = trickle(410);
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     respond = trickle(500);
-    expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry', error: `${url} answered 500.` });
+    expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry', error: `${url} responded 500.` });
   });
 
   it('classify cannot turn an incomplete answer into a delivery', async () => {
@@ -195,7 +195,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
       const outcome = publishOne(createTransport({ timeoutMs: 20_000 }), outgoingEvent(), caller.signal);
       await eventually(() => expect(hasArrived).toBe(true));
       caller.abort();
-      expect(await outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('called off') });
+      expect(await outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('was aborted') });
       await expectSocketsClosed();
     });
 

@@ -102,21 +102,24 @@ describe('HttpTransport', () => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'retry',
-        error: `${server.url} answered ${status}.`,
+        error: `${server.url} responded ${status}.`,
         mayBeOutage: status !== 425,
       });
     });
 
     it.each([400, 409, 410, 413, 422, 451])('%i is dead', async (status) => {
       answer(status);
-      expect(await publishOne(createTransport())).toEqual({ kind: 'dead', error: `${server.url} answered ${status}.` });
+      expect(await publishOne(createTransport())).toEqual({
+        kind: 'dead',
+        error: `${server.url} responded ${status}.`,
+      });
     });
 
     it.each([301, 302, 303, 304, 307, 308])('%i is dead, and the redirect is not followed', async (status) => {
       answer(status, { location: `${server.url}/elsewhere` });
       expect(await publishOne(createTransport())).toEqual({
         kind: 'dead',
-        error: `${server.url} answered ${status}; redirects are not followed.`,
+        error: `${server.url} responded ${status}; redirects are not followed.`,
       });
       expect(server.requests).toHaveLength(1);
     });
@@ -150,7 +153,7 @@ describe('HttpTransport', () => {
       answer(status, { 'retry-after': '2' });
       expect(await publishOne(createTransport())).toEqual({
         kind: 'defer',
-        reason: `${server.url} answered ${status} with Retry-After.`,
+        reason: `${server.url} responded ${status} with Retry-After.`,
         delayMs: 2000,
       });
     });

@@ -209,7 +209,7 @@ describe('InProcessTransport', () => {
       'a routed type that no handler takes',
       { routes: [{ events: [OrderPaid], to: ['invoicing'] }] },
       true,
-      /no handler takes "order.paid"/,
+      /no handler accepts "order.paid"/,
     ],
     [
       'a destination without handlers',

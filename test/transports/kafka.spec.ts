@@ -135,8 +135,8 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
 
 describe('the options of KafkaTransport', () => {
   it.each([
-    [{ kafka: undefined }, /"kafka" must have "brokers"/],
-    [{ kafka: {} }, /"kafka" must have "brokers"/],
+    [{ kafka: undefined }, /"kafka" must be KafkaJS options with "brokers"/],
+    [{ kafka: {} }, /"kafka" must be KafkaJS options with "brokers"/],
     [{ kafka: { brokers: ['a:1'] }, maxMessageBytes: -1 }, /"maxMessageBytes" is -1/],
   ])('%j is refused', (options, message) => {
     expect(() => new KafkaTransport(options as never)).toThrow(message);

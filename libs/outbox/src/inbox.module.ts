@@ -42,9 +42,9 @@ import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
 import { TransactionContext } from './transaction/index.js';
 
-/** What a class given as `useClass` or `useExisting` has to implement. */
+/** The interface of a class passed as `useClass` or `useExisting`. */
 export interface InboxOptionsFactory {
-  /** Called once, at the start. Its error stops the application. */
+  /** Called once at startup. If it throws, startup fails. */
   createInboxOptions(): InboxModuleOptions | Promise<InboxModuleOptions>;
 }
 
@@ -65,8 +65,8 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
   .build();
 
 /**
- * The consuming side: every handler with InboxGuard processes an event once. Import it once for each DataSource that
- * has an inbox, in a module that is there when the application starts.
+ * Deduplicates events for handlers that use InboxGuard. Import it once for each DataSource that has an inbox, in a
+ * module that is loaded at startup.
  *
  * @see InboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
  */

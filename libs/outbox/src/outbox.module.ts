@@ -48,9 +48,9 @@ const TELEMETRY = Symbol('OutboxModule:telemetry');
 /** The services that an application may inject; those of a named DataSource through `getOutboxToken`. */
 const EXPORTED = [OutboxService, OutboxDispatcher, ...OPERATING_SERVICES];
 
-/** What a class given as `useClass` or `useExisting` has to implement. */
+/** The interface of a class passed as `useClass` or `useExisting`. */
 export interface OutboxOptionsFactory {
-  /** Called once, at the start. Its error stops the application. */
+  /** Called once at startup. If it throws, startup fails. */
   createOutboxOptions(): OutboxModuleOptions | Promise<OutboxModuleOptions>;
 }
 
@@ -72,8 +72,7 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
   .build();
 
 /**
- * The producing side: stores events in the caller's transaction and dispatches them. Import it once for each
- * DataSource that has an outbox.
+ * Stores events in the caller's transaction and dispatches them. Import it once for each DataSource that has an outbox.
  *
  * @see OutboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
  */
@@ -115,7 +114,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       provide: EMITTED,
       useFactory: () =>
         new Signal<string>((error) =>
-          new Logger('OutboxWakeUp').error(logLine('wake-up failed, going on', { error: describeError(error) })),
+          new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) })),
         ),
     },
     {

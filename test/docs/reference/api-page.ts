@@ -10,12 +10,12 @@ export function apiPage(api: PublicApi): string {
   const sections = api.subpaths.map(
     ({ name, exports }) =>
       `## ${name}\n\n${table(
-        ['name', 'kind', 'what it is'],
+        ['name', 'kind', 'description'],
         exports.flatMap((symbol) => rowsOf(api, symbol)),
       )}`,
   );
   const introduction =
-    'Every public name, by the subpath that exports it, with the first sentence of its doc comment. Signatures, parameters and errors in full stand there, and on the site that `npm run docs` builds.';
+    'This page lists the exports of each entry point. For full signatures, parameters and errors, see the doc comments or the site that `npm run docs` builds.';
   return `${[generated('API', introduction), ...sections].join('\n\n')}\n`;
 }
 

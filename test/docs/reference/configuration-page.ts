@@ -6,8 +6,8 @@ import type { PublicApi } from './public-api.js';
 /** Every option: the type and meaning from its doc comment, default and bounds from the library, which was asked. */
 export function configurationPage(api: PublicApi): string {
   const introduction = [
-    'Every option of the modules, transports and servers. Numbers are whole; a wrong one is refused at the start, by name and with its bounds.',
-    'Options that end in `Ms` are milliseconds, in `Bytes` bytes, in `Seconds` seconds. [Configuration](../guides/configuration.md) says what to choose.',
+    'This page lists the options of the modules, transports and servers. Numbers must be integers within their bounds, or startup fails.',
+    'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. See [Configuration](../guides/configuration.md) for how to choose values.',
   ].join(' ');
   return `${[generated('Options', introduction), ...OPTION_TYPES.map((type) => sectionOf(api, type))].join('\n\n')}\n`;
 }
@@ -19,12 +19,12 @@ function sectionOf(api: PublicApi, optionType: OptionType): string {
     `\`${option.type}\``,
     defaultOf(option),
     boundsOf(option),
-    option.comment,
+    descriptionOf(option),
   ]);
   return [
     `## ${name}`,
     `\`${where}\`. ${api.commentOf(api.interfaceNamed(name))}`,
-    table(['option', 'type', 'default', 'bounds', 'meaning'], rows),
+    table(['option', 'type', 'default', 'bounds', 'description'], rows),
   ].join('\n\n');
 }
 
@@ -33,10 +33,19 @@ function defaultOf(option: DocumentedOption): string {
   const { applied, isRequired, comment } = option;
   if (isRequired) return 'required';
   if (typeof applied === 'number' && isWithinBounds(applied, option)) return thousands(applied);
-  if (typeof applied === 'boolean') return String(applied);
+  if (typeof applied === 'boolean' && !/default: \w+ if /i.test(comment)) return String(applied);
   if (typeof applied === 'string' && comment.includes(`\`${applied}\``)) return `\`${applied}\``;
   const [, marked] = /(`[^`]+`) \(default\)/.exec(comment) ?? [];
   return marked ?? /\bdefault:? ((?:`[^`]*`|[^.;:])+)/i.exec(comment)?.[1]?.trim() ?? 'none';
+}
+
+/** The doc comment without the default and the bounds, which have their own columns. */
+function descriptionOf({ comment }: DocumentedOption): string {
+  return comment
+    .replaceAll(/\s+/g, ' ')
+    .replace(' (default)', '')
+    .replace(/(?:[;,] d|\. D)efault:? (?:`[^`]*`|[^.;:])+/, '')
+    .replace(/; \d[\d,]* to (?:\d[\d,]*(?: days)?|ten years)(?=\.)/, '');
 }
 
 function boundsOf({ bounds }: DocumentedOption): string {

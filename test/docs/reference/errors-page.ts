@@ -24,15 +24,23 @@ export function documentedErrors(api: PublicApi): DocumentedError[] {
 /** Every error class: how it is told apart, what happened, and what to do about it. */
 export function errorsPage(errors: readonly DocumentedError[]): string {
   const introduction = [
-    'Every error of this library is an `OutboxError` with `code`, `retryable`, `cause`, and a message that says what happened and what to do.',
-    'Tell them apart by class or code, never by the text. Retryable means that the same call may succeed later without a change of code, configuration or data.',
-  ].join(' ');
+    'The errors below are exported and have a stable `code` and a `retryable` flag. All except `OutOfRangeError` extend `OutboxError`. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
+    '',
+    'You can also receive errors of other classes:',
+    '',
+    '- Errors from your own methods and handlers propagate to their caller.',
+    '- TypeORM and driver errors pass through unless an entry below covers them, for example from a failed `COMMIT` or a query of an operations service.',
+    '- Errors of broker clients and of Node.js reach hooks, and callers of `connect()` and `listen()`, unwrapped.',
+    '- HTTP routes throw a Nest `HttpException`. For the inbox, its body has the `code` and its `cause` is the error below. Dependency injection errors also come from Nest.',
+    '- On a publish timeout, the signal passed to a transport aborts with a `DOMException` named `TimeoutError`.',
+    '- Assertions of the testing kit throw the `AssertionError` of `node:assert`.',
+  ].join('\n');
   const overview = table(
     ['code', 'class', 'retryable'],
     errors.map(({ code, name, retryable }) => [
       `[\`${code}\`](#${code.toLowerCase()})`,
       `\`${name}\``,
-      retryable === 'sometimes' ? '`error.retryable` says it' : retryable,
+      retryable === 'sometimes' ? 'see `error.retryable`' : retryable,
     ]),
   );
   const sections = errors.map(

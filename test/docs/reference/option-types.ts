@@ -67,14 +67,14 @@ export const OPTION_TYPES: readonly OptionType[] = [
     resolve: (written) => outbox({ retention: { deliveredForMs: 2_592_000_000, ...written } }).retention ?? {},
   },
   { name: 'OutboxTableOptions', where: 'tables of OutboxModule', resolve: (tables) => outbox({ tables }).tables },
-  { name: 'OutboxModuleExtras', where: 'beside the options of OutboxModule', resolve: () => ({}) },
+  { name: 'OutboxModuleExtras', where: 'OutboxModule.forRoot() and forRootAsync()', resolve: () => ({}) },
   { name: 'InboxModuleOptions', where: 'InboxModule.forRoot(options)', resolve: inbox },
   {
     name: 'InboxRetentionOptions',
     where: 'retention of InboxModule',
     resolve: (retention) => inbox({ retention }).retention ?? {},
   },
-  { name: 'InboxModuleExtras', where: 'beside the options of InboxModule', resolve: () => ({}) },
+  { name: 'InboxModuleExtras', where: 'InboxModule.forRoot() and forRootAsync()', resolve: () => ({}) },
   {
     name: 'HttpTransportOptions',
     where: 'new HttpTransport(options)',

@@ -142,7 +142,7 @@ async function emitOrders(queue: OutboxQueue, transactions: number): Promise<voi
 function mostRetries(children: readonly ChildProgram[]): number {
   const counts = new Map<string, number>();
   for (const line of children.flatMap(({ lines }) => lines)) {
-    const id = /message put off.*?([\da-f-]{36})/.exec(line)?.[1];
+    const id = /message deferred.*?([\da-f-]{36})/.exec(line)?.[1];
     if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + 1);
   }
   return Math.max(0, ...counts.values());

@@ -52,7 +52,7 @@ describe.skipIf(nats.mayLack)('JetStreamServer', () => {
   });
 
   it.each([
-    [{ stream: '', durable: 'd' }, /must be names/],
+    [{ stream: '', durable: 'd' }, /must be non-empty strings/],
     [{ stream: 's', durable: 'd', ackWaitMs: 1 }, /"ackWaitMs" is 1/],
   ])('%j is refused', (options, message) => {
     expect(() => new JetStreamServer({ nats: nats.url, ...options })).toThrow(message);

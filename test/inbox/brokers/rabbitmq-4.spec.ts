@@ -69,7 +69,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
       queue.channel.sendToQueue(queue.name, Buffer.from(JSON.stringify(body)), { headers });
     const sendOrder = (id: string = randomUUID(), data = PAYLOAD) =>
       send({ specversion: '1.0', source: '/orders', type: 'order.placed', id, data });
-    const postponed = () => warn.mock.calls.filter(([line]) => String(line).includes('message put off')).length;
+    const postponed = () => warn.mock.calls.filter(([line]) => String(line).includes('message deferred')).length;
     return { queue, proxy, service, send, sendOrder, postponed };
   }
 

@@ -16,7 +16,7 @@ export function refuseBareImport(name: string): FactoryProvider {
     provide: OPTIONS_ARE_GIVEN,
     useFactory: () => {
       throw new ConfigurationError(
-        `${name} is imported as it is, without options, and provides nothing. Import ${name}.forRoot({ … }) or ${name}.forRootAsync({ … }) once, in the root module; the other modules need no import.`,
+        `${name} was imported without options, so it has no providers. Import ${name}.forRoot({ … }) or ${name}.forRootAsync({ … }) once, in the root module; the other modules need no import.`,
       );
     },
   };

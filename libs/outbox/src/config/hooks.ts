@@ -16,7 +16,7 @@ export interface DeliveryReport {
 
 /** A failed attempt. */
 export interface FailureReport extends DeliveryReport {
-  /** What the listener, client or transport threw. If nothing was thrown, an Error that describes the failure. */
+  /** What the listener, client or transport threw. If nothing was thrown, a DeliveryError that describes the failure. */
   readonly error: unknown;
 }
 

@@ -16,11 +16,13 @@ export function resolveDestination(
 ): ResolvedDestination {
   if (name.trim() === '' || name.length > MAX_NAME_CHARACTERS) {
     throw new ConfigurationError(
-      `a destination is named ${JSON.stringify(name)}; a name has 1 to ${MAX_NAME_CHARACTERS} characters.`,
+      `The destination name ${JSON.stringify(name)} is invalid. Use 1 to ${MAX_NAME_CHARACTERS} characters.`,
     );
   }
   if (typeof options?.transport?.publish !== 'function') {
-    throw new ConfigurationError(`${where}.transport is no transport. Give it for example new HttpTransport({ url }).`);
+    throw new ConfigurationError(
+      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }).`,
+    );
   }
   const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
     wholeNumber(`${where}.${key}`, options[key], fallback, min, max);

@@ -25,7 +25,7 @@ const SAFETY_POLL_MS = 5000;
  */
 export function resolveOptions(options: OutboxModuleOptions, discovered?: DiscoveredRouting): ResolvedOptions {
   if (typeof options !== 'object' || options === null) {
-    throw new ConfigurationError('OutboxModule got no options. Give it at least { destinations, routes }.');
+    throw new ConfigurationError('OutboxModule received no options. Pass at least { destinations, routes }.');
   }
   const routing = resolveRouting(options, discovered);
   const resolved: ResolvedOptions = {

@@ -20,7 +20,7 @@ export function resolveRetention(
     wholeNumber(`retention.${key}`, options[key], fallback, min, max);
   if (options.deliveredForMs === undefined) {
     throw new ConfigurationError(
-      '"retention" has no "deliveredForMs". Say how long delivered events stay in the log, for example 30 days: 2592000000.',
+      '"retention" has no "deliveredForMs". Specify how long delivered events stay in the event log, for example 30 days: 2592000000.',
     );
   }
   const deliveredForMs = number('deliveredForMs', 30 * DAY_MS, 1000, 3650 * DAY_MS);
@@ -42,6 +42,6 @@ function warningOf(
   const longestMs = maxDeferAgeMs + (maxAttempts - 1) * retryCapMs;
   if (deliveredForMs >= longestMs) return [];
   return [
-    `"retention.deliveredForMs" (${deliveredForMs}) is less than an event may be on its way to "${name}" (${longestMs} = "maxDeferAgeMs" ${maxDeferAgeMs} + ${maxAttempts - 1} retries × "retryCapMs" ${retryCapMs}): one that takes longer leaves the log as soon as it is delivered, before anybody can look it up or replay it.`,
+    `"retention.deliveredForMs" (${deliveredForMs}) is less than the longest delivery time for "${name}" (${longestMs} = "maxDeferAgeMs" ${maxDeferAgeMs} + ${maxAttempts - 1} retries × "retryCapMs" ${retryCapMs}). A late event would be pruned as soon as it is delivered, and could not be inspected or replayed.`,
   ];
 }

@@ -14,7 +14,7 @@ export function resolveRoutes(
   const definitionsByType = new Map<string, EventDefinition[]>();
   const routesByType = new Map<string, RouteOptions[]>();
   const conditionalTypes = new Set<string>();
-  if (!Array.isArray(routes)) throw new ConfigurationError('"routes" is no list. Give it as [{ events, to }].');
+  if (!Array.isArray(routes)) throw new ConfigurationError('"routes" must be an array of { events, to }.');
   for (const [index, route] of routes.entries()) {
     const where = `${label}[${index}]`;
     requireLists(where, route);
@@ -39,14 +39,18 @@ export function resolveRoutes(
 
 function requireLists(where: string, route: RouteOptions): void {
   if (!Array.isArray(route?.events) || route.events.length === 0) {
-    throw new ConfigurationError(`${where}.events is empty. Name the event classes that this route is for.`);
+    throw new ConfigurationError(`${where}.events is empty. List the event classes of this route.`);
   }
   // A class of a file that imports this one, directly or not, is undefined while the options are made.
   if (route.events.some((event) => event === undefined || event === null || event === '')) {
-    throw new ConfigurationError(`${where}.events holds an empty entry. Look for a circular import of an event class.`);
+    throw new ConfigurationError(
+      `${where}.events contains an empty entry. Check for a circular import of an event class.`,
+    );
   }
   if (!Array.isArray(route.to)) {
-    throw new ConfigurationError(`${where}.to is no list. Name the destinations; [] keeps the events in the log only.`);
+    throw new ConfigurationError(
+      `${where}.to must be an array of destination names. Use [] to store the events in the event log only.`,
+    );
   }
 }
 
@@ -69,6 +73,6 @@ function requireKnown(where: string, name: string, destinations: ReadonlySet<str
   if (destinations.has(name)) return;
   const known = [...destinations].map((destination) => `"${destination}"`).join(', ') || 'none';
   throw new ConfigurationError(
-    `${where}.to names the destination "${name}", which "destinations" does not have. Known: ${known}.`,
+    `${where}.to names the destination "${name}", which is not in "destinations". Known: ${known}.`,
   );
 }

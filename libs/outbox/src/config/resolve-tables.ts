@@ -23,12 +23,12 @@ export function resolveTables(tables: OutboxTableOptions = {}): Required<OutboxT
     ...Object.fromEntries(Object.entries(resolved).map(([key, name]) => [`"tables.${key}"`, name])),
     // Made beside the tables, in the same schema.
     'the archive of "tables.delivery"': `${resolved.delivery}_archive`,
-    'the operations of "tables.delivery"': `${resolved.delivery}_operation`,
+    'the audit log of "tables.delivery"': `${resolved.delivery}_operation`,
     'the sequence of "tables.delivery"': `${resolved.delivery}_token`,
     'the status view of "tables.event"': `${resolved.event}_status`,
     'the default partition of "tables.event"': `${resolved.event}_default`,
     'the first partition of "tables.event"': `${resolved.event}_legacy`,
-    'the table of the schema version': 'outbox_schema_version',
+    'the schema version table': 'outbox_schema_version',
   });
   for (const [index, [what, name]] of names.entries()) {
     const twin = names.slice(index + 1).find(([, other]) => other === name);
@@ -42,7 +42,7 @@ export function identifier(option: string, name: string, maxBytes: number): stri
   const bytes = Buffer.byteLength(name, 'utf8');
   if (bytes === 0 || bytes > maxBytes || name.includes('\u0000')) {
     throw new ConfigurationError(
-      `"${option}" is ${JSON.stringify(name)}; a name has 1 to ${maxBytes} bytes and no NUL.`,
+      `"${option}" is ${JSON.stringify(name)}; a name must have 1 to ${maxBytes} bytes and no NUL.`,
     );
   }
   return name;

@@ -10,7 +10,7 @@ const LARGEST_BYTES = 1024 * GIB;
 export function resolveWal({ wal = {} }: OutboxModuleOptions): ResolvedWal {
   if (wal.connection !== undefined && !/^postgres(ql)?:\/\//.test(wal.connection)) {
     throw new ConfigurationError(
-      '"wal.connection" is no URL of PostgreSQL. It looks like postgres://user:password@host:5432/database.',
+      '"wal.connection" is not a PostgreSQL URL. Use the form postgres://user:password@host:5432/database.',
     );
   }
   const warnRetainedBytes = wholeNumber('wal.warnRetainedBytes', wal.warnRetainedBytes, GIB, 1, LARGEST_BYTES);
@@ -32,11 +32,11 @@ export function resolveWal({ wal = {} }: OutboxModuleOptions): ResolvedWal {
 export function checkRelay({ relay, wal, dispatcher }: ResolvedOptions): void {
   if (relay === 'wal-only' && wal.giveUpRetainedBytes !== undefined) {
     throw new ConfigurationError(
-      '"wal.giveUpRetainedBytes" is set, and "relay" is "wal-only": the WAL that would be given up is the only place where unread events are. Leave it out, and watch what the slot holds back, or say "wal".',
+      '"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only", because the WAL holds the only copy of unread events. Remove the option and monitor the retained WAL, or use "wal".',
     );
   }
   if (relay === 'poll' || dispatcher.enabled) return;
   throw new ConfigurationError(
-    `"relay" is "${relay}", but "dispatcher.enabled" is false: the WAL is read in processes that dispatch. Leave "relay" out here; what this process emits is read by the others.`,
+    `"relay" is "${relay}", but "dispatcher.enabled" is false: only dispatchers read the WAL. Remove "relay" from this process; the dispatchers still read its events.`,
   );
 }

@@ -2,7 +2,7 @@ import type { EventHeaders } from '../event/index.js';
 
 /** Headers, due time and dedupe key for the events of one call. */
 export interface EmitOptions {
-  /** Text that travels with the events: tenant, correlation, trace context. At most 16 KiB as JSON. */
+  /** String metadata, such as the tenant, correlation id or trace context. At most 16 KiB as JSON. */
   readonly headers?: EventHeaders;
   /** Schedules the events for this many milliseconds after the emit, by the database's clock. At most 100 years. */
   readonly delayMs?: number;

@@ -12,9 +12,9 @@ export interface EmitsEventSpec {
   readonly method: string;
 }
 
-/** What travels with the events, and in which outbox they are written. */
+/** The options of `emit()`, and the outbox that stores the events. */
 export interface EmitsEventOptions extends EmitOptions {
-  /** Token of the DataSource whose outbox is meant, as given to OutboxModule; default the default one. */
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
   readonly dataSource?: InjectionToken;
 }
 

@@ -11,7 +11,7 @@ import { OutboxService } from './outbox.service.js';
 /** The fields of an event class, without its methods. */
 export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) => unknown ? never : K]: E[K] };
 
-/** An event, its fields, a list of either; nothing means that this call states no fact. */
+/** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
 
 type AsyncMethod<R> = (...args: never[]) => Promise<R>;
@@ -29,14 +29,14 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
 ) => void;
 
 /**
- * Runs the method in one transaction with the event it states. Joins the transaction that is there already (ambient,
- * an enclosing `dataSource.transaction()`, or an active EntityManager among the arguments), else opens one; injected
- * repositories take part in it. If the method throws, nothing is stored and the same error reaches the caller. Several
- * decorators on one method: several events.
+ * Runs the method and stores its event in one transaction. It joins an open transaction (ambient, an enclosing
+ * `dataSource.transaction()`, or an active EntityManager among the arguments) or opens one, and injected repositories
+ * use it. If the method throws, nothing is stored and the error propagates. Repeat the decorator to emit several
+ * events.
  *
- * The method must return a promise. Refused while the class is defined: anything but an instance method.
+ * It must decorate an instance method that returns a promise.
  *
- * @param map gets the method's result, then its arguments; without it the result itself is the event.
+ * @param map receives the method's result, then its arguments. If omitted, the result is the event.
  */
 export function EmitsEvent<E extends object, R = unknown>(
   eventClass: EventClass<E>,
@@ -127,7 +127,7 @@ function requireOutbox(injected: unknown, specs: readonly EmitsEventSpec[]): Out
   if (injected instanceof OutboxService) return injected;
   const [spec] = specs;
   throw new ConfigurationError(
-    `${spec?.className}.${spec?.method}() carries @EmitsEvent, but its instance was not created by Nest, or it was called without one. List the class in the providers of a module that sees OutboxModule. In a unit test, import OutboxTestingModule or call new RecordingOutbox().attach(instance); both are in nestjs-transactional-outbox/testing.`,
+    `${spec?.className}.${spec?.method}() has @EmitsEvent, but its instance was not created by Nest, or it was called without one. List the class in the providers of a module with access to OutboxModule. In a unit test, import OutboxTestingModule or call new RecordingOutbox().attach(instance); both are in nestjs-transactional-outbox/testing.`,
   );
 }
 
@@ -135,7 +135,7 @@ function requireMethod(target: object, member: unknown, descriptor: PropertyDesc
   if (typeof member === 'object') {
     const { name } = (member ?? {}) as { name?: unknown };
     throw new ConfigurationError(
-      `@EmitsEvent on ${String(name)}: called as a standard decorator. Compile with "experimentalDecorators": true, as Nest itself needs it.`,
+      `@EmitsEvent on ${String(name)}: called as a standard decorator. Compile with "experimentalDecorators": true, which Nest also requires.`,
     );
   }
   const isStatic = typeof target === 'function';

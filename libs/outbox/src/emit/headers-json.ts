@@ -41,7 +41,8 @@ function moduleHeaders(event: object, headersOf: NonNullable<ResolvedOptions['he
 
 function checked(headers: EventHeaders): string {
   for (const [name, value] of Object.entries(headers)) {
-    if (typeof value !== 'string') throw new InvalidEventError(`header "${name}" is no text. Headers carry text only.`);
+    if (typeof value !== 'string')
+      throw new InvalidEventError(`header "${name}" is not a string. Header values must be strings.`);
   }
   const { text, bytes } = toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
   if (bytes > MAX_HEADER_BYTES) throw new LimitExceededError('headers', bytes, MAX_HEADER_BYTES, 'bytes');

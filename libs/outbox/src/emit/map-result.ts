@@ -51,7 +51,7 @@ function toEvent(spec: EmitsEventSpec, value: unknown): object {
 
 function notAnEvent(spec: EmitsEventSpec, given: string): InvalidEventError {
   return new InvalidEventError(
-    `@EmitsEvent(${spec.eventClass.name}) on ${spec.className}.${spec.method}: the mapping gave ${given}. Return the event, its fields, a list of them, or undefined for no event, at once; await in the method.`,
+    `@EmitsEvent(${spec.eventClass.name}) on ${spec.className}.${spec.method}: the mapping returned ${given}. Return the event, its fields, a list of them, or undefined for no event. The mapping must be synchronous.`,
   );
 }
 

@@ -26,7 +26,7 @@ import type { SilentChangeDetector } from './silent-change-detector.js';
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
  *
- * Events of a call are written by one statement. Every refusal before that statement leaves the transaction usable.
+ * Events of a call are written by one statement. An error before that statement leaves the transaction usable.
  */
 export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
@@ -42,13 +42,13 @@ export class OutboxService {
   ) {}
 
   /**
-   * Stores events in the transaction that `@EmitsEvent` or `transaction()` opened, or, given a manager, in its own.
+   * Stores events in the transaction that `@EmitsEvent` or `transaction()` opened, or in that of the given manager.
    *
    * @returns the ids of the events, in order. They are stored when the promise resolves and final after COMMIT.
    * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError when there is no such transaction;
-   *   TransactionNotCommittedError when an earlier statement of it failed;
-   *   InvalidEventError, UnserializablePayloadError, LimitExceededError, UnroutedEventError before any SQL;
-   *   EventNotStoredError when PostgreSQL refused.
+   *   TransactionNotCommittedError when an earlier statement of it failed; InvalidEventError,
+   *   UnserializablePayloadError, LimitExceededError, UnroutedEventError before any SQL; EventNotStoredError when
+   *   PostgreSQL rejects the statement.
    */
   emit(events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
   emit(manager: EntityManager, events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
@@ -81,8 +81,8 @@ export class OutboxService {
   }
 
   /**
-   * Runs `work` in one transaction in which injected repositories, `dataSource.manager`, `dataSource.query` and emit()
-   * take part. Joins the ambient transaction with a savepoint; else opens one that commits when `work` resolves.
+   * Runs `work` in one transaction that injected repositories, `dataSource.manager`, `dataSource.query` and emit()
+   * join. Joins the ambient transaction with a savepoint, or opens one that commits when `work` resolves.
    *
    * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back.
    */
@@ -199,13 +199,13 @@ function readCall(args: readonly unknown[]): EmitCall {
   if (isEvents(second)) {
     if (!isManager(first)) {
       throw new NoActiveTransactionError(
-        `emit(manager, event) got ${first === null ? 'null' : typeof first} as manager, and nothing was stored. Pass the manager of the open transaction.`,
+        `emit(manager, event) received ${first === null ? 'null' : typeof first} as manager, and nothing was stored. Pass the manager of the open transaction.`,
       );
     }
     return { manager: first, events: listOf(second), options: (third ?? {}) as EmitOptions };
   }
   throw new InvalidEventError(
-    'emit() got no outbox event. Pass an instance, or a list of instances, of a class that carries @OutboxEvent.',
+    'emit() received no outbox event. Pass an instance, or a list of instances, of a class decorated with @OutboxEvent.',
   );
 }
 

@@ -36,7 +36,7 @@ export async function prepareEvent(
   const destinations = options.routes.destinationsOf(definition.type);
   if (destinations === undefined) {
     throw new UnroutedEventError(
-      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so nobody would receive it. Add it to "routes" of OutboxModule.`,
+      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. Add it to "routes" of OutboxModule.`,
     );
   }
   await validateEvent(event, definition.type);
@@ -67,7 +67,7 @@ export function definitionOf(event: object): EventDefinition {
   const definition = findEventDefinition(event.constructor);
   if (definition !== undefined) return definition;
   throw new InvalidEventError(
-    `${event.constructor?.name ?? 'this value'} is no outbox event. Emit an instance of a class that carries @OutboxEvent.`,
+    `${event.constructor?.name ?? 'this value'} is not an outbox event. Emit an instance of a class decorated with @OutboxEvent.`,
   );
 }
 
@@ -80,20 +80,20 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
   const property = aggregateIdProperty(event.constructor as EventClass);
   if (property === undefined) {
     throw new InvalidEventError(
-      `${definition.eventClass.name} does not say which aggregate it is about. Put @AggregateId() on the property that holds the id.`,
+      `${definition.eventClass.name} has no aggregate id. Put @AggregateId() on the property that holds the id.`,
     );
   }
   const id: unknown = Reflect.get(event, property);
   const isUsable = (typeof id === 'string' && id !== '') || typeof id === 'bigint' || Number.isSafeInteger(id);
   if (!isUsable) {
     throw new InvalidEventError(
-      `${definition.eventClass.name}.${String(property)} carries @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Give it text, a safe integer or a bigint.`,
+      `${definition.eventClass.name}.${String(property)} has @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Use a non-empty string, a safe integer or a bigint.`,
     );
   }
   const text = String(id);
   if (text.includes('\u0000') || !text.isWellFormed()) {
     throw new InvalidEventError(
-      `${definition.eventClass.name}.${String(property)} holds NUL or a lone surrogate, which PostgreSQL cannot store.`,
+      `${definition.eventClass.name}.${String(property)} contains NUL or a lone surrogate, which PostgreSQL cannot store.`,
     );
   }
   return text;

@@ -1,10 +1,10 @@
 import { OutboxError } from './outbox-error.js';
 
 /**
- * The event's class does not describe it, or its fields do not pass validation; nothing was sent to PostgreSQL.
+ * An event class is incomplete, or an event or emit option failed validation. Nothing was sent to PostgreSQL.
  *
- * What to do: the message names the class or the field. Put `@OutboxEvent` and `@AggregateId` on the class, or give
- * the field a value that its validation takes. Let the error roll the transaction back.
+ * What to do: fix the class or field that the message names. An event class needs `@OutboxEvent` and `@AggregateId`.
+ * Let the error roll back the transaction.
  */
 export class InvalidEventError extends OutboxError {
   constructor(message: string, cause?: unknown) {
@@ -13,14 +13,14 @@ export class InvalidEventError extends OutboxError {
 }
 
 /**
- * JSON would lose or change a value, or PostgreSQL could not keep it; nothing was sent to PostgreSQL.
+ * JSON would lose or change a value, or PostgreSQL could not store it; nothing was sent to PostgreSQL.
  *
- * What to do: look at `path`. Turn the value into text, a finite number, or a list or plain object of such before it
- * goes into the event: a date or a bigint as text, for example.
+ * What to do: convert the value at `path` to a string, a finite number, an array or a plain object. For example, emit a
+ * bigint as a string.
  */
 export class UnserializablePayloadError extends OutboxError {
   constructor(
-    /** Where the value stands, for example `payload.items[3].total`. */
+    /** The location of the value, for example `payload.items[3].total`. */
     readonly path: string,
     problem: string,
     cause?: unknown,
@@ -32,8 +32,8 @@ export class UnserializablePayloadError extends OutboxError {
 /**
  * A field is longer than the tables or the configuration allow; nothing was sent to PostgreSQL.
  *
- * What to do: look at `field` and `limit`. Shorten the value, keep large content elsewhere and send a reference to
- * it, or raise `maxPayloadBytes` where the payload is too large.
+ * What to do: check `field` and `limit`. Shorten the value, keep large content elsewhere and send a reference to it, or
+ * raise `maxPayloadBytes` if the payload is too large.
  */
 export class LimitExceededError extends OutboxError {
   constructor(
@@ -43,7 +43,7 @@ export class LimitExceededError extends OutboxError {
     unit: 'characters' | 'bytes',
   ) {
     super(
-      `${field} has ${actual} ${unit}, the limit is ${limit}. Shorten it or raise the limit where one can be configured.`,
+      `${field} has ${actual} ${unit}, but the limit is ${limit}. Shorten it or raise the limit where one can be configured.`,
       {
         code: 'OUTBOX_LIMIT_EXCEEDED',
       },
@@ -52,9 +52,9 @@ export class LimitExceededError extends OutboxError {
 }
 
 /**
- * No route names this event type, so nobody would ever receive it; nothing was sent to PostgreSQL.
+ * No route names this event type, so it would not be delivered; nothing was sent to PostgreSQL.
  *
- * What to do: name the event in `routes` of OutboxModule; `to: []` keeps it in the log only.
+ * What to do: add the event to `routes` of OutboxModule; `to: []` keeps it in the event log only.
  */
 export class UnroutedEventError extends OutboxError {
   constructor(message: string) {
@@ -63,10 +63,10 @@ export class UnroutedEventError extends OutboxError {
 }
 
 /**
- * PostgreSQL refused the events. The transaction can only be rolled back now; `retryable` after a conflict.
+ * PostgreSQL rejected the statement that stores the events, and the transaction can only be rolled back.
  *
- * What to do: let the error leave the transaction, so that it is rolled back. When `retryable`, run the whole
- * transaction again; otherwise read `cause`, which is what PostgreSQL said.
+ * What to do: let the error propagate. If `retryable` is true, as after a deadlock or serialization failure, run the
+ * whole transaction again. Otherwise see PostgreSQL's error in `cause`.
  */
 export class EventNotStoredError extends OutboxError {
   constructor(message: string, details: { readonly retryable: boolean; readonly cause: unknown }) {

@@ -1,22 +1,22 @@
 import { OutboxError } from './outbox-error.js';
 
-/** HTTP status that says why a message is refused for good. */
+/** The HTTP status of a permanent rejection. */
 export type RefusalStatus = 400 | 401 | 413 | 415 | 422;
 
 /**
- * The message is malformed, unsigned or of a type that this handler does not take. Trying again cannot help.
+ * The message is malformed, unsigned or of a type that this handler does not accept. A retry cannot succeed.
  *
  * What to do: read `problems` and the status. 401: compare the secrets of both sides, and their clocks. 413: raise
- * `maxBodyBytes`. 422: give the type a handler, or route it elsewhere. Otherwise mend the sender. What was refused
- * is a dead letter there, and can be redriven.
+ * `maxBodyBytes`. 422: give the type a handler, or route it elsewhere. Otherwise fix the sender. Then redrive the
+ * sender's dead letter or the parked message.
  */
 export class InboxRefusedError extends OutboxError {
-  /** One line for each field that is wrong; empty where the message says it all. */
+  /** One line for each invalid field. It may be empty. */
   readonly problems: readonly string[];
 
   constructor(
     message: string,
-    /** 400 malformed, 401 unsigned, 413 too large, 415 no JSON, 422 not for this handler. */
+    /** 400 malformed, 401 unsigned, 413 too large, 415 not JSON, 422 not for this handler. */
     readonly status: RefusalStatus,
     details: { readonly cause?: unknown; readonly problems?: readonly string[] } = {},
   ) {
@@ -26,10 +26,10 @@ export class InboxRefusedError extends OutboxError {
 }
 
 /**
- * An event with this id was processed before, with different content. Reported, never swallowed.
+ * An event with this id was already processed with different content. The new message was not applied.
  *
- * What to do: look at the producer, which used one event id for two facts, or changed the payload on its way.
- * Nothing was applied; a new fact needs a new id.
+ * What to do: check whether the producer reused an event id or the payload changed in transit. Each event needs a
+ * unique id.
  */
 export class InboxConflictError extends OutboxError {
   constructor(
@@ -37,17 +37,17 @@ export class InboxConflictError extends OutboxError {
     readonly eventId: string,
   ) {
     super(
-      `consumer "${consumer}" has processed event ${eventId} with different content. An event id must never be used for two facts: look at the producer.`,
+      `consumer "${consumer}" has processed event ${eventId} with different content. Check that the producer does not reuse event ids.`,
       { code: 'INBOX_CONFLICT' },
     );
   }
 }
 
 /**
- * The event is being processed elsewhere, or it could not be decided now. Deliver it again later.
+ * The event cannot be processed now, because another delivery of it is in progress or the database is unavailable.
  *
- * What to do: nothing, now and then: the sender or the broker delivers it again. If it goes on, see whether a
- * handler takes longer than `waitMs`, and whether the database answers.
+ * What to do: the sender or broker redelivers the event. If the error persists, check the database and whether a
+ * handler takes longer than `waitMs`.
  */
 export class InboxUnavailableError extends OutboxError {
   constructor(

@@ -1,6 +1,6 @@
-/** What every error of this library carries beside the standard fields. */
+/** The fields that an OutboxError adds to a standard error. */
 export interface OutboxErrorDetails {
-  /** Stable, documented in docs/reference/errors.md; tell errors apart by it or by class, never by the text. */
+  /** A stable identifier, listed in docs/reference/errors.md. */
   readonly code: string;
   /** True when the same call may succeed later without a change of code, configuration or data. */
   readonly retryable?: boolean;
@@ -8,7 +8,7 @@ export interface OutboxErrorDetails {
   readonly cause?: unknown;
 }
 
-/** Root of all errors that this library throws. The message says what happened, then what to do. */
+/** The base class of the library's errors, with a stable `code`. */
 export class OutboxError extends Error {
   /** Stable: it does not change within a major version. */
   readonly code: string;

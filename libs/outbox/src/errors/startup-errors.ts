@@ -1,9 +1,9 @@
 import { OutboxError } from './outbox-error.js';
 
 /**
- * An option, a route or a decorator contradicts another one. Raised while the application starts.
+ * An option, route, decorator or argument is invalid. Most cases are detected at startup.
  *
- * What to do: the message names the option and what it may be; change it and start again.
+ * What to do: correct the setting that the message names.
  */
 export class ConfigurationError extends OutboxError {
   constructor(message: string, cause?: unknown) {
@@ -12,11 +12,11 @@ export class ConfigurationError extends OutboxError {
 }
 
 /**
- * The tables are missing, or of another version than this library needs.
+ * The tables are missing, or their schema version is incompatible with this version of the library.
  *
  * What to do: run the migrations of the version that you deploy (`npx outbox migrate`, or `outboxMigrations()` and
- * `inboxMigrations()` in your DataSource) before its processes start. If the tables are newer than the library,
- * deploy the newer version, or migrate down.
+ * `inboxMigrations()` in your DataSource) before its processes start. If the schema requires a newer library, deploy
+ * that version.
  */
 export class SchemaVersionError extends OutboxError {
   constructor(message: string, cause?: unknown) {

@@ -1,10 +1,10 @@
 import { OutboxError } from './outbox-error.js';
 
 /**
- * Emit was called where no transaction is active; nothing was stored.
+ * `emit()` was called outside a transaction; nothing was stored.
  *
- * What to do: emit within `OutboxService.transaction()`, in a method with `@EmitsEvent`, or hand the EntityManager
- * of your transaction to `emit()`.
+ * What to do: emit within `OutboxService.transaction()`, in a method with `@EmitsEvent`, or pass the EntityManager of
+ * your transaction to `emit()`.
  */
 export class NoActiveTransactionError extends OutboxError {
   constructor(message: string) {
@@ -13,10 +13,10 @@ export class NoActiveTransactionError extends OutboxError {
 }
 
 /**
- * The EntityManager belongs to another DataSource than this outbox; nothing was stored.
+ * The EntityManager belongs to a different DataSource than this outbox; nothing was stored.
  *
- * What to do: use the EntityManager of the DataSource that this OutboxModule has, or inject the outbox of the other
- * one: `@InjectOutbox(dataSource)`.
+ * What to do: use the EntityManager of this outbox's DataSource, or inject the outbox of the other DataSource with
+ * `@InjectOutbox(dataSource)`.
  */
 export class ForeignDataSourceError extends OutboxError {
   constructor(message: string) {
@@ -25,10 +25,9 @@ export class ForeignDataSourceError extends OutboxError {
 }
 
 /**
- * The transaction that an event or a statement was meant for is over; nothing was stored.
+ * An event or statement was issued after its transaction ended, and was not stored.
  *
- * What to do: look for a promise that nobody awaits: work that was started in the transaction and went on after its
- * end.
+ * What to do: check for a missing `await` on work that starts inside the transaction.
  */
 export class TransactionEndedError extends OutboxError {
   constructor(message: string, cause?: unknown) {
@@ -37,10 +36,10 @@ export class TransactionEndedError extends OutboxError {
 }
 
 /**
- * An error inside the transaction was swallowed: PostgreSQL has answered COMMIT with ROLLBACK, or will.
+ * An error inside the transaction was swallowed, so the transaction cannot commit. Nothing was stored.
  *
- * What to do: nothing of the transaction was stored. Look for the catch that swallowed the error, which `cause` has
- * if it is known; let it pass, or use a savepoint around what may fail.
+ * What to do: find the `catch` that swallowed the error, which is in `cause` if known. Rethrow it, or wrap the
+ * statement in a savepoint.
  */
 export class TransactionNotCommittedError extends OutboxError {
   constructor(message: string, cause?: unknown) {

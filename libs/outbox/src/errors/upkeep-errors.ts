@@ -1,10 +1,10 @@
 import { OutboxError } from './outbox-error.js';
 
 /**
- * Upkeep of the tables did not get its turn or its locks in time. Nothing was changed.
+ * Table maintenance could not acquire its locks in time.
  *
- * What to do: try again later, when less is going on. If it never succeeds, look for transactions that stay open for
- * long.
+ * What to do: follow any instruction in the message, and retry under lower load. If the error persists, check for
+ * long-running transactions.
  */
 export class UpkeepPostponedError extends OutboxError {
   constructor(message: string, cause?: unknown) {
@@ -13,10 +13,10 @@ export class UpkeepPostponedError extends OutboxError {
 }
 
 /**
- * How events get into the queue was not changed: the server or the role does not let the WAL be read, nobody has begun to
- * read it, or transactions were in the way. Everything is as it was before.
+ * The relay mode was not changed. The server or role does not allow logical replication, no WAL reader has started, or
+ * open transactions blocked the switch.
  *
- * What to do: the message names what is missing, and the setting, the right or the process that mends it. Then switch again.
+ * What to do: fix the setting, privilege or process that the message names, then switch again.
  */
 export class RelayNotChangedError extends OutboxError {
   constructor(message: string, cause?: unknown) {

@@ -1,15 +1,15 @@
-/** Text values that travel beside the payload: trace context, tenant, correlation. Keys and values are plain text. */
+/** String metadata of an event, such as the trace context, tenant or correlation id. */
 export type EventHeaders = Readonly<Record<string, string>>;
 
-/** One fact with everything that identifies it. The id is stable over every retry and redrive. */
+/** An event with its metadata. The id is the same in every retry and redrive. */
 export interface EventEnvelope {
   /** UUID version 7, lower case. */
   readonly id: string;
   /** Event type, for example `order.placed`; at most 255 characters. */
   readonly type: string;
-  /** What kind of thing the event is about, for example `order`; at most 255 characters. */
+  /** The aggregate type, for example `order`; at most 255 characters. */
   readonly aggregateType: string;
-  /** Which one it is about; with the type it is the ordering key. At most 255 characters. */
+  /** The aggregate id, which forms the ordering key together with the aggregate type. At most 255 characters. */
   readonly aggregateId: string;
   readonly payload: unknown;
   readonly headers: EventHeaders;

@@ -1,11 +1,11 @@
 import 'reflect-metadata';
 import { ConfigurationError } from '../errors/index.js';
 
-/** A class that carries `@OutboxEvent`. Its constructor may take anything. */
+/** A class decorated with `@OutboxEvent`, with any constructor parameters. */
 // biome-ignore lint/suspicious/noExplicitAny: a class type must accept every constructor signature.
 export type EventClass<T extends object = object> = new (...args: any[]) => T;
 
-/** What happens to the followers of an ordered event that became a dead letter. */
+/** What happens to the later events of an aggregate when an ordered event becomes a dead letter. */
 export type OnDead = 'block' | 'skip';
 
 /** Functions by version. Each converts the JSON payload of that version to the next version. */
@@ -50,7 +50,7 @@ export function findEventDefinition(eventClass: unknown): EventDefinition | unde
 export function requireEventDefinition(eventClass: EventClass): EventDefinition {
   if (eventClass === undefined) {
     throw new ConfigurationError(
-      'the event class is undefined where a decorator or route names it. Look for imports that go round in a circle.',
+      'the event class is undefined where a decorator or route names it. Check for a circular import.',
     );
   }
   const definition = findEventDefinition(eventClass);
@@ -61,7 +61,7 @@ export function requireEventDefinition(eventClass: EventClass): EventDefinition 
   }
   if (aggregateIdProperty(eventClass) === undefined) {
     throw new ConfigurationError(
-      `${eventClass.name} does not say which aggregate it is about. Put @AggregateId() on the property that holds the id.`,
+      `${eventClass.name} has no aggregate id. Put @AggregateId() on the property that holds the id.`,
     );
   }
   return definition;

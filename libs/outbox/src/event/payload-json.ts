@@ -23,7 +23,7 @@ export interface PayloadJson {
  */
 export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payload'): PayloadJson {
   const text = JSON.stringify(plainCopy(payload, name, '', new Set()));
-  if (text === undefined) throw new UnserializablePayloadError(name, 'undefined is no JSON value. Emit an object.');
+  if (text === undefined) throw new UnserializablePayloadError(name, 'undefined is not a JSON value. Emit an object.');
   const bytes = Buffer.byteLength(text, 'utf8');
   if (bytes > maxBytes) throw new LimitExceededError(name, bytes, maxBytes, 'bytes');
   return { text, bytes };
@@ -43,11 +43,11 @@ function plainCopy(value: unknown, path: string, key: string, ancestors: Set<obj
     case 'undefined':
       throw new UnserializablePayloadError(path, 'undefined would become null or vanish in JSON. Emit null.');
     case 'bigint':
-      throw new UnserializablePayloadError(path, 'BigInt has no JSON form. Emit it as text.');
+      throw new UnserializablePayloadError(path, 'BigInt has no JSON form. Emit it as a string.');
     case 'object':
       return value === null ? null : copyObject(value, path, key, ancestors);
     default:
-      throw new UnserializablePayloadError(path, `a ${typeof value} has no JSON form. Leave it out.`);
+      throw new UnserializablePayloadError(path, `a ${typeof value} has no JSON form. Remove it.`);
   }
 }
 
@@ -119,7 +119,7 @@ function requireStorableText(text: string, path: string): void {
   if (!text.isWellFormed())
     throw new UnserializablePayloadError(
       path,
-      'contains a lone surrogate, which is no valid text. Use toWellFormed() on it.',
+      'contains a lone surrogate, which is not valid Unicode. Use toWellFormed() on it.',
     );
 }
 

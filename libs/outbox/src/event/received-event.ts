@@ -1,10 +1,10 @@
 import type { EventHeaders } from './envelope.js';
 
-/** An event as a consumer sees it: what every producer must give, and what ours adds. */
+/** An event as a consumer receives it. Optional fields depend on the producer. */
 export interface ReceivedEvent {
-  /** Stable id of the fact; the key by which a consumer recognises a second delivery. */
+  /** The stable event id, which the consumer uses to detect duplicates. */
   readonly id: string;
-  /** Who produced it (CloudEvents `source`). */
+  /** The producer (CloudEvents `source`). */
   readonly source: string;
   readonly type: string;
   readonly payload: unknown;

@@ -7,17 +7,17 @@ import { InboxGuard } from './pipeline/inbox.guard.js';
 import { MAX_CONSUMER_CHARACTERS } from './pipeline/processed-entry.js';
 import type { InboxSource, InboxSourceFactory } from './sources/inbox-source.js';
 
-/** What a consumer takes, and whether its answer is kept. */
+/** Which events a consumer accepts, and how it processes them. */
 export interface InboxConsumerOptions {
-  /** Store the handler's answer with the record and give it to duplicates; JSON of at most 1 MiB. Default false. */
+  /** Stores the handler's result, at most 1 MiB of JSON, and returns it for duplicates. Default false. */
   readonly keepResult?: boolean;
   /** How messages are verified and read, for example `stripeSource({ secret })`; default CloudEvents. */
   readonly source?: InboxSource | InboxSourceFactory;
   /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
   readonly onStale?: 'skip' | 'park';
-  /** Types that the handler takes, as event classes or text; default those of `@InboxEvent`, else all. */
+  /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */
   readonly events?: readonly (EventClass | string)[];
-  /** Token of the DataSource whose inbox is meant, as given to InboxModule. Needed only beside several inboxes. */
+  /** Injection token of the inbox's DataSource. Required only if there are several inboxes. */
   readonly dataSource?: InjectionToken;
 }
 
@@ -28,17 +28,17 @@ export interface ConsumerDeclaration extends InboxConsumerOptions {
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
 
 /**
- * Names the consumer for which a handler, or all guarded handlers of a controller, process events. The name is the key
- * of the records: renamed, the consumer would process everything that is delivered again a second time.
+ * Names the consumer for which a handler, or all guarded handlers of a controller, process events. Events are
+ * deduplicated by this name, so a renamed consumer processes redelivered events again.
  *
- * @throws ConfigurationError while the class is defined, unless the name has 1 to 100 characters.
+ * @throws ConfigurationError at class definition unless the name has 1 to 100 characters.
  */
 export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
   return (target: object, member?: string | symbol, descriptor?: PropertyDescriptor) => {
     const where = member === undefined ? (target as { name?: string }).name : String(member);
     if (typeof consumer !== 'string' || consumer.trim() === '' || consumer.length > MAX_CONSUMER_CHARACTERS) {
       throw new ConfigurationError(
-        `@InboxConsumer on ${where}: the name is ${JSON.stringify(consumer)}; it has 1 to ${MAX_CONSUMER_CHARACTERS} characters.`,
+        `@InboxConsumer on ${where}: the name is ${JSON.stringify(consumer)}; it must have 1 to ${MAX_CONSUMER_CHARACTERS} characters.`,
       );
     }
     requireStalePolicy(consumer, options.onStale);
@@ -47,7 +47,7 @@ export function InboxConsumer(consumer: string, options: InboxConsumerOptions = 
   };
 }
 
-/** `@UseGuards(InboxGuard)` and `@InboxConsumer` in one word. */
+/** Combines `@UseGuards(InboxGuard)` and `@InboxConsumer`. */
 export function Inbox(consumer: string, options?: InboxConsumerOptions): MethodDecorator & ClassDecorator {
   return applyDecorators(UseGuards(InboxGuard), InboxConsumer(consumer, options));
 }

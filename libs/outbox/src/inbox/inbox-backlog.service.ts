@@ -4,12 +4,12 @@ import type { ConsumerBacklog, InboxBacklogStore } from '../store/inbox/index.js
 const DAY_MS = 86_400_000;
 const FIVE_MINUTES_MS = 300_000;
 
-/** Answers whether consumers get on: how much they process, what fails, and what waits for a person. */
+/** Reports the throughput, failures and parked messages of each consumer. */
 export class InboxBacklogService {
   constructor(private readonly store: InboxBacklogStore) {}
 
   /**
-   * One entry for each consumer that has processed something lately, or has failed messages.
+   * Returns one entry for each consumer with recently processed events or failed messages.
    *
    * @param options.windowMs how far back processed events are counted, in ms; 1 to a day, default 5 minutes.
    */

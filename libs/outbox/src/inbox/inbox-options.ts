@@ -3,76 +3,82 @@ import type { MigrateMode } from '../config/index.js';
 import type { CurrentManager, IsolationLevel } from '../transaction/index.js';
 import type { AroundHandler } from './pipeline/handler-context.js';
 
-/** Deletes records that are older than the dedupe window, by itself; one process at a time. */
+/** Automatic pruning of records older than the deduplication window. It runs in one process at a time. */
 export interface InboxRetentionOptions {
-  /** Longest wait between two runs, with jitter: each is uniform in 0.75 to 1 of it; 100 to 7 days, default 3,600,000 ms. */
+  /** Maximum time between runs; 100 to 7 days, default 3,600,000 ms. Jitter shortens each wait by up to 25%. */
   readonly everyMs?: number;
   /** Rows of each table removed by one transaction; 1 to 100,000, default 1,000. */
   readonly batchSize?: number;
-  /** Longest wait for a lock; 1 to 60,000, default 200 ms. SQLite goes by its own busy timeout. */
+  /** Longest wait for a lock; 1 to 60,000, default 200 ms. SQLite uses its busy timeout. */
   readonly lockTimeoutMs?: number;
 }
 
-/** The consuming side: whom it believes, and how long it remembers what was processed. */
+/** Consumer settings: signature verification, retries and the deduplication window. */
 export interface InboxModuleOptions {
   /** Schema of the table; default `public`. */
   readonly schema?: string;
   /** Name of the table; default `processed_events`; at most 48 bytes. */
   readonly table?: string;
-  /** What is done at the start about the version of the table; default `verify`. */
+  /** Whether the schema is verified or migrated at startup; default `verify`. */
   readonly migrate?: MigrateMode;
   /**
    * Standard Webhooks secrets of the senders: 24 to 64 bytes in base64, with or without `whsec_`. A message signed with
-   * any of them is taken, so that a secret can be replaced without a gap.
+   * any of them is accepted, which allows rotation without downtime.
    */
   readonly secret?: string | readonly string[];
-  /** Refuse messages without a signature; default true when there is a secret. A signature that is there always counts. */
+  /** Rejects unsigned messages. A signature that is present is always verified. Default: true if there is a secret. */
   readonly requireSignature?: boolean;
-  /** Must be true when a handler takes requests and there is no secret: whoever reaches it can then state any fact; default false. */
+  /**
+   * Required for HTTP handlers if there is no secret; default false. Any client that can reach them can then submit
+   * events.
+   */
   readonly allowUnsigned?: boolean;
-  /** How far the sender's clock may be off, both ways, and how long a captured message can be replayed; default 300. */
+  /** Allowed clock skew in either direction, which also limits how long a captured request can be replayed; default 300. */
   readonly signatureToleranceSeconds?: number;
   /** Largest HTTP body, including the envelope; default 2 MiB. `enableInboxRoutes` gives the parser the same limit. */
   readonly maxBodyBytes?: number;
-  /** How long a delivery waits for another one of the same event that is being processed; default 5,000 ms. */
+  /** How long a delivery waits for a concurrent delivery of the same event; default 5,000 ms. */
   readonly waitMs?: number;
   /**
-   * Messages of brokers only: how often a handler may fail with a message until it is parked (ParkedMessageService);
-   * 1 to 1,000, default 10. Where the broker does not deliver again, the first failure parks it.
+   * Failed attempts before a broker message is parked; 1 to 1,000, default 10. If the broker cannot redeliver, the
+   * first failure parks it.
    */
   readonly parkAfter?: number;
-  /** Messages of brokers only: first wait until a failed one comes again, in ms, doubled with each failure; default 1,000. */
+  /** Initial redelivery delay of a failed broker message, doubled after each failure; default 1,000 ms. */
   readonly redeliveryBaseMs?: number;
-  /** Longest such wait in ms; default 60,000. The real wait is a random part of it. */
+  /** Maximum redelivery delay; default 60,000 ms. Jitter shortens the actual delay. */
   readonly redeliveryCapMs?: number;
   /** How long RetryLaterError can defer a broker message until it is parked. Keep it below the broker's retention; default 86,400,000 ms. */
   readonly maxDeferAgeMs?: number;
   /** Milliseconds after which a running broker handler is logged and reported to health checks; default 300,000. */
   readonly stalledAfterMs?: number;
-  /** What a sender is told to wait when an event cannot be processed now (`Retry-After`); default 5. */
+  /** The `Retry-After` value for an event that cannot be processed now; default 5. */
   readonly retryAfterSeconds?: number;
   /**
-   * How long an event is recognised: `InboxRetentionService` deletes older records. Default 30 days. Must be longer than
-   * `longestRedeliveryMs`, or an event that comes late is applied again; refused at start.
+   * How long duplicates are detected; default 30 days. Retention deletes older records. Startup fails unless it exceeds
+   * `longestRedeliveryMs`.
    */
   readonly dedupeWindowMs?: number;
   /**
-   * The longest time after which a producer or broker may still deliver an event again: retries, deferrals, outages, and
-   * dead letters that somebody redrives. Default 14 days.
+   * The longest time after which a producer or broker may still deliver an event again: retries, deferrals, outages,
+   * and redrives. Default 14 days.
    */
   readonly longestRedeliveryMs?: number;
-  /** Default none: then records stay unless InboxRetentionService is asked to remove them. */
+  /** Enables automatic pruning. If unset, records are pruned only on request, through InboxRetentionService. */
   readonly retention?: InboxRetentionOptions;
-  /** Let connections keep the statement that records an event prepared; default true. See the same option of OutboxModule. */
+  /** Uses a prepared statement to record events; default true. See the same option of OutboxModule. */
   readonly preparedStatements?: boolean;
   /**
    * Whether global guards, interceptors and pipes apply to `@OnOutboxEvent` listeners and redriven parked messages, which have
    * no HTTP request; default true. Enhancers on the class or method always apply.
    */
   readonly globalEnhancers?: boolean;
-  /** Most `@OnOutboxEvent` listeners that run at once, each on one connection; 1 to 10,000, default half of the DataSource's pool. */
+  /**
+   * Maximum number of `@OnOutboxEvent` listeners that run at once, each on one connection; 1 to 10,000, default half of
+   * the DataSource's pool.
+   */
   readonly listenerConcurrency?: number;
-  /** Isolation of the transactions that the inbox opens; default the one of the database. */
+  /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
   readonly isolation?: IsolationLevel;
   /**
    * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
@@ -83,15 +89,15 @@ export interface InboxModuleOptions {
   readonly aroundHandler?: AroundHandler;
   /** An observer of parked messages. */
   readonly hooks?: InboxHooks;
-  /** Where nestjs-cls or typeorm-transactional keep the current EntityManager. */
+  /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
   readonly currentManager?: CurrentManager;
 }
 
-/** What must be known before the options are: see `InboxModule.forRoot` and `forRootAsync`. */
+/** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
 export interface InboxModuleExtras {
-  /** Provide everywhere; default true. False: only to modules that import this one. */
+  /** Registers the module globally; default true. */
   readonly isGlobal?: boolean;
-  /** Token of the DataSource, as `getDataSourceToken(name)` of `@nestjs/typeorm` gives it; default the default one. */
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
   readonly dataSource?: InjectionToken;
 }
 

@@ -25,17 +25,17 @@ const TransactionParameter = createParamDecorator((_: unknown, context: Executio
 
 /**
  * The event's payload as an instance of the class whose `@OutboxEvent` matches the type and version of the message,
- * validated. A message of another type, or with fields that break the rules of class-validator, is refused with 422 and
- * nothing is recorded. A property that the class does not know stays on the instance.
+ * validated. A message of another type, or with fields that break the rules of class-validator, is rejected with 422
+ * and nothing is recorded. A property that the class does not declare stays on the instance.
  *
- * @throws ConfigurationError while the class is defined, when an event class has no `@OutboxEvent`.
+ * @throws ConfigurationError at class definition if an event class has no `@OutboxEvent`.
  */
 export function InboxEvent(first: EventClass, ...others: EventClass[]): ParameterDecorator {
   const classes = [first, ...others];
   for (const eventClass of classes) {
     if (typeof eventClass === 'function' && findEventDefinition(eventClass) !== undefined) continue;
     throw new ConfigurationError(
-      `@InboxEvent(${eventClass?.name ?? String(eventClass)}): the class carries no @OutboxEvent, so no message type belongs to it.`,
+      `@InboxEvent(${eventClass?.name ?? String(eventClass)}): the class has no @OutboxEvent, so its event type is unknown.`,
     );
   }
   return parameter('@InboxEvent', EventParameter(), classes);
@@ -67,7 +67,7 @@ export function inboxParametersOf(prototype: object, member: string): readonly E
 function parameter(name: string, decorate: ParameterDecorator, classes: EventClass[] = []): ParameterDecorator {
   return (prototype, member, index) => {
     if (member === undefined) {
-      throw new ConfigurationError(`${name} belongs on a parameter of a handler, not of a constructor.`);
+      throw new ConfigurationError(`${name} must decorate a handler parameter, not a constructor parameter.`);
     }
     const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
     Reflect.defineMetadata(PARAMETERS, [...(earlier ?? []), ...classes], prototype, member);
@@ -86,6 +86,6 @@ function requireDelivery(context: ExecutionContext): Delivery {
   const delivery = findDelivery(context);
   if (delivery instanceof Delivery) return delivery;
   throw new ConfigurationError(
-    `${context.getClass().name}.${context.getHandler().name} asks for a message of the inbox, but InboxGuard does not guard it. Add @Inbox('consumer').`,
+    `${context.getClass().name}.${context.getHandler().name} has an inbox parameter decorator, but InboxGuard does not guard it. Add @Inbox('consumer').`,
   );
 }

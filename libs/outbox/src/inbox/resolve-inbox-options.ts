@@ -53,7 +53,7 @@ const MIGRATE_MODES: readonly MigrateMode[] = ['verify', 'auto', 'off'];
  */
 export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxOptions {
   if (typeof options !== 'object' || options === null) {
-    throw new ConfigurationError('InboxModule got no options. Give it at least { secret }.');
+    throw new ConfigurationError('InboxModule received no options. Pass at least { secret }.');
   }
   const migrate = options.migrate ?? 'verify';
   if (!MIGRATE_MODES.includes(migrate)) {
@@ -117,7 +117,7 @@ function resolveDedupeWindow(
   const longestRedeliveryMs = number(options, 'longestRedeliveryMs', 14 * DAY_MS, 0, 3650 * DAY_MS);
   if (dedupeWindowMs > longestRedeliveryMs) return { dedupeWindowMs, longestRedeliveryMs };
   throw new ConfigurationError(
-    `"dedupeWindowMs" (${dedupeWindowMs}) must be longer than "longestRedeliveryMs" (${longestRedeliveryMs}): an event that is delivered again after its record is gone would be applied twice.`,
+    `"dedupeWindowMs" (${dedupeWindowMs}) must be longer than "longestRedeliveryMs" (${longestRedeliveryMs}): an event that is redelivered after its record is pruned would be applied twice.`,
   );
 }
 
@@ -129,19 +129,21 @@ function resolveSignature(options: InboxModuleOptions): { secrets: readonly stri
   const { secret, requireSignature, allowUnsigned } = options;
   if (secret === undefined) {
     if (requireSignature === true) {
-      throw new ConfigurationError('"requireSignature" is true, but there is no "secret". Give the senders\' secret.');
+      throw new ConfigurationError(
+        '"requireSignature" is true, but there is no "secret". Set it to the signing secret of the senders.',
+      );
     }
     // Without a secret nothing can be verified: requiring a signature refuses every request.
     return { secrets: [], requireSignature: allowUnsigned !== true };
   }
   if (allowUnsigned === true && requireSignature !== false) {
     throw new ConfigurationError(
-      '"allowUnsigned" is true, but there is a "secret", with which signatures are required. Remove one, or add requireSignature: false to take both.',
+      '"allowUnsigned" is true, but there is a "secret", which makes signatures mandatory. Remove one, or add requireSignature: false to accept signed and unsigned requests.',
     );
   }
   const secrets = typeof secret === 'string' ? [secret] : [...secret];
   if (secrets.length === 0) {
-    throw new ConfigurationError('"secret" is an empty list. Give at least one secret.');
+    throw new ConfigurationError('"secret" is an empty list. Provide at least one secret.');
   }
   return { secrets, requireSignature: requireSignature ?? true };
 }

@@ -2,10 +2,10 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { type OutboxChoice, outboxOf } from './test-outbox.js';
 
 /**
- * Deletes all events, scheduled events, dedupe keys and deliveries, delivered ones, dead letters and the record of changes by hand too: for tests that commit, between one
- * and the next. Call it while nothing is being dispatched.
+ * Deletes all events, scheduled events, dedupe keys, deliveries, dead letters and the audit log. Use it between tests
+ * that commit. Call it while nothing is being dispatched.
  *
- * @returns how many events there were.
+ * @returns the number of deleted events.
  * @throws ConfigurationError when the application has no outbox in that DataSource.
  */
 export async function clearOutbox(app: INestApplicationContext, choice: OutboxChoice = {}): Promise<number> {

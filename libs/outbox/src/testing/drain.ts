@@ -11,30 +11,29 @@ const ROUND_WAIT_MS = 20;
 /** Most deliveries that a message lists. */
 const SHOWN_DELIVERIES = 20;
 
-/** What `drain()` does with retries, how long it may take, and of which outbox. */
+/** The retry handling, timeout and outbox of `drain()`. */
 export interface DrainOptions extends OutboxChoice {
   /**
-   * `wait` (default): what waits for a retry is left. `now`: it is tried at once, again and again, until it is delivered or a dead letter.
-   * What is paused by hand is left in either case.
+   * `wait` (default) leaves pending retries in the queue. `now` retries immediately until each event is delivered or
+   * becomes a dead letter. Paused destinations are skipped in both cases.
    */
   readonly retries?: 'wait' | 'now';
-  /** Longest time for all of it, in ms; default 10,000. */
+  /** Total timeout in ms; default 10,000. */
   readonly timeoutMs?: number;
 }
 
-/** What became of the deliveries, and what is left of the queue. */
+/** The delivery outcomes of `drain()`, and the remaining queue. */
 export interface Drained extends DispatchSummary {
-  /** Oldest first: dead letters, what waits, and what is behind them. Empty when everything has arrived. */
+  /** Dead letters and waiting or blocked deliveries, oldest first. Empty if everything was delivered. */
   readonly left: readonly UnfinishedDelivery[];
 }
 
 /**
- * Dispatches what is committed until nothing is due, in this process and without its loop (`dispatcher: { schedule: false }`, so that
- * nothing else dispatches meanwhile).
+ * Dispatches committed events in this process until none is due. Set `dispatcher: { schedule: false }` so that the loop
+ * does not dispatch concurrently.
  *
- * @throws AssertionError of `node:assert` when it does not come to an end in time, which lists what is left and why;
- *   ConfigurationError inside a transaction, whose events no dispatcher can see, when the dispatcher does not run here, or when the
- *   application has no outbox in that DataSource.
+ * @throws AssertionError on timeout, with the remaining deliveries; ConfigurationError inside a transaction, if the
+ *   dispatcher is disabled, or if the DataSource has no outbox.
  */
 export async function drain(app: INestApplicationContext, options: DrainOptions = {}): Promise<Drained> {
   const { retries = 'wait', timeoutMs = 10_000 } = options;
@@ -75,7 +74,7 @@ function add(one: DispatchSummary, other: DispatchSummary): DispatchSummary {
 function refuseInTransaction({ dataSource }: TestOutbox): void {
   if (dataSource.manager.queryRunner?.isTransactionActive !== true) return;
   throw new ConfigurationError(
-    'drain() was called inside a transaction. A dispatcher sees what is committed, so the events of this transaction cannot be dispatched: look at them with expectEmitted(), or commit first.',
+    'drain() was called inside a transaction. A dispatcher sees only committed events. Commit first, or check the events with expectEmitted().',
   );
 }
 
@@ -83,11 +82,11 @@ async function notFinished({ store }: TestOutbox, timeoutMs: number): Promise<As
   const left = await store.unfinished();
   const shown = left.slice(0, SHOWN_DELIVERIES).map(({ type, destination, state, attempts, error }) => {
     const why = error === undefined ? '' : `: ${error}`;
-    return `\n  ${type ?? 'an event that is not in the log'} to ${destination}, ${state}, ${attempts} attempts${why}`;
+    return `\n  ${type ?? 'an event that is not in the event log'} to ${destination}, ${state}, ${attempts} attempts${why}`;
   });
   const rest = left.length - shown.length;
   return new AssertionError({
-    message: `drain() did not come to an end within ${timeoutMs} ms. Left are ${left.length} deliveries:${shown.join('')}${rest === 0 ? '' : `\n  (${rest} more)`}`,
+    message: `drain() did not finish within ${timeoutMs} ms. Remaining deliveries (${left.length}):${shown.join('')}${rest === 0 ? '' : `\n  (${rest} more)`}`,
     actual: left,
     expected: [],
     operator: 'drain',

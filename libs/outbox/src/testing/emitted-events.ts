@@ -5,23 +5,22 @@ import { outboxNames } from '../store/db/index.js';
 import { type EmittedEvent, PostgresTestStore } from '../store/testing/index.js';
 import { RecordingOutbox } from './unit/recording-outbox.js';
 
-/** Where the log is: the options of the same names that OutboxModule has. */
+/** The location of the event log, as configured in OutboxModule. */
 export interface LogPlace {
   /** Schema of the tables; default `public`. */
   readonly schema?: string;
   readonly tables?: OutboxTableOptions;
 }
 
-/** Whose view of the log: an EntityManager or QueryRunner sees its own transaction too, a DataSource what is committed. */
+/** The connection that reads the event log. An EntityManager or QueryRunner also sees its uncommitted events. */
 export type LogReader = Pick<EntityManager, 'query'>;
 
 /**
- * The events in the log, oldest first: those that were emitted in the transaction of `reader` and not yet committed, and all
- * that are committed. In a transaction of its own for each test (`rollBackAfter`), or after `clearOutbox`, those of this test.
+ * Returns the events that are visible to `reader`, oldest first. Use `rollBackAfter` or `clearOutbox` to isolate tests.
  * Events that are still scheduled are included, and have `deliverAt`.
  *
  * @param eventClass only events of this type.
- * @throws ConfigurationError when the class is no `@OutboxEvent`.
+ * @throws ConfigurationError when the class has no `@OutboxEvent`.
  */
 export async function emittedEvents(
   reader: LogReader | RecordingOutbox,

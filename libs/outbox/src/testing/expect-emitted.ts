@@ -10,17 +10,18 @@ const SHOWN_CHARACTERS = 300;
 /** Most events that a message lists, the newest ones. */
 const SHOWN_EVENTS = 20;
 
-/** How often the event is expected, and in which tables it is looked for. */
+/** The expected number of events, and the tables to search. */
 export interface ExpectEmittedOptions extends LogPlace {
-  /** Exactly so many; without it, at least one. */
+  /** The exact number of events. Default: at least one. */
   readonly times?: number;
 }
 
 /**
- * Asserts that events of a type, and with such a payload, are in the log as `reader` sees it (`emittedEvents`).
+ * Asserts that events with the given type and payload are visible to `reader` (`emittedEvents`).
  *
  * @returns the events that match, oldest first.
- * @throws AssertionError of `node:assert`, which lists what was emitted instead; ConfigurationError when the class is no `@OutboxEvent`.
+ * @throws AssertionError of `node:assert`, which lists what was emitted instead; ConfigurationError when the class has
+ *   no `@OutboxEvent`.
  */
 export async function expectEmitted<T extends object>(
   reader: LogReader | RecordingOutbox,
@@ -44,9 +45,10 @@ export async function expectEmitted<T extends object>(
 }
 
 /**
- * Asserts that no event is in the log as `reader` sees it (`emittedEvents`), or none of this type.
+ * Asserts that no event, or none of the given type, is visible to `reader`.
  *
- * @throws AssertionError of `node:assert`, which lists what was emitted; ConfigurationError when the class is no `@OutboxEvent`.
+ * @throws AssertionError of `node:assert`, which lists what was emitted; ConfigurationError when the class has no
+ *   `@OutboxEvent`.
  */
 export async function expectNothingEmitted(
   reader: LogReader | RecordingOutbox,

@@ -13,14 +13,14 @@ import {
   type Unreachable,
 } from '../transports/index.js';
 
-/** What a destination may answer instead of taking an event. */
+/** An outcome that FaultyTransport can return instead of delivering an event. */
 export type FaultOutcome = Retry | Defer | Dead | Unreachable;
 
 /** A call of `publish` that is kept waiting. */
 export interface Hang {
-  /** Resolves when the call has come. */
+  /** Resolves when `publish` is called. */
   readonly reached: Promise<void>;
-  /** Lets the call go on, to the destination; also before it has come. */
+  /** Lets the call proceed to the destination. It may be called in advance. */
   release(): void;
 }
 
@@ -34,48 +34,51 @@ const LOST: Retry = { kind: 'retry', error: 'the acknowledgement was lost, and t
 const ABORTED: Retry = { kind: 'retry', error: 'the call was aborted while it hung.' };
 
 /**
- * A real transport, or a MemoryTransport, whose destination misbehaves as told and is itself again afterwards. Faults happen in the order in
- * which they were asked for; an event or call that no fault is left for goes to the destination. The order per aggregate is kept as the
- * transport promises it: behind an event that was not delivered, the later ones of its aggregate in the same call are `held`, and meet no fault.
+ * Wraps a transport and injects faults in the order in which they were added. When none is left, events reach the
+ * destination. After an undelivered event, later ordered events of its aggregate in the same call are `held` and
+ * consume no fault.
  */
 export class FaultyTransport<T extends Transport> implements Transport {
   readonly #faults: Fault[] = [];
 
-  /** @param inner what publishes when nothing is wrong. */
+  /** @param inner the transport to wrap. */
   constructor(readonly inner: T) {}
 
   get capabilities(): TransportCapabilities {
     return this.inner.capabilities;
   }
 
-  /** How many faults have not happened yet. */
+  /** The number of pending faults. */
   get faultsLeft(): number {
     return this.#faults.length;
   }
 
-  /** The next `count` events get this outcome, and the destination does not get them. */
+  /** Returns this outcome for the next `count` events without publishing them. */
   answerNext(count: number, outcome: FaultOutcome): void {
     this.#add(count, { kind: 'answer', outcome });
   }
 
-  /** The destination gets the next `count` events, but what it says is lost: `retry`, so they come a second time. */
+  /** Publishes the next `count` events but returns `retry`, which causes duplicates. */
   loseAcknowledgements(count: number): void {
     this.#add(count, { kind: 'lose' });
   }
 
-  /** The next `count` calls of `publish` reject, as those of a broken transport would; the destination gets nothing of them. */
+  /** Makes the next `count` calls of `publish` reject without publishing. */
   throwNext(count: number, error: unknown): void {
     this.#add(count, { kind: 'throw', error });
   }
 
-  /** The next call of `publish` hangs until it is released or aborted; aborted, it answers `retry` for all of its events. */
+  /**
+   * The next call of `publish` hangs until it is released or aborted. If aborted, it returns `retry` for all of its
+   * events.
+   */
   hangNext(): Hang {
     const [reached, released] = [gate(), gate()];
     this.#faults.push({ kind: 'hang', arrive: reached.open, released: released.opened });
     return { reached: reached.opened, release: released.open };
   }
 
-  /** Forgets the faults that have not happened yet. */
+  /** Removes the pending faults. */
   clearFaults(): void {
     this.#faults.length = 0;
   }
@@ -118,7 +121,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
 
   #add(count: number, fault: Fault): void {
     if (!Number.isSafeInteger(count) || count < 1)
-      throw new OutOfRangeError(`the number of faults is ${count}; give a whole number from 1.`);
+      throw new OutOfRangeError(`the number of faults is ${count}; pass a whole number from 1.`);
     for (let added = 0; added < count; added += 1) this.#faults.push(fault);
   }
 

@@ -1,6 +1,6 @@
 /**
- * The properties that a payload must have, with values as JSON knows them (a Date is its text). Objects may have more
- * properties than are given, lists are compared item by item and have the same length; `undefined` says that a property is absent.
+ * The expected properties of a payload, as JSON values (a Date is a string). Objects may have extra properties, arrays
+ * must match item by item, and `undefined` requires a property to be absent.
  */
 export type PayloadMatch<T extends object> = { readonly [Property in keyof T]?: unknown };
 

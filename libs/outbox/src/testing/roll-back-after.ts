@@ -3,9 +3,9 @@ import type { EntityManager } from 'typeorm';
 import { type OutboxChoice, outboxOf } from './test-outbox.js';
 
 /**
- * Runs `work` in a transaction that is rolled back when it is over, whatever becomes of it. What `work` calls in this process takes part:
- * injected repositories, `@EmitsEvent`, `outbox.emit()`, `outbox.transaction()`, and nested transactions as savepoints. A request over a
- * socket does not, and neither does the dispatcher, which sees what is committed.
+ * Runs `work` in a transaction that is always rolled back. Calls in this process join it: injected repositories,
+ * `@EmitsEvent`, `outbox.emit()`, `outbox.transaction()`, and nested transactions as savepoints. A request over a
+ * socket does not, and neither does the dispatcher, which sees only committed events.
  *
  * @returns what `work` resolves to; rejects with its error.
  * @throws ConfigurationError when the application has no outbox in that DataSource.

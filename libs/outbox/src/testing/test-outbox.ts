@@ -7,9 +7,9 @@ import { ConfigurationError } from '../errors/index.js';
 import { DataSourceClient, OUTBOX_NAMES, type OutboxNames } from '../store/db/index.js';
 import { PostgresTestStore } from '../store/testing/index.js';
 
-/** Which outbox of the application is meant. */
+/** Selects one of the application's outboxes. */
 export interface OutboxChoice {
-  /** Token of its DataSource, as `getDataSourceToken(name)` of `@nestjs/typeorm` gives it; default the default one. */
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
   readonly dataSource?: InjectionToken<DataSource>;
 }
 
@@ -30,7 +30,7 @@ export function outboxOf(app: INestApplicationContext, choice: OutboxChoice): Te
     names = find(outboxToken<OutboxNames>(OUTBOX_NAMES, token));
   } catch (error) {
     throw new ConfigurationError(
-      'the application has no OutboxModule in that DataSource. Give the application or TestingModule that imports it, and the token of its DataSource.',
+      'the application has no OutboxModule for that DataSource. Pass the application or TestingModule that imports it, and the token of its DataSource.',
       { cause: error },
     );
   }

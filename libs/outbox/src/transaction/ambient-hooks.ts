@@ -97,5 +97,5 @@ function entityManagerPrototype(manager: EntityManager): EntityManager {
   ) {
     if (Object.getPrototypeOf(prototype) === Object.prototype) return prototype as EntityManager;
   }
-  throw new ConfigurationError('dataSource.manager is no EntityManager. Give the outbox a TypeORM DataSource.');
+  throw new ConfigurationError('dataSource.manager is not an EntityManager. Provide a TypeORM DataSource.');
 }

@@ -75,7 +75,7 @@ export function nestedStillOpen(): TransactionNotCommittedError {
 
 export function commitRolledBack(answer: string | undefined): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    `PostgreSQL answered COMMIT with ${answer ?? 'nothing'}: an error inside the transaction was swallowed and nothing was stored. Let database errors leave the transaction, or catch them around a nested one.`,
+    `PostgreSQL responded to COMMIT with ${answer ?? 'nothing'}: an error inside the transaction was swallowed and nothing was stored. Let database errors propagate, or catch them around a nested transaction.`,
   );
 }
 

@@ -8,7 +8,7 @@ export function asNotStored(error: unknown, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
   const sqlState = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : 'unknown';
   return new EventNotStoredError(
-    `PostgreSQL refused ${what} (${sqlState}), and the transaction can only be rolled back. See the cause.`,
+    `PostgreSQL rejected ${what} (${sqlState}), and the transaction can only be rolled back. See the cause.`,
     { retryable: RETRYABLE_SQLSTATES.has(sqlState), cause: error },
   );
 }

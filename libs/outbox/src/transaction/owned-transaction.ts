@@ -9,7 +9,7 @@ import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
 import { inExclusiveTurn } from './exclusive-turn.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './pg-client.js';
 
-/** Isolation of a transaction, as PostgreSQL names it. */
+/** A PostgreSQL transaction isolation level. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
 
 /**

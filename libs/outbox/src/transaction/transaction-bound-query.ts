@@ -162,6 +162,6 @@ export function endedError(): TransactionEndedError {
 
 function failedError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error leave the transaction.',
+    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate.',
   );
 }

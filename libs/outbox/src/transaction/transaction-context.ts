@@ -17,8 +17,8 @@ import { runInSavepoint } from './savepoint.js';
 import { type TransactionTicket, takeTicket } from './transaction-bound-query.js';
 
 /**
- * Where another library keeps its current EntityManager (nestjs-cls, typeorm-transactional). Asked when this library
- * has no transaction of its own open; a manager without an active transaction counts as none.
+ * Returns the current EntityManager of another library (nestjs-cls, typeorm-transactional). It is called when this
+ * library has no open transaction. A manager without an active transaction is ignored.
  */
 export type CurrentManager = (dataSource: DataSource) => EntityManager | undefined;
 
@@ -79,7 +79,7 @@ export class TransactionContext {
     }
     if (options.isolation !== undefined) {
       throw new ConfigurationError(
-        `isolation ${options.isolation} was asked for inside a transaction that is already open. Ask for it where the outermost transaction begins.`,
+        `isolation ${options.isolation} was requested inside a transaction that is already open. Set it on the outermost transaction.`,
       );
     }
     const runner = existing.queryRunner;
@@ -144,7 +144,7 @@ export class TransactionContext {
     const owner = dataSourceOf(manager);
     if (owner === undefined) {
       throw new NoActiveTransactionError(
-        `${caller} was given something that is no EntityManager. Pass the manager of the open transaction first.`,
+        `${caller} was given a value that is not an EntityManager. Pass the manager of the open transaction as the first argument.`,
       );
     }
     if (owner !== this.dataSource) {

@@ -1,11 +1,14 @@
 /** The destination acknowledged the event, or is already in the state that the event asks for. */
 export interface Delivered {
   readonly kind: 'delivered';
-  /** The destination said that it had this event before. */
+  /** The destination reported a duplicate. */
   readonly duplicate?: boolean;
 }
 
-/** Failed for now: try again after a back-off. Costs an attempt; the last one makes a dead letter. */
+/**
+ * A transient failure, retried after a backoff. It spends an attempt; after the last one the event becomes a dead
+ * letter.
+ */
 export interface Retry {
   readonly kind: 'retry';
   readonly error: string;
@@ -18,14 +21,14 @@ export interface Retry {
   readonly mayBeOutage?: boolean;
 }
 
-/** Not possible yet: try again after `delayMs` of database time. Costs no attempt, but has an age limit. */
+/** Defers the event by `delayMs` of database time. It spends no attempt, but has an age limit. */
 export interface Defer {
   readonly kind: 'defer';
   readonly reason: string;
   readonly delayMs: number;
 }
 
-/** Will never succeed: dead letter at once. */
+/** A permanent failure, which makes the event a dead letter immediately. */
 export interface Dead {
   readonly kind: 'dead';
   readonly error: string;
@@ -33,7 +36,7 @@ export interface Dead {
   readonly cause?: unknown;
 }
 
-/** The destination as a whole cannot be reached. Costs no attempt and has no age limit; pauses the destination. */
+/** The destination as a whole cannot be reached. It opens the circuit breaker, spends no attempt and has no age limit. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   readonly error: string;
@@ -41,12 +44,15 @@ export interface Unreachable {
   readonly cause?: unknown;
 }
 
-/** Not tried, because an earlier event of the same aggregate was not delivered, or time ran out. Costs no attempt. */
+/**
+ * The event was not attempted, because an earlier event of the same aggregate was not delivered, or time ran out. It
+ * spends no attempt.
+ */
 export interface Held {
   readonly kind: 'held';
 }
 
-/** What became of one event: exactly one of these. */
+/** The result of publishing one event. */
 export type PublishOutcome = Delivered | Retry | Defer | Dead | Unreachable | Held;
 
 export const delivered: Delivered = { kind: 'delivered' };

@@ -1,25 +1,22 @@
 import type { EventEnvelope } from '../event/index.js';
 import type { PublishOutcome } from './publish-outcome.js';
 
-/** One event on its way to one destination. */
+/** An event to publish to one destination. */
 export interface OutgoingEvent {
   readonly envelope: EventEnvelope;
   /** Name of the destination, as in the configuration. */
   readonly destination: string;
-  /** Which attempt this is, from 1; a redrive counts from 1 again. */
+  /** The attempt number, from 1; a redrive counts from 1 again. */
   readonly attempt: number;
-  /**
-   * Number of the redrive or replay by which somebody asked for the event again; 0 for none. What a destination deduplicates by
-   * has to differ then.
-   */
+  /** The number of the redrive or replay, or 0 for the original delivery. Include it in the broker's deduplication id. */
   readonly redrives: number;
 }
 
-/** What a transport promises. The contract suite tests exactly what is declared here. */
+/** The guarantees that a transport declares. The contract suite tests exactly what is declared here. */
 export interface TransportCapabilities {
   /**
-   * True: `publish` takes many events at once. False: the dispatcher calls it with one event at a time, side by side
-   * up to the destination's `concurrency`, and keeps the order per aggregate itself.
+   * True: `publish` takes many events at once. False: the dispatcher calls it with one event at a time, concurrently up
+   * to the destination's `concurrency`, and keeps the order per aggregate itself.
    */
   readonly batch: boolean;
   /**
@@ -28,7 +25,7 @@ export interface TransportCapabilities {
    * puts two ordered events of one aggregate into the same call.
    */
   readonly keepsOrderPerKey: boolean;
-  /** The destination itself drops a second event with the same id, at least for a while. */
+  /** The destination drops duplicates by id within its deduplication window. */
   readonly deduplicates: boolean;
 }
 
@@ -43,29 +40,29 @@ export interface TransportHost {
 }
 
 /**
- * Hands events to one destination. Contract:
+ * Publishes events to one destination. Contract:
  *
  * - The outcomes have the length and the order of `batch`.
- * - `delivered` only when the destination acknowledged that very event.
- * - `signal` aborts when the time is over (its reason is a `TimeoutError`), the lease is lost or the process ends: stop,
- *   close what was opened for the call, and answer within 100 ms; later the outcome counts as unknown, that is `retry` (at the end of the process: given back).
+ * - `delivered` only when the destination acknowledged that event.
+ * - `signal` aborts on timeout (its reason is a `TimeoutError`), lease loss or shutdown. Stop, close what was opened
+ *   for the call, and return within 100 ms. A later outcome counts as `retry`, or as `held` at shutdown.
  * - A rejection counts as `retry` for every event of the call and is reported as unclassified.
- * - Calls overlap; a transport that cannot bear it queues them itself.
+ * - Calls overlap; a transport that cannot run them concurrently must queue them.
  */
 export interface Transport {
-  /** What it promises. */
+  /** The guarantees that the transport declares. */
   readonly capabilities: TransportCapabilities;
-  /** Hands the events over and says of each, in their order, what became of it. */
+  /** Publishes the events and returns one outcome for each, in the same order. */
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]>;
-  /** Called once when the application has started, before the first publish; may be left out. Throws to stop the start. */
+  /** Called once at startup, before the first publish. If it throws, startup fails. */
   attach?(host: TransportHost): void;
   /**
    * Waits for capacity before each publish of a transport without `batch`, outside `publishTimeoutMs`; optional. Resolves to
    * a function that frees the slot, or to undefined as soon as `signal` aborts. Must not reject.
    */
   acquireSlot?(destination: string, signal: AbortSignal): Promise<(() => void) | undefined>;
-  /** Called once before the first publish, and again after a failure of its own; may be left out. */
+  /** Called before the first publish, and again if it fails. */
   connect?(): Promise<void>;
-  /** Called once when the dispatcher has stopped; may be left out. */
+  /** Called once when the dispatcher has stopped. */
   close?(): Promise<void>;
 }

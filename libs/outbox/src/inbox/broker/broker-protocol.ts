@@ -138,7 +138,7 @@ export class BrokerProtocol implements InboundProtocol {
     } catch (error) {
       // Everything is committed; the message comes again, and will be known then.
       this.logger.warn(
-        logLine('acknowledgement failed, the message will come again', {
+        logLine('acknowledgement failed, the message will be redelivered', {
           source: source.name,
           error: describeError(error),
         }),
@@ -156,7 +156,7 @@ export class BrokerProtocol implements InboundProtocol {
     const source = this.sources.find((one) => one.isSourceOf(context));
     if (source !== undefined) return source;
     throw new ConfigurationError(
-      `InboxGuard knows no broker with a ${context.constructor.name}. It takes messages of ${this.sources.map(({ name }) => name).join(', ')}.`,
+      `InboxGuard does not support the context ${context.constructor.name}. It supports ${this.sources.map(({ name }) => name).join(', ')}.`,
     );
   }
 }

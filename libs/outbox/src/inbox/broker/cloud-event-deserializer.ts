@@ -13,11 +13,11 @@ interface DeserializerOptions {
 }
 
 /**
- * Brings CloudEvents to the handler of their type. Nest's RabbitMQ server looks for the pattern in the body, where an event
- * has none, and drops what has none: give it this as `deserializer`. What is no CloudEvent is left as Nest would.
+ * Routes CloudEvents to handlers by event type. Set it as the `deserializer` of Nest's RabbitMQ server, which drops
+ * messages that have no pattern in their body. Other messages are deserialized as in Nest.
  */
 export class CloudEventDeserializer {
-  /** Never throws: what nobody can read comes to the handler of the channel, or of the pattern `unreadable`. */
+  /** Routes an unreadable message to the handler of the channel or of the pattern `unreadable`, and never throws. */
   deserialize(value: unknown, options: DeserializerOptions = {}): IncomingPacket {
     const { headers = {}, channel } = options;
     const type = headers.cloudEvents_type ?? headers['cloudEvents:type'] ?? typeOf(value);

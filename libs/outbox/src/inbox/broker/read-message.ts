@@ -66,9 +66,10 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   }
   if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
     return readVerified(nestClientSource(), toSourceMessage(raw));
-  if (parsed === undefined) throw new InboxRefusedError('the message is no event: its body is not valid JSON.', 400);
+  if (parsed === undefined)
+    throw new InboxRefusedError('the message is not an event: its body is not valid JSON.', 400);
   throw new InboxRefusedError(
-    'the message is no event: it has neither the attributes of a CloudEvent as headers, nor a CloudEvent as its body, nor the header "id" of Debezium. For other formats, give the handler a "source".',
+    'the message is not an event: it has no CloudEvents headers, no CloudEvent body and no Debezium "id" header. For other formats, give the handler a "source".',
     400,
   );
 }

@@ -14,7 +14,7 @@ export function parseBody(text: string): unknown {
     return parseExactJson(text);
   } catch (error) {
     if (!(error instanceof InexactJsonError))
-      throw new InboxRefusedError('the body is no JSON.', 400, { cause: error });
+      throw new InboxRefusedError('the body is not valid JSON.', 400, { cause: error });
     throw new InboxRefusedError(`the body has no exact canonical JSON form: ${error.message}.`, 400);
   }
 }

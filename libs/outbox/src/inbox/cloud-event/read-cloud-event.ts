@@ -26,7 +26,7 @@ export interface ReceivedMessage {
 export function readCloudEvent(message: ReceivedMessage): ReceivedEvent {
   const { mediaType, body } = message;
   if (mediaType.startsWith(BATCH)) {
-    throw new InboxRefusedError('batches of events are not taken here; send each event by itself.', 422);
+    throw new InboxRefusedError('batches of events are not supported. Send each event separately.', 422);
   }
   return mediaType.startsWith(STRUCTURED)
     ? readStructuredEvent(parseBody(body))
@@ -50,7 +50,7 @@ type Attributes = Record<string, unknown>;
 /** A member that is null counts as absent (JSON Event Format), except for the data, where it is a value. */
 function structuredAttributes(event: unknown): Attributes {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
-    throw new InboxRefusedError('the body is no CloudEvent: it is no JSON object.', 400);
+    throw new InboxRefusedError('the body is not a CloudEvent: it is not a JSON object.', 400);
   }
   return Object.fromEntries(Object.entries(event).filter(([name, value]) => value !== null || name === 'data'));
 }
@@ -68,7 +68,7 @@ function binaryModeEvent(message: ReceivedMessage): Attributes {
   const attributes = message.attributes();
   if (Object.keys(attributes).length === 0) {
     throw new InboxRefusedError(
-      `the message is no CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributesAre}. For other formats, give the handler a "source".`,
+      `the message is not a CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributesAre}. For other formats, give the handler a "source".`,
       400,
     );
   }
@@ -80,10 +80,10 @@ function binaryModeEvent(message: ReceivedMessage): Attributes {
 /** The package would make up an id that is missing, and with it a new event at every delivery. */
 function requireIdentity({ id, specversion, data_base64, datacontenttype }: Attributes): void {
   if (typeof id !== 'string' || id === '') {
-    throw new InboxRefusedError('the CloudEvent has no "id", or it is no text.', 400);
+    throw new InboxRefusedError('the CloudEvent has no "id", or it is not a string.', 400);
   }
   if (specversion !== '1.0') {
-    throw new InboxRefusedError('the CloudEvent has another "specversion" than 1.0.', 400);
+    throw new InboxRefusedError('the "specversion" of the CloudEvent is not 1.0.', 400);
   }
   if (data_base64 !== undefined) throw notJson();
   if (typeof datacontenttype === 'string') requireJsonType(mediaTypeOf(datacontenttype));
@@ -101,7 +101,7 @@ function validate(attributes: Attributes): CloudEvent<unknown> {
   try {
     return new CloudEvent<unknown>(attributes);
   } catch (error) {
-    throw new InboxRefusedError('the message breaks the rules of CloudEvents 1.0.', 400, {
+    throw new InboxRefusedError('the message does not conform to CloudEvents 1.0.', 400, {
       cause: error,
       problems: problemsOf(error),
     });

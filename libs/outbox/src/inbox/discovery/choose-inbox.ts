@@ -18,6 +18,6 @@ export function chooseInbox(
   const chosen = named ?? (others.length === 0 ? only : DataSource);
   if (chosen !== undefined && inboxes.includes(chosen)) return chosen;
   throw new ConfigurationError(
-    `${where} belongs to the inbox of the DataSource ${nameOfToken(chosen ?? DataSource)}, which has none. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Name one of them as "dataSource" of @InboxConsumer.`,
+    `${where} uses the DataSource ${nameOfToken(chosen ?? DataSource)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" of @InboxConsumer.`,
   );
 }

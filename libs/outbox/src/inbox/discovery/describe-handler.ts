@@ -28,7 +28,7 @@ export function describeHandler(
   const surplus = classes.size === 0 ? undefined : declared?.find((type) => !classes.has(type));
   if (surplus !== undefined) {
     throw new ConfigurationError(
-      `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or take the message with @InboxEnvelope().`,
+      `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or receive the message with @InboxEnvelope().`,
     );
   }
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
@@ -54,12 +54,12 @@ function requireConsumer(handler: HandlerMethod): ConsumerDeclaration {
   const declaration = consumerOf(handler);
   if (declaration !== undefined) return declaration;
   throw new ConfigurationError(
-    `${handler.where} is guarded by InboxGuard, but has no consumer name, without which nothing can be recorded. Add @InboxConsumer('name'), or say @Inbox('name') for both.`,
+    `${handler.where} is guarded by InboxGuard, but has no consumer name. Add @InboxConsumer('name'), or use @Inbox('name') for both.`,
   );
 }
 
 function definitionOf(where: string, eventClass: EventClass): EventDefinition {
   const definition = findEventDefinition(eventClass);
   if (definition !== undefined) return definition;
-  throw new ConfigurationError(`${where} names ${eventClass.name} in "events", which carries no @OutboxEvent.`);
+  throw new ConfigurationError(`${where} names ${eventClass.name} in "events", which has no @OutboxEvent.`);
 }

@@ -178,7 +178,7 @@ export class InboxHandlers implements GuardedHandlers {
     if (twin === undefined) return;
     const tables = twin.table === this.table ? `table ${this.table}` : `tables ${this.table} and ${twin.table}`;
     throw new ConfigurationError(
-      `InboxModule is registered twice for the DataSource ${nameOfToken(this.dataSource)} (${tables}), and a handler could not tell which one is meant. Import it once; it is global by default.`,
+      `InboxModule is registered twice for the DataSource ${nameOfToken(this.dataSource)} (${tables}), so the inbox of a handler is ambiguous. Import it once; it is global by default.`,
     );
   }
 }

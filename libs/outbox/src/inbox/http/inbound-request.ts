@@ -50,7 +50,7 @@ export function requireRawBody(
   if (hasNoBody(request)) return Buffer.alloc(0);
   if (!isJson(mediaType) && !(formats === 'any' && (mediaType === FORM || Buffer.isBuffer(rawBody)))) {
     throw new InboxRefusedError(
-      `content-type is ${JSON.stringify(mediaType)}; events come as application/cloudevents+json, or as application/json with ce- headers.`,
+      `content-type is ${JSON.stringify(mediaType)}; send events as application/cloudevents+json, or as application/json with ce- headers.`,
       415,
     );
   }
@@ -58,7 +58,7 @@ export function requireRawBody(
     throw new InboxUnavailableError(howToKeepRawBody(platform, mediaType), limits.retryAfterSeconds);
   }
   if (rawBody.length > limits.maxBodyBytes) {
-    throw new InboxRefusedError(`the body has ${rawBody.length} bytes, the limit is ${limits.maxBodyBytes}.`, 413);
+    throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
   }
   return rawBody;
 }
@@ -70,7 +70,7 @@ function hasNoBody({ headers, rawBody }: InboundRequest): boolean {
 }
 
 function howToKeepRawBody(platform: string, mediaType: string): string {
-  return `this application does not keep the raw body of ${mediaType} requests, without which no message can be trusted. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
+  return `this application does not keep the raw body of ${mediaType} requests, which is required to verify them. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
 }
 
 function parserFor(platform: string, mediaType: string): string {

@@ -37,7 +37,7 @@ export class WebhookVerifier {
     const signatures = headerOf(request, 'webhook-signature');
     if ((this.#keys.length === 0 || signatures === undefined) && !this.#options.requireSignature) return;
     if (!id || !timestamp || !signatures) {
-      throw unsigned('a signed message has the headers webhook-id, webhook-timestamp and webhook-signature');
+      throw unsigned('a signed message must have the headers webhook-id, webhook-timestamp and webhook-signature');
     }
     // A dot would let the parts of the signed text be cut elsewhere.
     if (id.includes('.') || !/^\d{1,12}$/.test(timestamp)) {

@@ -1,9 +1,9 @@
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { MessageSource } from '../broker/message-source.js';
 
-/** What a handler gets by `@Ctx()` when an event is delivered in its own process. */
+/** The `@Ctx()` value for an event that is delivered in process. */
 export class InProcessContext {
-  /** What the inbox said of the event; undefined until it is committed. */
+  /** The inbox's outcome; undefined until the commit. */
   outcome: 'processed' | 'duplicate' | undefined;
 
   constructor(

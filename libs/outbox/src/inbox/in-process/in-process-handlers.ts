@@ -39,7 +39,7 @@ export class InProcessHandlers implements EventHandlers {
     const instance = found === undefined ? undefined : this.handlers.instanceOf(found.method.controller);
     if (found === undefined || instance === undefined) {
       throw new ConfigurationError(
-        `no handler of consumer "${consumer}" takes "${event.type}", or there is one for each request. Put @OnOutboxEvent on a method of a class with one instance.`,
+        `no handler of consumer "${consumer}" accepts "${event.type}", or the handler is request-scoped. Put @OnOutboxEvent on a method of a singleton provider.`,
       );
     }
     const context = new InProcessContext(event, attempt);

@@ -7,12 +7,13 @@ import { Inbox, type InboxConsumerOptions } from '../consumer.decorator.js';
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
 
 /**
- * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers. The
- * event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in Nest.
+ * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers.
+ * The event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in
+ * Nest.
  *
  * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
- * @param parts Which types the method takes, optionally followed by `{ onStale }`.
- * @throws ConfigurationError while the class is defined, when no event is named.
+ * @param parts The event types, optionally followed by `{ onStale }`.
+ * @throws ConfigurationError at class definition if no event is named.
  */
 export function OnOutboxEvent(
   consumer: string,
@@ -23,7 +24,7 @@ export function OnOutboxEvent(
   const events = [...parts].filter((part): part is EventClass => typeof part !== 'object');
   const options = parts.find((part) => typeof part === 'object');
   if (events.length === 0) {
-    throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Give it at least one event class.`);
+    throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Pass at least one event class.`);
   }
   return applyDecorators(
     Inbox(consumer, { ...options, events }),

@@ -81,12 +81,10 @@ export class FailedMessages {
     } catch (error) {
       const fields = { ...fieldsOf(failure), source: message.source, reason: failure.error };
       if (!redelivers) {
-        this.logger.error(logLine('message lost: it failed, could not be parked and will not come again', fields));
+        this.logger.error(logLine('message lost: it failed, could not be parked and will not be redelivered', fields));
         throw error;
       }
-      this.logger.error(
-        logLine('the failure of a message could not be counted', { ...fields, cause: describeError(error) }),
-      );
+      this.logger.error(logLine('could not record a failed attempt', { ...fields, cause: describeError(error) }));
       return this.outage(failure.consumer, error);
     }
   }

@@ -54,7 +54,7 @@ export class HandlerCaller {
     context: object,
   ): Promise<void> {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
-    if (method === undefined) throw new UnexpectedStateError(`${controller.name} has no method ${name} any more.`);
+    if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
     const watch = new GlobalEnhancerWatch(where, context);
     const call = this.creatorFor(watch).create(
       instance as Parameters<ExternalContextCreator['create']>[0],

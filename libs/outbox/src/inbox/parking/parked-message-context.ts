@@ -1,7 +1,7 @@
 import type { RawMessage } from '../../store/inbox/index.js';
 import type { MessageSource } from '../broker/message-source.js';
 
-/** What a handler gets by `@Ctx()` when a parked message is redriven. */
+/** The `@Ctx()` value for a parked message that is redriven. */
 export class ParkedMessageContext {
   constructor(readonly message: RawMessage) {}
 }

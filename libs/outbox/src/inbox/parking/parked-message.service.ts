@@ -16,15 +16,15 @@ import { isNestPacket } from '../sources/nest-client-source.js';
 import type { HandlerCaller } from './handler-caller.js';
 import { ParkedMessageContext } from './parked-message-context.js';
 
-/** Ids of the parked messages that were tried again, by what became of them. */
+/** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
-  /** Those that are processed now, or were before; they are not parked any more. */
+  /** Messages that were processed or were duplicates. They are no longer parked. */
   readonly processed: readonly string[];
-  /** Those that failed again; they stay, with the new reason. */
+  /** Messages that failed again. They stay parked with the new reason. */
   readonly failed: readonly string[];
 }
 
-/** Messages of brokers that a consumer could not process, with their reasons: to look at, to try again, to drop. */
+/** Lists, redrives and discards broker messages that a consumer could not process. */
 export class ParkedMessageService {
   private readonly logger = new Logger('Inbox');
   private readonly warn = (text: string): void => this.logger.warn(text);
@@ -37,7 +37,7 @@ export class ParkedMessageService {
   ) {}
 
   /**
-   * Oldest first.
+   * Lists parked messages, oldest first.
    *
    * @param filter with a `limit` of 1 to 10,000; default 100.
    */
@@ -51,11 +51,11 @@ export class ParkedMessageService {
   }
 
   /**
-   * Processes parked messages now, in this process, as if they had just come: with the handler's guards and pipes, once
-   * for each consumer, in the order in which they were parked.
+   * Processes parked messages in this process, with the handler's guards and pipes, once for each consumer, in the
+   * order in which they were parked.
    *
-   * @param change who and why, for the audit log.
-   * @throws ConfigurationError when this application has no handler for one of them; those before it are done.
+   * @param change the operator and reason, for the audit log.
+   * @throws ConfigurationError when this application has no handler for one of them; earlier messages stay processed.
    */
   async redrive(
     filter: ParkedMessageFilter & { readonly limit?: number } = {},
@@ -80,7 +80,7 @@ export class ParkedMessageService {
     return { processed, failed };
   }
 
-  /** Removes parked messages for good. @returns how many. */
+  /** Deletes parked messages permanently. @returns the number deleted. */
   async discard(filter: ParkedMessageFilter, change: Partial<ManualChange> = {}): Promise<number> {
     const messages = await this.store.keys(filter);
     const work = (): Promise<number> => this.store.remove({ ids: messages.map(({ id }) => id) });
@@ -98,7 +98,7 @@ export class ParkedMessageService {
     const instance = handler === undefined ? undefined : this.handlers.instanceOf(handler.controller);
     if (handler === undefined || instance === undefined) {
       throw new ConfigurationError(
-        `parked message ${message.id} (${source}) is for consumer "${consumer}", of which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it where the handler is, or discard it.`,
+        `parked message ${message.id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
       );
     }
     await this.caller.call(instance, handler, payloadOf(message), new ParkedMessageContext(message));

@@ -133,7 +133,7 @@ export class Delivery implements Admitted {
 
   private notRunning(): never {
     throw new ConfigurationError(
-      `${this.handler.where} was called without the transaction of the inbox, and was stopped. InboxModule must be imported when the application starts, not loaded later.`,
+      `${this.handler.where} was called without an inbox transaction and was not run. InboxModule must be imported at startup, not loaded lazily.`,
     );
   }
 }
@@ -155,11 +155,9 @@ export function findDelivery(context: ExecutionContext): Admitted | undefined {
 }
 
 /**
- * The event that InboxGuard has let in to this handler; for interceptors, which have no parameters. It says
- * nothing about whether the event is new.
+ * Returns the event that InboxGuard admitted, for use in interceptors. The event may be a duplicate.
  *
- * @returns undefined where the guard has let nothing in: there is no guard, or the broker's message is no event of this
- * handler.
+ * @returns undefined if the handler has no guard or the message is not one of its events.
  */
 export function receivedEventOf(context: ExecutionContext): ReceivedEvent | undefined {
   const delivery = findDelivery(context);

@@ -37,7 +37,7 @@ export async function toEventInstance(classes: readonly EventDefinition[], event
 
 async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
   const { payload, type } = event;
-  if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is no JSON object.`, 422);
+  if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
   requireConstructible(definition.eventClass);
   const { instance, complete } = await transform(definition, event);
   const violations = await findViolations(instance);
@@ -53,7 +53,7 @@ async function transform({ eventClass, upcast, type }: EventDefinition, event: R
     if (!isObject(payload)) throw new UnexpectedStateError('the upcast did not return an object');
     return instantiate(eventClass, payload);
   } catch (error) {
-    throw new InboxRefusedError(`the payload of "${type}" cannot be turned into ${eventClass.name}.`, 422, {
+    throw new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, {
       cause: error,
     });
   }
@@ -65,7 +65,7 @@ function requireConstructible(eventClass: EventClass): void {
     new eventClass();
   } catch (error) {
     throw new ConfigurationError(
-      `${eventClass.name} cannot be constructed without arguments, as class-transformer does. Let its constructor cope with undefined.`,
+      `${eventClass.name} cannot be constructed without arguments, which class-transformer requires. Make its constructor accept undefined.`,
       error,
     );
   }

@@ -41,7 +41,7 @@ export class InboxEntrance {
     const protocol = this.protocols.get(context.getType());
     if (protocol === undefined) {
       throw new ConfigurationError(
-        `${handler.where} is guarded by InboxGuard in a context of type "${context.getType()}". It takes messages by ${[...this.protocols.keys()].join(', ')} only.`,
+        `${handler.where} is guarded by InboxGuard in a context of type "${context.getType()}". The supported types are: ${[...this.protocols.keys()].join(', ')}.`,
       );
     }
     this.enter(context, handler, protocol, () => protocol.read(context, handler.source?.()));
@@ -106,14 +106,14 @@ function takes({ types }: GuardedHandler, { type }: ReceivedEvent): boolean {
 
 function untyped(): InboxRefusedError {
   return new InboxRefusedError(
-    'the message has no event type, and the handler takes only certain types. With a source, return "type" from "map" or "read". For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
+    'the message has no event type, and the handler accepts only certain types. With a source, return "type" from "map" or "read". For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
     400,
   );
 }
 
 function notTaken({ consumer }: GuardedHandler, { type }: ReceivedEvent): InboxRefusedError {
   return new InboxRefusedError(
-    `consumer "${consumer}" does not take events of type ${JSON.stringify(type)} here.`,
+    `consumer "${consumer}" does not accept events of type ${JSON.stringify(type)} in this handler.`,
     422,
   );
 }

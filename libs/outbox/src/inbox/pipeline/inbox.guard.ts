@@ -5,25 +5,24 @@ import { hasInboxInterceptor } from './inbox.interceptor.js';
 import { InboxEntrance } from './inbox-entrance.js';
 
 /**
- * Lets a message in only if it is authentic, well formed, and on its way to a handler that will process it once. It
- * cannot hold the handler's transaction itself, because guards return before the handler is called; InboxModule puts an
- * interceptor in front of each guarded handler for that, and the guard refuses a handler that lacks it.
+ * Admits only authentic, well-formed messages to a deduplicated handler. Guards return before the handler runs, so
+ * InboxModule adds an interceptor that holds the transaction. The guard rejects calls to a handler that lacks it.
  */
 @Injectable()
 export class InboxGuard implements CanActivate, OnModuleInit {
   constructor(private readonly modules: ModuleRef) {}
 
-  /** Fails while the application starts, not with the first delivery. @throws ConfigurationError without InboxModule. */
+  /** Checks the setup at startup. @throws ConfigurationError without InboxModule. */
   onModuleInit(): void {
     if (this.entrances().length > 0) return;
     const modules = [...this.modules.get(ModulesContainer, { strict: false }).values()];
     const guarded = modules.filter(({ injectables }) => injectables.has(InboxGuard)).map(({ name }) => name);
     throw new ConfigurationError(
-      `InboxGuard guards handlers of ${guarded.join(', ')}, but no InboxModule is there, so nothing would keep them from running twice. Import InboxModule.forRoot({ … }) in the root module. In a unit test, import OutboxTestingModule.`,
+      `InboxGuard guards handlers of ${guarded.join(', ')}, but InboxModule is not imported, so events would not be deduplicated. Import InboxModule.forRoot({ … }) in the root module. In a unit test, import OutboxTestingModule.`,
     );
   }
 
-  /** @throws HttpException 400, 401, 413, 415, 422 or 503 with a reason; ConfigurationError when set up wrongly. */
+  /** @throws HttpException 400, 401, 413, 415, 422 or 503 with a reason; ConfigurationError for an invalid setup. */
   canActivate(context: ExecutionContext): boolean {
     for (const entrance of this.entrances()) {
       const handler = entrance.handlerOf(context);
@@ -33,7 +32,7 @@ export class InboxGuard implements CanActivate, OnModuleInit {
       return true;
     }
     throw new ConfigurationError(
-      `${context.getClass().name}.${context.getHandler().name} is guarded by InboxGuard, but no InboxModule prepared it when the application started, so nothing would keep it from running twice. Import InboxModule in a module of the application.`,
+      `${context.getClass().name}.${context.getHandler().name} is guarded by InboxGuard, but no InboxModule registered it at startup, so events would not be deduplicated. Import InboxModule in a module of the application.`,
     );
   }
 

@@ -27,10 +27,7 @@ type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isola
 /** The work of one call, with the wait that is left for the record. */
 type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
 
-/**
- * Applies one event once for each consumer: the record that it was processed, and the effect of the handler, are in one
- * transaction and commit together or not at all.
- */
+/** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
   private readonly inFlight = new InFlight();
 
@@ -43,16 +40,16 @@ export class InboxService {
 
   /**
    * Runs the handler unless this consumer has processed the event before. Injected repositories, `dataSource.manager`
-   * and emit() inside the handler take part in the same transaction: the ambient one or that of `manager` when there is
-   * one, else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message
-   * only after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
+   * and emit() inside the handler join the same transaction: the ambient one or that of `manager` when there is one,
+   * else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message only
+   * after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
    *
    * What the handler writes through any other connection is not protected.
    *
-   * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is no
-   *   JSON; InboxConflictError when the event was processed with other content; InboxUnavailableError when another
-   *   delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError when the
-   *   handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
+   * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is
+   *   not JSON; InboxConflictError when the event was processed with different content; InboxUnavailableError when
+   *   another delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError
+   *   when the handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
    */
   process<T>(
     message: InboxMessage,
@@ -141,7 +138,7 @@ export class InboxService {
     const earlier = seen ?? (await this.store.find(manager, entry.consumer, entry.eventId));
     if (earlier === undefined) {
       throw new InboxUnavailableError(
-        `the record of event ${entry.eventId} went away while it was looked at. Deliver the event again.`,
+        `the record of event ${entry.eventId} was deleted during the duplicate check. Deliver the event again.`,
         this.limits.retryAfterSeconds,
       );
     }
@@ -156,12 +153,12 @@ export class InboxService {
     if (given === undefined) return current;
     if (!this.context.isActive(given)) {
       throw new NoActiveTransactionError(
-        "process() was given a manager without an active transaction of this inbox's DataSource, and nothing was done. Pass the manager of dataSource.transaction(), or none.",
+        "process() was given a manager without an active transaction of this inbox's DataSource, so the event was not processed. Pass the manager of dataSource.transaction(), or none.",
       );
     }
     if (current !== undefined && current.queryRunner !== given.queryRunner) {
       throw new NoActiveTransactionError(
-        'process() was called inside one transaction and given the manager of another one, and nothing was done. Pass no manager there.',
+        'process() was called inside one transaction and given the manager of another one, so the event was not processed. Omit the manager.',
       );
     }
     return given;
@@ -178,7 +175,7 @@ export class InboxService {
 
   private unavailable({ consumer, event }: InboxMessage, cause?: unknown): InboxUnavailableError {
     return new InboxUnavailableError(
-      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or asks to try again. Deliver it again later.`,
+      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or reported a transient error. Deliver it again later.`,
       this.limits.retryAfterSeconds,
       cause,
     );

@@ -53,10 +53,10 @@ function contentDigest({ type, payload, stableContent = payload }: InboxMessage[
 
 function requireText(field: string, text: unknown, maxCharacters: number): void {
   if (typeof text !== 'string' || text === '') {
-    throw new InboxRefusedError(`the ${field} is missing or no text.`, 400);
+    throw new InboxRefusedError(`the ${field} is missing or not a string.`, 400);
   }
   if (text.length > maxCharacters && [...text].length > maxCharacters) {
-    throw new InboxRefusedError(`the ${field} has ${text.length} characters, the limit is ${maxCharacters}.`, 400);
+    throw new InboxRefusedError(`the ${field} has ${text.length} characters, but the limit is ${maxCharacters}.`, 400);
   }
   if (text.includes('\u0000') || !text.isWellFormed()) {
     throw new InboxRefusedError(`the ${field} contains NUL or a lone surrogate, which PostgreSQL cannot store.`, 400);

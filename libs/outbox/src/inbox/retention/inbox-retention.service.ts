@@ -5,24 +5,21 @@ import type { ProcessedEventRetention } from '../../store/inbox/index.js';
 export interface InboxPrunedRows {
   /** Records of processed events. */
   readonly records: number;
-  /** Counts of failures of messages that were not parked. */
+  /** Failure counters of messages that were not parked. */
   readonly failures: number;
-  /** True when it stopped because another process was pruning, which goes on. */
+  /** True when it stopped because another process was pruning. */
   readonly yielded: boolean;
 }
 
-/** In which steps old records are removed. */
+/** The batch size and lock timeout for pruning. */
 export interface InboxPruneOptions {
   /** Rows of each table removed by one transaction; 1 to 100,000, default 1,000. */
   readonly batchSize?: number;
-  /** Longest wait for a lock in ms; 1 to 60,000, default 200. SQLite goes by its own busy timeout. */
+  /** Longest wait for a lock in ms; 1 to 60,000, default 200. SQLite uses its busy timeout. */
   readonly lockTimeoutMs?: number;
 }
 
-/**
- * Deletes the records of processed events that are older than the dedupe window, in small batches, and with them the counts
- * of failures. Parked messages stay until somebody decides.
- */
+/** Deletes inbox records and failure counters older than the deduplication window, in batches. Parked messages are kept. */
 export class InboxRetentionService {
   constructor(
     private readonly retention: ProcessedEventRetention,
@@ -31,10 +28,10 @@ export class InboxRetentionService {
   ) {}
 
   /**
-   * Runs until nothing is left to remove. Several processes may do it at once: one at a time works, the others do nothing.
+   * Deletes all expired records. If several processes call it concurrently, only one prunes.
    *
-   * @param signal stops after the running batch.
-   * @throws what the database throws, also when a lock is not to be had in time: the batches before stay done.
+   * @param signal stops after the current batch.
+   * @throws database errors, including lock timeouts. Earlier batches stay committed.
    */
   async prune(options: InboxPruneOptions = {}, signal?: AbortSignal): Promise<InboxPrunedRows> {
     const request = {

@@ -21,7 +21,7 @@ export function refuseHalfSharedPatterns(methods: readonly HandlerMethod[]): voi
     const other = takers.find((one) => one.pattern === pattern && one.isEverywhere !== isEverywhere);
     if (other === undefined) continue;
     throw new ConfigurationError(
-      `${where} and ${other.where} both take the pattern ${pattern}, and only one of them names its transport: a message could be acknowledged before the other is done with it. Name the transport in both @EventPattern(…), or in neither.`,
+      `${where} and ${other.where} both handle the pattern ${pattern}, and only one of them names its transport: a message could be acknowledged before the other has processed it. Name the transport in both @EventPattern(…), or in neither.`,
     );
   }
 }

@@ -23,7 +23,7 @@ function refuseUnguarded({ where, method, controller, name }: HandlerMethod): vo
     findConsumer(method) !== undefined || inboxParametersOf(controller.prototype, name) !== undefined;
   if (!speaksOfInbox) return;
   throw new ConfigurationError(
-    `${where} is a handler of the inbox, but InboxGuard does not guard it, so every delivery would be processed again. Say @Inbox('name'), or add @UseGuards(InboxGuard).`,
+    `${where} is an inbox handler, but InboxGuard does not guard it, so every delivery would be processed again. Use @Inbox('name'), or add @UseGuards(InboxGuard).`,
   );
 }
 
@@ -33,7 +33,7 @@ function refuseIdleName(controller: HandlerMethod['controller'], methods: readon
   const own = methods.filter((method) => method.controller === controller);
   if (own.length === 0 || own.some((method) => method.isGuarded)) return;
   throw new ConfigurationError(
-    `${controller.name} carries @InboxConsumer, but InboxGuard guards none of its methods. Say @Inbox('name') on the class or on its handlers.`,
+    `${controller.name} has @InboxConsumer, but InboxGuard guards none of its methods. Use @Inbox('name') on the class or on its handlers.`,
   );
 }
 
@@ -41,6 +41,6 @@ function refuseEarlyAnswer(method: HandlerMethod): void {
   const reason = answersEarlyBy(method);
   if (reason === undefined) return;
   throw new ConfigurationError(
-    `${method.where} uses ${reason}, so it would answer before the commit, and a duplicate could not be answered. Return the answer instead; @Res({ passthrough: true }) may set headers.`,
+    `${method.where} uses ${reason}, so it would respond before the commit, and a duplicate would get no response. Return the response body instead; @Res({ passthrough: true }) may set headers.`,
   );
 }

@@ -46,10 +46,10 @@ function gets(handlers: readonly HandlerMethod[], { transportId }: MicroserviceS
 function problemOf(server: MicroserviceServer): string | undefined {
   const kind = server.constructor.name;
   if (kind === 'ServerRMQ' && server.noAck !== false) {
-    return 'the RabbitMQ server of this application takes messages as acknowledged when they are sent ("noAck" is true, as Nest has it by default), so an event whose handler fails would be lost. Set "noAck: false" in its options.';
+    return 'the RabbitMQ server of this application acknowledges messages automatically ("noAck" is true, the default in Nest), so an event whose handler fails would be lost. Set "noAck: false" in its options.';
   }
   if (kind === 'ServerKafka' && server.options?.run?.autoCommit !== false) {
-    return 'the Kafka server of this application commits offsets by itself, so an event whose handler fails could be lost. Set "run: { autoCommit: false }" in its options; the inbox commits after the transaction.';
+    return 'the Kafka server of this application commits offsets automatically, so an event whose handler fails could be lost. Set "run: { autoCommit: false }" in its options; the inbox commits after the transaction.';
   }
   return undefined;
 }

@@ -58,19 +58,19 @@ function settingsOf(handler: GolevelupHandler, { configuration }: AmqpConnection
 
 function problemOf(settings: GolevelupHandler): string | undefined {
   if (settings.type === 'rpc') {
-    return 'is guarded by InboxGuard and carries @RabbitRPC, which the inbox does not take: an event has nobody who waits for an answer. Use @RabbitSubscribe.';
+    return 'is guarded by InboxGuard and has @RabbitRPC, which the inbox does not support. Use @RabbitSubscribe.';
   }
   if (settings.batchOptions !== undefined) {
-    return 'gets messages in batches ("batchOptions"), of which each would need a transaction of its own. Take the option away.';
+    return 'receives messages in batches ("batchOptions"), but each message needs a separate transaction. Remove the option.';
   }
   if (settings.queueOptions?.consumerOptions?.noAck === true) {
-    return 'gets messages that are acknowledged when they are sent ("noAck"), so an event whose handler fails would be lost. Take the option away.';
+    return 'acknowledges messages automatically ("noAck"), so an event whose handler fails would be lost. Remove the option.';
   }
   if (settings.errorHandler !== undefined || settings.errorBehavior !== 'REQUEUE') {
-    return 'would lose events that have to come again ("errorHandler", or an error behaviour that is not REQUEUE). Leave golevelup\'s default; the inbox holds a message until it may come again, and parks what cannot be processed.';
+    return 'would lose events that need redelivery ("errorHandler", or an error behavior other than REQUEUE). Keep the golevelup default; the inbox delays retries and parks messages that cannot be processed.';
   }
   if (settings.allowNonJsonMessages !== true && failsOnNoJson(settings.deserializer)) {
-    return 'would get a message that is no JSON without end, because golevelup fails on it before the inbox sees it. Set "allowNonJsonMessages: true"; the inbox parks such a message.';
+    return 'would receive a non-JSON message indefinitely, because golevelup fails on it before the inbox sees it. Set "allowNonJsonMessages: true"; the inbox parks such a message.';
   }
   return undefined;
 }

@@ -13,6 +13,6 @@ export function refuseUnverifiableRoutes(
   const [route] = routes;
   if (route === undefined || secrets.length > 0 || !requireSignature) return;
   throw new ConfigurationError(
-    `${route} takes events by HTTP, and InboxModule has no "secret" to verify them with. Give the Standard Webhooks secret of the senders, or say allowUnsigned: true if nobody but them can reach this application.`,
+    `${route} receives events over HTTP, and InboxModule has no "secret" to verify them with. Set the Standard Webhooks secret of the senders, or set allowUnsigned: true if only trusted senders can reach this application.`,
   );
 }

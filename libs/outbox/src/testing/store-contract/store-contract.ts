@@ -7,16 +7,14 @@ import { outcomeCases } from './outcome-cases.js';
 import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from './store-under-test.js';
 
 /**
- * What every DeliveryStore with its BreakerStore and DeadLetterStore promises, as cases for your test runner:
+ * Returns the contract tests for a DeliveryStore with its BreakerStore and DeadLetterStore.
  *
  * `for (const { title, run } of storeContract(() => store)) it(title, run);`
  *
- * In short: a claim takes what is due, oldest first, leases it under one token and counts its attempt; of ordered deliveries it takes
- * none without those before it in its aggregate, whether it leases whole lanes or single aggregates; a write under a token that was taken over changes nothing, and says so; a
- * lease that ends spends its attempt, and the last one makes a dead letter; a destination that could not be reached is left alone by all, and
- * probed by one. The outbox itself always uses its PostgreSQL stores: the contract is for those who simulate it, or port it.
+ * They cover claims, ordering, leases, fencing tokens, dead letters and the circuit breaker. The outbox always uses its
+ * PostgreSQL stores; the contract is for simulations and ports.
  *
- * @param store which is open when the cases run; each empties it first. They must not run side by side.
+ * @param store returns the open store. Each case empties it, so the cases must not run concurrently.
  */
 export function storeContract(store: () => StoreUnderTest): readonly ContractCase[] {
   const cases = [claimCases, orderCases, outcomeCases, fencingCases, breakerCases].flatMap((of) => of(store));

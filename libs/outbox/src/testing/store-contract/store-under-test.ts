@@ -12,7 +12,7 @@ export interface Emitted {
   readonly bytes?: number;
 }
 
-/** A row of the queue as people see it; times in ms of the store's clock. */
+/** A snapshot of a delivery row, with times in ms of the store's clock. */
 export interface DeliveryState {
   readonly id: string;
   readonly status: 'pending' | 'dead' | 'done';
@@ -24,7 +24,7 @@ export interface DeliveryState {
   readonly error: string | undefined;
 }
 
-/** A lane as people see it; times in ms of the store's clock. */
+/** A snapshot of a lane, with times in ms of the store's clock. */
 export interface LaneState {
   readonly destination: string;
   readonly lane: number;
@@ -32,7 +32,7 @@ export interface LaneState {
   readonly token: string;
 }
 
-/** What may be compared between two stores. */
+/** A snapshot of the queue that can be compared between stores. */
 export interface QueueState {
   /** Oldest first. */
   readonly deliveries: readonly DeliveryState[];
@@ -43,22 +43,22 @@ export interface QueueState {
   readonly archive: readonly string[];
 }
 
-/** A store and the hands of a test on its surroundings. Its clock stands still unless the test lets time pass. */
+/** A store with the controls that the contract tests need. Its clock advances only through `passTime`. */
 export interface StoreUnderTest {
   readonly deliveries: DeliveryStore;
   readonly breakers: BreakerStore;
   readonly deadLetters: DeadLetterStore;
-  /** Writes deliveries as a committed transaction would; answers their ids, which count up. */
+  /** Writes deliveries as a committed transaction would, and returns their ascending ids. */
   emit(...events: readonly Emitted[]): Promise<string[]>;
   /** Time of the store's clock, in ms since 1970. */
   now(): number;
-  /** Moves the store's clock on. */
+  /** Advances the store's clock. */
   passTime(ms: number): Promise<void>;
   /** The queue as it is now. */
   state(): Promise<QueueState>;
-  /** Empties everything: no destination is prepared, ids and tokens start again, the clock is where it began. */
+  /** Removes all data and destinations, and resets ids, tokens and the clock. */
   reset(): Promise<void>;
-  /** Gives up connections and the like, when the suite is over. */
+  /** Releases connections and other resources after the suite. */
   close(): Promise<void>;
 }
 

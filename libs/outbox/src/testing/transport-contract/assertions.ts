@@ -27,7 +27,7 @@ export async function publish(
   timeoutMs = 10_000,
 ): Promise<Outcomes> {
   const outcomes = await transport.publish(batch, AbortSignal.timeout(timeoutMs));
-  assert.equal(outcomes.length, batch.length, 'one outcome for each event');
+  assert.equal(outcomes.length, batch.length, 'expected one outcome for each event');
   return outcomes;
 }
 

@@ -12,11 +12,11 @@ const PROMPT_MS = 1000;
 const REFUSAL_MS = 20_000;
 
 /**
- * What every transport promises, and what yours declares as its capabilities, as cases for your test runner:
+ * Returns the contract tests for a transport and its declared capabilities.
  *
  * `for (const { title, run } of transportContract(myTransport)) it(title, run);`
  *
- * They need the real destination. Each case opens and closes transports of its own; they must not run side by side.
+ * They need the real destination. Each case opens and closes its transports. The cases must not run concurrently.
  */
 export function transportContract(under: TransportUnderTest): readonly ContractCase[] {
   const declared = under.open();
@@ -78,7 +78,10 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
           const startedAt = performance.now();
           await Promise.resolve(transport.connect?.()).catch(() => undefined); // the dispatcher would try again later
           const outcomes = await publish(transport, [sampleEvent()], REFUSAL_MS);
-          assert.ok(performance.now() - startedAt < 2 * REFUSAL_MS, 'it took too long to say that nobody listens');
+          assert.ok(
+            performance.now() - startedAt < 2 * REFUSAL_MS,
+            'the transport took too long to report an unreachable destination',
+          );
           assert.deepEqual(kindsOf(outcomes), ['unreachable']);
         } finally {
           await transport.close?.();
@@ -89,9 +92,9 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       title: 'called off before it began, it sends nothing and says so at once',
       run: withTransport(async (transport) => {
         const startedAt = performance.now();
-        const outcomes = await transport.publish([sampleEvent()], AbortSignal.abort(new DeliveryError('called off')));
-        assert.ok(performance.now() - startedAt < PROMPT_MS, 'it did not answer at once');
-        assert.ok(['held', 'retry'].includes(outcomes[0]?.kind ?? ''), `it answered ${outcomes[0]?.kind}`);
+        const outcomes = await transport.publish([sampleEvent()], AbortSignal.abort(new DeliveryError('aborted')));
+        assert.ok(performance.now() - startedAt < PROMPT_MS, 'publish() did not return promptly');
+        assert.ok(['held', 'retry'].includes(outcomes[0]?.kind ?? ''), `publish() returned ${outcomes[0]?.kind}`);
         await expectNext(transport, under);
       }),
     },

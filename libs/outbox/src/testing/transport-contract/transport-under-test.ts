@@ -1,6 +1,6 @@
 import type { OutgoingEvent, PublishOutcome, Transport } from '../../transports/index.js';
 
-/** What a destination holds of an event, as a consumer of it would read it. */
+/** An event as a consumer reads it from the destination. */
 export interface HeldEvent {
   readonly id: string;
   readonly type: string;
@@ -10,20 +10,17 @@ export interface HeldEvent {
   readonly sequence: bigint | undefined;
 }
 
-/** What the contract suite needs to know of a transport and its real destination. */
+/** The adapter between the contract tests and a transport with its real destination. */
 export interface TransportUnderTest {
   /** A new transport to the destination; the suite closes it. */
   open(): Transport;
-  /**
-   * Everything that the destination has taken since the last call, in its order. Resolves when there are at least
-   * `count`, and rejects when they do not come in time.
-   */
+  /** Returns the events received since the last call, in order. It waits for at least `count`, and rejects on timeout. */
   take(count: number): Promise<readonly HeldEvent[]>;
-  /** The same transport to a place where nobody listens. */
+  /** Creates the same transport for an unreachable address. */
   openUnreachable(): Transport;
-  /** Turns an event into one that the destination, or the transport for it, refuses for good; undefined where none is. */
+  /** Returns a variant of the event that is rejected permanently. Omit it if there is none. */
   readonly spoil?: ((event: OutgoingEvent) => OutgoingEvent) | undefined;
-  /** Turns an event into one that cannot be routed to anybody; undefined where there is no such thing. */
+  /** Returns a variant of the event that cannot be routed. Omit it if there is none. */
   readonly misroute?: ((event: OutgoingEvent) => OutgoingEvent) | undefined;
   /** A new transport whose topic, subject, stream or key function returns `route(event, aValidValue)`. */
   readonly openRouted?: ((route: (event: OutgoingEvent, usual: string) => string) => Transport) | undefined;
@@ -35,10 +32,10 @@ export interface TransportUnderTest {
     | undefined;
 }
 
-/** One promise, and what shows that it is kept: for `it(title, run)` of whatever runs the tests. */
+/** One contract test, for `it(title, run)` in any test runner. */
 export interface ContractCase {
   readonly title: string;
-  /** Rejects with an AssertionError when the promise is broken. */
+  /** Rejects with an AssertionError if the contract is violated. */
   run(): Promise<void>;
 }
 

@@ -41,7 +41,7 @@ export class TestListeners {
     );
     if (found.length > 0) return found;
     throw new ConfigurationError(
-      `No @OnOutboxEvent method takes "${type}". Add the listener to the providers of the testing module.`,
+      `No @OnOutboxEvent method handles "${type}". Add the listener to the providers of the testing module.`,
     );
   }
 }

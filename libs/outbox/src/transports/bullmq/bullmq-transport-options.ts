@@ -18,7 +18,7 @@ export interface BullmqTransportOptions {
   readonly queue: string;
   /** BullMQ's key prefix; default `bull`. */
   readonly prefix?: string;
-  /** Default: the event's type. */
+  /** Returns the job name. Default: the event's type. */
   readonly jobName?: (event: OutgoingEvent) => string;
   /** Options such as `attempts` and `priority`, or a function that returns them for an event. */
   readonly jobOptions?: BullmqJobOptions | ((event: OutgoingEvent) => BullmqJobOptions);

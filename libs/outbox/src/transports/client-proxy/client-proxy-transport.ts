@@ -14,25 +14,25 @@ import { untilAborted } from '../until-aborted.js';
 import { toCustomPacket } from './custom-packet.js';
 import { isKafkaClient, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
 
-/** What is used of a `ClientProxy` of `@nestjs/microservices`. */
+/** The `ClientProxy` methods that the transport uses. */
 export interface EmittingClient {
   /** Resolves when the client is connected. */
   connect(): Promise<unknown>;
-  /** Hands an event over; completes without an answer. */
+  /** Sends an event without waiting for a response. */
   emit(pattern: unknown, data: unknown): Observable<unknown>;
-  /** Hands a message over; completes with its answer. */
+  /** Sends a request and completes with its response. */
   send(pattern: unknown, data: unknown): Observable<unknown>;
 }
 
-/** Which client, and how it is used. */
+/** The client, pattern and send method of ClientProxyTransport. */
 export interface ClientProxyTransportOptions {
-  /** A `ClientProxy`, as ClientsModule or ClientProxyFactory make it. It stays its owner's, who closes it. */
+  /** A `ClientProxy` from ClientsModule or ClientProxyFactory. The transport does not close it. */
   readonly client: EmittingClient;
   /** Pattern of the handler; default: the event's type. */
   readonly pattern?: (event: OutgoingEvent) => unknown;
   /**
-   * `emit` (default) is done when the client has handed the event over, which proves little with some brokers. `send` is
-   * done when a `@MessagePattern` handler has answered, that is, when the event is processed.
+   * `emit` (default) completes when the client has sent the event, which some brokers do not acknowledge. `send`
+   * completes when a `@MessagePattern` handler has processed the event and responded.
    */
   readonly method?: 'emit' | 'send';
   /** Returns the value or record to send instead of a CloudEvent, or a promise of it. It must contain the event id. */
@@ -42,8 +42,8 @@ export interface ClientProxyTransportOptions {
 }
 
 /**
- * Hands events to a `ClientProxy` of Nest, as CloudEvents in JSON. `delivered` means no more than the client's own promise:
- * see the table of the page "ClientProxy" for what each of them proves.
+ * Publishes JSON CloudEvents through a Nest `ClientProxy`. The guarantee of `delivered` depends on the client; see
+ * docs/transports/client-proxy.md.
  */
 export class ClientProxyTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
@@ -55,10 +55,10 @@ export class ClientProxyTransport implements Transport {
   readonly #source: string;
   readonly #link: Link<EmittingClient>;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor({ client, pattern, method = 'emit', encode, source }: ClientProxyTransportOptions) {
     if (typeof client?.emit !== 'function' || typeof client.connect !== 'function') {
-      throw new ConfigurationError('ClientProxyTransport: "client" is no ClientProxy of @nestjs/microservices.');
+      throw new ConfigurationError('ClientProxyTransport: "client" is not a ClientProxy of @nestjs/microservices.');
     }
     if (method !== 'emit' && method !== 'send') {
       throw new ConfigurationError(
@@ -118,10 +118,7 @@ export class ClientProxyTransport implements Transport {
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
       if (isKafka && this.#method === 'emit') return kafkaFailure(error);
-      return withCause(
-        { kind: 'retry', error: `the client did not hand the event over: ${describeError(error)}` },
-        error,
-      );
+      return withCause({ kind: 'retry', error: `the client failed to send the event: ${describeError(error)}` }, error);
     }
   }
 }

@@ -1,8 +1,8 @@
 import { BaseRpcContext } from '@nestjs/microservices';
 
-/** A message as a broker brought it. */
+/** A message as received from a broker. */
 export interface ConsumedMessage {
-  /** Where it came from, for people. */
+  /** A human-readable description of its origin. */
   readonly source: string;
   readonly contentType: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -17,8 +17,8 @@ export interface Settlement {
 }
 
 /**
- * What a handler gets by `@Ctx()` from the servers of this library. Whoever decides about the message first decides:
- * InboxGuard's interceptor after the commit, or else the server, when the handler has ended.
+ * The `@Ctx()` value in the library's servers. A message is settled once: by the inbox after the commit, or otherwise
+ * by the server when the handler ends.
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
@@ -35,12 +35,12 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     super([message]);
   }
 
-  /** The message as it came. */
+  /** Returns the original message. */
   getMessage(): ConsumedMessage {
     return this.getArgByIndex(0);
   }
 
-  /** Whether the broker has been told already. */
+  /** Whether the message was already acknowledged or released for redelivery. */
   get isSettled(): boolean {
     return this.#isSettled;
   }

@@ -52,7 +52,7 @@ function requireHostName(entry: string): string {
   const hostname = URL.canParse(text) ? new URL(text).hostname : '';
   if (hostname === '' || /[*/?#@:\\\s]/.test(entry) || isIP(hostname) !== 0) {
     throw new ConfigurationError(
-      `HttpTransport: ssrfGuard.allow contains ${JSON.stringify(entry)}, which is no host name, address or CIDR range. Wildcards, ports and URLs cannot be allowed.`,
+      `HttpTransport: ssrfGuard.allow contains ${JSON.stringify(entry)}, which is not a host name, address or CIDR range. Wildcards, ports and URLs are not supported.`,
     );
   }
   return hostname;

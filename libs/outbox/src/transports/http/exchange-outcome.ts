@@ -24,7 +24,7 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
   if (head === undefined) {
     return {
       kind: 'retry',
-      error: `${origin} may have received the event, but did not answer: ${describe(ending)}`,
+      error: `${origin} may have received the event, but did not respond: ${describe(ending)}`,
       mayBeOutage: true,
     };
   }
@@ -33,7 +33,7 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
   if (outcome.kind === 'delivered' && ending.kind !== 'complete') {
     return {
       kind: 'retry',
-      error: `${origin} answered ${head.status}, but not to its end: ${describe(ending)}`,
+      error: `${origin} responded ${head.status}, but the response was incomplete: ${describe(ending)}`,
       mayBeOutage: ending.kind !== 'too-long',
     };
   }
@@ -56,9 +56,9 @@ function unsentOutcome(ending: Ending, origin: string, options: OutcomeOptions):
 function describe(ending: Ending): string {
   switch (ending.kind) {
     case 'timeout':
-      return 'the time was over.';
+      return 'the request timed out.';
     case 'aborted':
-      return 'the exchange was called off.';
+      return 'the request was aborted.';
     case 'too-long':
       return 'the body is longer than maxResponseBytes.';
     case 'failed':

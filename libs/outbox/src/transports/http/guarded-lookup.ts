@@ -31,5 +31,5 @@ function asLookupAddress(address: string): LookupAddress {
 }
 
 function noAddressError(): NodeJS.ErrnoException {
-  return Object.assign(new Error('the name has no address'), { code: 'ENODATA' });
+  return Object.assign(new Error('the host name has no address'), { code: 'ENODATA' });
 }

@@ -18,16 +18,16 @@ import { requireStaticHeaders } from './static-headers.js';
 import { parseTarget, TargetRefusedError } from './target.js';
 import { WebhookSigner } from './webhook-signer.js';
 
-/** Where events are posted to, how they are signed, and what answers mean. */
+/** The URL, authentication, limits and response handling of HttpTransport. */
 export interface HttpTransportOptions {
-  /** Where to POST: http or https, without credentials (use `headers`). A function is asked once per attempt. */
+  /** The http or https URL to POST to, without credentials (use `headers`). A function is called once per attempt. */
   readonly url: string | ((event: OutgoingEvent) => string | Promise<string>);
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
   /**
-   * Standard Webhooks secret: `whsec_` and 24 to 64 bytes as base64. Several, newest first, sign each request with all
-   * of them, so that receivers can change over. Without one, requests are not signed. A function selects the
-   * secret per event; if it returns none, the attempt fails.
+   * Standard Webhooks secret: `whsec_` and 24 to 64 bytes as base64. For rotation, pass a list, newest first; each
+   * request is signed with all of them. Without a secret, requests are not signed. A function selects the secret per
+   * event; if it returns none, the attempt fails.
    */
   readonly secret?: string | readonly string[] | PerEvent<string | readonly string[] | undefined>;
   /** Sent with every request, for example `authorization`. A function runs per attempt. Values are treated as secrets. */
@@ -38,27 +38,30 @@ export interface HttpTransportOptions {
   readonly tls?: HttpTlsOptions;
   /** URL of an HTTP or HTTPS proxy that supports CONNECT, optionally with credentials. */
   readonly proxy?: string | undefined;
-  /** Milliseconds for one whole exchange: DNS, connect, TLS, request, response head and body. Default 10,000. */
+  /** Timeout in ms for the whole request: DNS, connect, TLS, request, response head and body. Default 10,000. */
   readonly timeoutMs?: number;
-  /** Bytes of a response body that are read and thrown away before the connection is destroyed. Default 65,536. */
+  /** Bytes of a response body that are read and discarded before the connection is destroyed. Default 65,536. */
   readonly maxResponseBytes?: number;
-  /** Longest wait in milliseconds that a `Retry-After` is granted; default 3,600,000 (one hour). */
+  /** Upper limit for a `Retry-After` delay; default 3,600,000 ms. */
   readonly maxRetryAfterMs?: number;
   /**
-   * Only where `url` is a function: about how many milliseconds an event waits when its host cannot be reached (half
-   * of it up to all of it, by chance). Default 30,000. A fixed `url` pauses the destination instead.
+   * If `url` is a function, how long an event is deferred when its host is unreachable; default 30,000 ms. Jitter
+   * shortens it by up to half. A fixed `url` opens the destination's circuit breaker instead.
    */
   readonly unreachableDelayMs?: number;
   /** Connections per origin; default 32. Keep it at or above `concurrency` × `batchesInFlight` of the destination. */
   readonly connections?: number;
-  /** Own verdict on a response; undefined leaves it to the default. `delivered` needs a complete response anyway. */
+  /**
+   * Returns a custom outcome for a response, or undefined for the built-in one. `delivered` still requires a complete
+   * response.
+   */
   readonly classify?: (response: HttpResponseHead) => PublishOutcome | undefined;
   /**
-   * Refuse every address that is not public unicast. Default: on where `url` is a function, off where it is fixed.
-   * `allow` lists host names, addresses and CIDR ranges that may be internal.
+   * Rejects every address that is not public unicast. Default: on if `url` is a function, otherwise off. `allow` lists
+   * host names, addresses and CIDR ranges that may be internal.
    */
   readonly ssrfGuard?: boolean | { readonly allow: readonly string[] };
-  /** Resolver with the signature of `dns.lookup`, for custom DNS. The guard checks what it answers. */
+  /** Resolver with the signature of `dns.lookup`, for custom DNS. The guard checks the addresses that it returns. */
   readonly lookup?: LookupFunction;
 }
 
@@ -114,9 +117,7 @@ function resolveSigner(options: HttpTransportOptions): CredentialOptions['signer
   if (typeof options.secret === 'function') return options.secret;
   if (options.secret !== undefined) return new WebhookSigner(options.secret);
   if (!('secret' in options)) return undefined;
-  throw new ConfigurationError(
-    'HttpTransport: "secret" is undefined. Leave the option out to send without a signature.',
-  );
+  throw new ConfigurationError('HttpTransport: "secret" is undefined. Omit the option to send without a signature.');
 }
 
 function toHttpMessage(result: unknown): CustomMessage | Dead {

@@ -18,8 +18,8 @@ import { parseTarget, TargetRefusedError } from './target.js';
 
 /**
  * Publishes each event as one POST of a CloudEvent in structured JSON, signed as Standard Webhooks when there is a
- * secret. `delivered` means that the receiver answered with a complete 2xx response in time. Redirects are never
- * followed, and neither secrets, URL paths and queries, nor response bodies enter an error text.
+ * secret. `delivered` means that the receiver returned a complete 2xx response in time. Redirects are never followed,
+ * and neither secrets, URL paths and queries, nor response bodies enter an error text.
  */
 export class HttpTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
@@ -29,7 +29,7 @@ export class HttpTransport implements Transport {
   readonly #outages: CredentialOutages;
   readonly #closing = new AbortController();
 
-  /** @throws ConfigurationError when an option is missing, out of its bounds or contradicts another one. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: HttpTransportOptions) {
     this.#options = resolveHttpOptions(options);
     const { connections, timeoutMs, lookup, unreachableDelayMs, secureContext, proxy } = this.#options;
@@ -68,7 +68,7 @@ export class HttpTransport implements Transport {
     );
   }
 
-  /** Destroys every connection at once: whoever still waits for an answer gets `retry`. */
+  /** Destroys all connections immediately. Requests in flight return `retry`. */
   async close(): Promise<void> {
     this.#closing.abort();
     await this.#agent.destroy();

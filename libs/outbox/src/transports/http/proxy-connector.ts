@@ -51,7 +51,7 @@ export function proxyConnector(
         failure = error;
       }
     }
-    throw new ConnectionError(`the proxy ${proxy.url.origin} opened no tunnel: ${describeError(failure)}`);
+    throw new ConnectionError(`the proxy ${proxy.url.origin} did not open a tunnel: ${describeError(failure)}`);
   };
   return (target, callback) => {
     open(target)
@@ -94,7 +94,7 @@ async function openTunnel(
     ca,
     lookup,
   });
-  const cancel = (): void => void request.destroy(new ConnectionError('no response in time'));
+  const cancel = (): void => void request.destroy(new ConnectionError('the request timed out'));
   const timer = setTimeout(cancel, timeoutMs);
   signal.addEventListener('abort', cancel);
   if (signal.aborted) cancel();

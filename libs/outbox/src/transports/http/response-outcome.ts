@@ -1,10 +1,10 @@
 import { delivered, type PublishOutcome } from '../publish-outcome.js';
 import { retryAfterMs } from './retry-after.js';
 
-/** Names in lower case; a header that came several times is a list. */
+/** Response headers by lowercase name. A repeated header is an array. */
 export type HttpResponseHeaders = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** All of a response that decides about the event; the body is never looked at. */
+/** The status and headers of a response, which determine the outcome. */
 export interface HttpResponseHead {
   readonly status: number;
   readonly headers: HttpResponseHeaders;
@@ -19,7 +19,7 @@ const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408
  */
 export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
   const { status, headers } = response;
-  const error = `${origin} answered ${status}`;
+  const error = `${origin} responded ${status}`;
   if (status >= 200 && status < 300) {
     return headers['inbox-outcome'] === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
   }

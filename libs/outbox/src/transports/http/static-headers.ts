@@ -25,8 +25,8 @@ export function requireStaticHeaders(headers: Readonly<Record<string, string>>):
   const accepted = new Map<string, string>();
   for (const [given, value] of Object.entries(headers)) {
     const name = given.toLowerCase();
-    if (RESERVED.has(name)) throw refused(given, 'is set by the transport itself. Leave it out.');
-    if (accepted.has(name)) throw refused(given, 'is given twice. Keep one spelling.');
+    if (RESERVED.has(name)) throw refused(given, 'is set by the transport. Remove it.');
+    if (accepted.has(name)) throw refused(given, 'is specified twice. Header names are case-insensitive.');
     if (!isValid(name, value)) throw refused(given, 'has a name or value that HTTP does not allow.');
     accepted.set(name, value);
   }

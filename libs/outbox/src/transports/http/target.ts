@@ -2,18 +2,18 @@ import { isIP } from 'node:net';
 import { OutboxError } from '../../errors/index.js';
 import type { AddressPolicy } from './address-policy.js';
 
-export const NOT_PUBLIC =
-  'it leads to an address that is not public. Name it in ssrfGuard.allow if it should be asked.';
+export const NOT_PUBLIC = 'it resolves to an address that is not public. Add it to ssrfGuard.allow to permit it.';
 
 /**
- * The URL, or an address behind it, must not be asked: permanent. The text never contains the URL itself.
+ * The URL is invalid or resolves to an address that the SSRF guard blocks. The message, which never contains the URL,
+ * appears in a dead letter or in a ConfigurationError at startup.
  *
- * What to do: correct the URL that the option `url` gave. If an internal address is meant, name it in
- * `ssrfGuard.allow`. Then redrive the dead letters.
+ * What to do: correct the `url` option, or add an intended internal address to `ssrfGuard.allow`. Then redrive the dead
+ * letters.
  */
 export class TargetRefusedError extends OutboxError {
   constructor(problem: string) {
-    super(`the URL is refused: ${problem}`, { code: 'OUTBOX_TARGET_REFUSED' });
+    super(`the URL is not allowed: ${problem}`, { code: 'OUTBOX_TARGET_REFUSED' });
   }
 }
 
@@ -30,7 +30,7 @@ export function parseTarget(text: string, addressPolicy: AddressPolicy | undefin
     throw new TargetRefusedError('its scheme is neither http: nor https:.');
   }
   if (url.username !== '' || url.password !== '') {
-    throw new TargetRefusedError('it contains credentials. Put them into the option "headers".');
+    throw new TargetRefusedError('it contains credentials. Move them to the "headers" option.');
   }
   const literal = url.hostname.replace(/^\[|\]$/g, '');
   if (isIP(literal) !== 0 && addressPolicy?.allowsAddress(literal) === false) throw new TargetRefusedError(NOT_PUBLIC);

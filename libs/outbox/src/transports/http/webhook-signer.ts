@@ -16,7 +16,7 @@ export class WebhookSigner {
   constructor(secrets: string | readonly string[]) {
     const list = typeof secrets === 'string' ? [secrets] : secrets;
     if (list.length === 0) {
-      throw new ConfigurationError('HttpTransport: "secret" is an empty list. Give a secret or leave the option out.');
+      throw new ConfigurationError('HttpTransport: "secret" is an empty list. Provide a secret or omit the option.');
     }
     this.#keys = list.map((secret, index) => requireKey(secret, index));
   }

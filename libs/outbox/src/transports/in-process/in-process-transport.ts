@@ -13,15 +13,15 @@ import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } f
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 
-/** What the events say of where they come from. */
+/** Settings of InProcessTransport. */
 export interface InProcessTransportOptions {
   /** CloudEvents `source` of the events; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
 
 /**
- * Delivers to the `@OnOutboxEvent` handlers of the same application: the destination's name is that of the consumer. Each
- * consumer is a destination of its own, so it has its own attempts, dead letters and order. `delivered` means that the
+ * Delivers to the `@OnOutboxEvent` handlers of the same application: the destination's name is that of the consumer.
+ * Each consumer is a separate destination with its own attempts, dead letters and order. `delivered` means that the
  * handler's effect is committed, together with the record that this consumer has processed the event.
  */
 export class InProcessTransport implements Transport {
@@ -30,12 +30,12 @@ export class InProcessTransport implements Transport {
   /** By destination: automatic listeners share one transport. */
   readonly #handlers = new Map<string, EventHandlers | undefined>();
 
-  /** @throws ConfigurationError when `source` is no URI reference. */
+  /** @throws ConfigurationError when `source` is not a URI reference. */
   constructor(options: InProcessTransportOptions = {}) {
     this.#source = requireSource('InProcessTransport', options.source);
   }
 
-  /** @throws ConfigurationError when there is no InboxModule, or a routed type that no handler of the consumer takes. */
+  /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
   attach({ destination, types, findAll }: TransportHost): void {
     const inboxes = findAll<EventHandlers>(EVENT_HANDLERS);
     if (inboxes.length === 0) {
@@ -48,7 +48,7 @@ export class InProcessTransport implements Transport {
     const missing = types.filter((type) => !(taken?.has(type) ?? false));
     if (missing.length > 0) {
       throw new ConfigurationError(
-        `destination "${destination}" is delivered in this process, but no handler takes ${missing.map((type) => `"${type}"`).join(', ')}. Put @OnOutboxEvent('${destination}', …) on one, or change the routes.`,
+        `destination "${destination}" is delivered in this process, but no handler accepts ${missing.map((type) => `"${type}"`).join(', ')}. Put @OnOutboxEvent('${destination}', …) on one, or change the routes.`,
       );
     }
     this.#handlers.set(destination, handlers);

@@ -59,7 +59,7 @@ export function kafkaFailure(error: unknown): KafkaFailure {
 function classify(error: unknown): KafkaFailure {
   const causes = causesOf(error);
   const text = describeError(causes.at(-1) ?? error);
-  if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka refused: ${text}` };
+  if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka rejected the record: ${text}` };
   if (hasCode(error, OUTAGE_ERRORS)) return { kind: 'unreachable', error: `Kafka cannot accept writes: ${text}` };
   const isUnreachable =
     hasCode(error, CLUSTER_ERRORS) ||

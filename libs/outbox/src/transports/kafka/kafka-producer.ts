@@ -1,25 +1,25 @@
-/** What the transport uses of a KafkaJS producer, or of any client with its shape. */
+/** The producer methods that the transport uses, in the form that KafkaJS defines. */
 export interface KafkaProducer {
   /**
    * Set to true if `sendBatch` resolves only after every record was acknowledged, keeps the order of each key, and may be
    * called concurrently. Otherwise the transport checks each result, because KafkaJS's retries do not guarantee this.
    */
   readonly acknowledgesEveryRecord?: boolean;
-  /** Resolves when a broker answers. */
+  /** Resolves when a broker responds. */
   connect(): Promise<void>;
   /** Resolves when the connections are closed. */
   disconnect(): Promise<void>;
   /** Resolves when the brokers have acknowledged all messages. */
   sendBatch(batch: {
     readonly topicMessages: { topic: string; messages: KafkaMessage[] }[];
-    /** -1: all replicas in sync have it. */
+    /** -1 waits for all in-sync replicas. */
     readonly acks: number;
     /** Milliseconds that the broker may take. */
     readonly timeout: number;
   }): Promise<unknown>;
 }
 
-/** One event as a message of Kafka. */
+/** An event as a Kafka message. */
 export interface KafkaMessage {
   readonly key: string;
   readonly value: Buffer;

@@ -21,7 +21,10 @@ export function toKafkaRecord(event: OutgoingEvent, options: ResolvedKafkaOption
   if (isDead(message)) return message;
   const { contentType, body } = message;
   if (body.length > options.maxMessageBytes) {
-    return { kind: 'dead', error: `its payload has ${body.length} bytes, the limit is ${options.maxMessageBytes}.` };
+    return {
+      kind: 'dead',
+      error: `its payload has ${body.length} bytes, but the limit is ${options.maxMessageBytes}.`,
+    };
   }
   const topic = options.topic(event);
   const headers = { 'content-type': contentType, ...prefixedHeaders(message, 'ce_') };

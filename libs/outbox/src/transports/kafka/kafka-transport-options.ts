@@ -7,18 +7,18 @@ import type { OutgoingEvent } from '../transport.js';
 import type { KafkaProducer } from './kafka-producer.js';
 import { type KafkaJsConfig, kafkaJsProducers } from './kafkajs-producer.js';
 
-/** Where Kafka is, and which topics it has for events. */
+/** The connection, topics and limits of KafkaTransport. */
 export interface KafkaTransportOptions {
   /**
    * KafkaJS client options (`{ brokers: [...] }`), or a function that creates a producer, such as the result of
    * `platformaticProducer()`. The function is called again after a failure and should return a new producer each time.
    */
   readonly kafka: KafkaJsConfig | (() => KafkaProducer);
-  /** Default `outbox.event.` and the aggregate type. All events of an aggregate belong into one topic. */
+  /** The topic. All events of an aggregate must use the same one. Default: `outbox.event.` and the aggregate type. */
   readonly topic?: (event: OutgoingEvent) => string;
   /** Largest payload in bytes. A larger event becomes a dead letter without being sent. Default 1,000,000. */
   readonly maxMessageBytes?: number;
-  /** Milliseconds that the broker may take to acknowledge a batch; default 30,000, Kafka's own. */
+  /** Milliseconds that the broker may take to acknowledge a batch; default 30,000. */
   readonly ackTimeoutMs?: number;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
   readonly encode?: EventEncoder;
@@ -51,6 +51,6 @@ function producerFactory(kafka: KafkaTransportOptions['kafka']): ResolvedKafkaOp
   if (typeof kafka === 'function') return kafka;
   if (typeof kafka === 'object' && kafka !== null && 'brokers' in kafka) return kafkaJsProducers(kafka);
   throw new ConfigurationError(
-    'KafkaTransport: "kafka" must have "brokers" and what else KafkaJS takes, or be a function that makes a producer.',
+    'KafkaTransport: "kafka" must be KafkaJS options with "brokers", or a function that creates a producer.',
   );
 }

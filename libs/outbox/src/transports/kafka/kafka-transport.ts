@@ -17,8 +17,8 @@ import { ProducerSession } from './producer-session.js';
 import { type KafkaRequest, splitAfterError, splitBySize } from './split-request.js';
 
 /**
- * Publishes to Kafka with the aggregate's id as key, so that a partition holds each aggregate in order. `delivered` means
- * that all replicas in sync have the record.
+ * Publishes to Kafka with the aggregate's id as key, so that a partition holds each aggregate in order. `delivered`
+ * means that all in-sync replicas have the record.
  *
  * The payload is the value; the CloudEvents attributes are headers with the prefix `ce_`.
  */
@@ -28,7 +28,7 @@ export class KafkaTransport implements Transport {
   readonly #link: Link<ProducerSession>;
   #discarded: ProducerSession | undefined;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: KafkaTransportOptions) {
     this.#options = resolveKafkaOptions(options);
     // Within a topic a batch is taken or refused for each partition as a whole; only the default brings an aggregate there.

@@ -5,20 +5,20 @@ import type { OutgoingEvent, Transport, TransportCapabilities } from '../transpo
 import { untilAborted } from '../until-aborted.js';
 import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
 
-/** What the transport answers. */
+/** Controls the outcomes that MemoryTransport returns. */
 export interface MemoryTransportOptions {
   /**
-   * Decides about each event; default: delivered. A throw or rejection makes the whole `publish` call reject, as a
-   * broken transport would.
+   * Returns the outcome of each event; default: delivered. A throw or rejection makes the whole `publish` call reject,
+   * as a broken transport would.
    *
-   * @param attempt Which attempt this is, from 1 (the event's own).
+   * @param attempt The event's attempt number, from 1.
    */
   readonly respond?: (event: OutgoingEvent, attempt: number) => PublishOutcome | Promise<PublishOutcome>;
 }
 
 /**
- * A destination for tests: remembers what it is given and answers as told. Publishes one event after the other; when an
- * ordered event is not delivered, the later ordered events of its aggregate in the same call are `held`.
+ * A test transport that records events and returns configurable outcomes. It publishes sequentially; when an ordered
+ * event is not delivered, the later ordered events of its aggregate in the same call are `held`.
  */
 export class MemoryTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: true, deduplicates: false };
@@ -31,12 +31,12 @@ export class MemoryTransport implements Transport {
     this.#respond = options.respond;
   }
 
-  /** Every event handed over, in order, once per attempt, whatever the answer was; held ones are not handed over. */
+  /** Every published event in order, once per attempt, regardless of outcome. Held events are excluded. */
   get received(): readonly OutgoingEvent[] {
     return this.#received;
   }
 
-  /** Those of `received` that were answered with `delivered`, in the order of the answers. */
+  /** The events of `received` with the outcome `delivered`, in order of completion. */
   get accepted(): readonly OutgoingEvent[] {
     return this.#accepted;
   }
@@ -50,7 +50,7 @@ export class MemoryTransport implements Transport {
    * Resolves with the accepted events as soon as there are at least `count`, counted since the last `clear()`.
    *
    * @param timeoutMs Milliseconds.
-   * @throws MemoryWaitTimedOutError, which says how many there were.
+   * @throws MemoryWaitTimedOutError on timeout.
    */
   async waitForCount(count: number, timeoutMs: number): Promise<readonly OutgoingEvent[]> {
     const waiting: Waiting = { count, reached: new AbortController() };
@@ -60,11 +60,11 @@ export class MemoryTransport implements Transport {
     this.#waiting.delete(waiting);
     if (waiting.reached.signal.aborted) return this.#accepted;
     throw new MemoryWaitTimedOutError(
-      `${this.#accepted.length} of ${count} events were accepted within ${timeoutMs} ms (${this.#received.length} handed over). Look at the answers, or wait longer.`,
+      `${this.#accepted.length} of ${count} events were accepted within ${timeoutMs} ms (${this.#received.length} received). Check the outcomes that "respond" returns, or increase the timeout.`,
     );
   }
 
-  /** Forgets all events and starts new lists; the ones obtained before no longer grow. */
+  /** Clears the recorded events. Arrays obtained earlier are no longer updated. */
   clear(): void {
     this.#received = [];
     this.#accepted = [];
@@ -119,5 +119,5 @@ interface Waiting {
 
 /** An answer that never comes must not outlive the call. */
 function unanswered(): PublishOutcome {
-  return { kind: 'retry', error: 'the call was aborted before the answer came.' };
+  return { kind: 'retry', error: 'the call was aborted before "respond" returned.' };
 }

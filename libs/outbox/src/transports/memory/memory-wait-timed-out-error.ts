@@ -3,8 +3,8 @@ import { OutboxError } from '../../errors/index.js';
 /**
  * `MemoryTransport.waitForCount()`: fewer events than expected were accepted in time.
  *
- * What to do: see whether the transaction was committed, a dispatcher runs, and `respond` answers with `delivered`; or wait
- * longer.
+ * What to do: check that the transaction committed, a dispatcher is running and `respond` returns `delivered`, or
+ * increase the timeout.
  */
 export class MemoryWaitTimedOutError extends OutboxError {
   constructor(message: string) {

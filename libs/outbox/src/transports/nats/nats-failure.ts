@@ -19,7 +19,7 @@ export function natsFailure(error: unknown, subject: string): Dead | Retry | Unr
 function classify(error: unknown, subject: string): Dead | Retry | Unreachable {
   const text = describeError(error);
   if (error instanceof JetStreamApiError && TOO_LARGE.has(error.code)) {
-    return { kind: 'dead', error: `the stream refused: ${text}` };
+    return { kind: 'dead', error: `the stream rejected the message: ${text}` };
   }
   if (error instanceof JetStreamApiError && (OUTAGE_STATUSES.has(error.status) || NOT_WRITABLE.has(error.code))) {
     return { kind: 'unreachable', error: `the stream is not accepting messages: ${text}` };
@@ -35,7 +35,7 @@ function classify(error: unknown, subject: string): Dead | Retry | Unreachable {
   if (hasNoResponders(error)) {
     return {
       kind: 'retry',
-      error: `no stream takes the subject "${subject}", or JetStream is off. Make a stream for it: ${text}`,
+      error: `no stream captures the subject "${subject}", or JetStream is disabled. Create a stream for it: ${text}`,
       mayBeOutage: true,
     };
   }

@@ -6,14 +6,14 @@ import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 
-/** Where NATS is, and which subjects events have. */
+/** The connection and subjects of NatsTransport. */
 export interface NatsTransportOptions {
   /**
-   * Where NATS is: one address or several, the options of `connect()` of `@nats-io/transport-node`, or a function that
-   * connects. The transport closes the connection, so it must not be shared.
+   * One or more server addresses, the options of `connect()` of `@nats-io/transport-node`, or a function that connects.
+   * The transport closes the connection, so it must not be shared.
    */
   readonly nats: string | readonly string[] | NodeConnectionOptions | (() => Promise<NatsConnection>);
-  /** Default `outbox.event.` and the aggregate type. A stream must take it. */
+  /** The subject, which a stream must capture. Default: `outbox.event.` and the aggregate type. */
   readonly subject?: (event: OutgoingEvent) => string;
   /** Milliseconds to wait for the acknowledgement of the stream; default 5,000. */
   readonly ackTimeoutMs?: number;
@@ -51,6 +51,6 @@ export function connector(user: string, nats: NatsTransportOptions['nats']): () 
   if (typeof nats === 'object' && nats !== null)
     return () => connect({ ...(nats as NodeConnectionOptions), reconnect: false });
   throw new ConfigurationError(
-    `${user}: "nats" must be an address such as "127.0.0.1:4222", several, options of connect(), or a function that connects.`,
+    `${user}: "nats" must be an address such as "127.0.0.1:4222", a list of addresses, connect() options, or a function that connects.`,
   );
 }

@@ -26,18 +26,18 @@ interface JetStreamLink {
 }
 
 /**
- * Publishes to streams of NATS JetStream. `delivered` means that the stream acknowledged the message; a stream that has it
- * already, by its `Nats-Msg-Id` within the `duplicate_window`, says so, and it counts as delivered.
+ * Publishes to NATS JetStream. `delivered` means that the stream acknowledged the message, or reported its
+ * `Nats-Msg-Id` as a duplicate within the `duplicate_window`.
  *
  * The payload is the data; the CloudEvents attributes are headers with the prefix `ce-`.
  */
 export class NatsTransport implements Transport {
-  /** Two messages of one connection may have different fates, so an aggregate's next one waits for the acknowledgement. */
+  /** Messages can fail independently, so the next event of an aggregate waits for the acknowledgement. */
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: true };
   readonly #options: ResolvedNatsOptions;
   readonly #link: Link<JetStreamLink>;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: NatsTransportOptions) {
     this.#options = resolveNatsOptions(options);
     this.#link = new Link({ open: () => this.#open(), close: ({ connection }) => connection.close() });

@@ -6,26 +6,26 @@ import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 
-/** Where RabbitMQ is, and to which exchange events go. */
+/** The connection, exchange and routing of RabbitmqTransport. */
 export interface RabbitmqTransportOptions {
-  /** Where RabbitMQ is: `amqp://…` or `amqps://…`, or the same as fields. */
+  /** An `amqp://` or `amqps://` URL, or amqplib connection options. */
   readonly url: string | Options.Connect;
-  /** TLS and the like, as `amqplib` takes them. */
+  /** Socket options for amqplib, such as TLS settings. */
   readonly socketOptions?: SocketOptions;
-  /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must make it. */
+  /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must declare it. */
   readonly exchange?: string;
-  /** Default: the event's type. */
+  /** The routing key. Default: the event's type. */
   readonly routingKey?: (event: OutgoingEvent) => string;
   /** Declares exchanges, queues and bindings; called on each new connection, before the first publish. */
   readonly topology?: (channel: Channel) => Promise<unknown>;
   /**
-   * What an event is that reached no queue, because nothing is bound for its routing key: `retry` (default) until its
-   * attempts are spent, or `dead` at once. It is never delivered.
+   * The outcome if no queue is bound to the routing key: `retry` (default) until the attempts are spent, or `dead`
+   * immediately.
    */
   readonly unroutable?: 'retry' | 'dead';
   /**
-   * Largest payload in bytes that the broker takes; a larger one is dead. Default 16 MiB, that of RabbitMQ 4. For one that
-   * is too large RabbitMQ closes the channel, and its neighbours would have to be sent again.
+   * The broker's payload limit; default 16 MiB. A larger event becomes a dead letter without being sent, because
+   * RabbitMQ would close the channel.
    */
   readonly maxMessageBytes?: number;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
@@ -58,12 +58,12 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): Resol
   const { url, exchange = 'outbox', unroutable = 'retry' } = options;
   if (typeof url === 'string' ? !/^amqps?:\/\//.test(url) : typeof url !== 'object' || url === null) {
     throw new ConfigurationError(
-      'RabbitmqTransport: "url" must be a URL (amqp:// or amqps://), or the fields that amqplib takes in its place.',
+      'RabbitmqTransport: "url" must be a URL (amqp:// or amqps://), or amqplib connection options.',
     );
   }
   if (typeof exchange !== 'string' || exchange === '' || Buffer.byteLength(exchange) > MAX_SHORT_STRING_BYTES) {
     throw new ConfigurationError(
-      `RabbitmqTransport: "exchange" is ${JSON.stringify(exchange)}; a name has 1 to ${MAX_SHORT_STRING_BYTES} bytes.`,
+      `RabbitmqTransport: "exchange" is ${JSON.stringify(exchange)}; a name must have 1 to ${MAX_SHORT_STRING_BYTES} bytes.`,
     );
   }
   if (unroutable !== 'retry' && unroutable !== 'dead') {

@@ -26,18 +26,18 @@ interface RoutedMessage extends CloudEventMessage {
 }
 
 /**
- * Publishes persistent messages to an exchange of RabbitMQ, each confirmed by the broker. `delivered` means that RabbitMQ
- * took responsibility for the message in at least one queue; one that reached no queue is not delivered.
+ * Publishes persistent messages to a RabbitMQ exchange with publisher confirms. `delivered` means that RabbitMQ took
+ * responsibility for the message in at least one queue; one that reached no queue is not delivered.
  *
  * The payload is the body; the CloudEvents attributes are headers with the prefix `cloudEvents_`.
  */
 export class RabbitmqTransport implements Transport {
-  /** Two messages of one channel may have different fates, so an aggregate's next one waits for the confirmation. */
+  /** Messages can fail independently, so the next event of an aggregate waits for the acknowledgement. */
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: false };
   readonly #options: ResolvedRabbitmqOptions;
   readonly #link: Link<ConfirmingChannel>;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RabbitmqTransportOptions) {
     this.#options = resolveRabbitmqOptions(options);
     this.#link = new Link({
@@ -96,7 +96,10 @@ export class RabbitmqTransport implements Transport {
       return { kind: 'dead', error: `its headers have more than ${MAX_HEADER_BYTES} bytes.` };
     }
     if (message.body.length > maxMessageBytes) {
-      return { kind: 'dead', error: `its payload has ${message.body.length} bytes, the limit is ${maxMessageBytes}.` };
+      return {
+        kind: 'dead',
+        error: `its payload has ${message.body.length} bytes, but the limit is ${maxMessageBytes}.`,
+      };
     }
     return { ...message, routingKey };
   }
@@ -120,14 +123,14 @@ export class RabbitmqTransport implements Transport {
       case 'unroutable':
         return {
           kind: unroutable,
-          error: `no queue of exchange "${exchange}" takes routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
+          error: `no queue of exchange "${exchange}" is bound to routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
         };
       case 'forbidden':
         return withCause({ kind: 'unreachable', error: describeError(confirmation.error) }, confirmation.error);
       case 'refused':
         return {
           kind: 'unreachable',
-          error: `RabbitMQ refused the message: a queue behind "${exchange}" is full, or failed.`,
+          error: `RabbitMQ rejected the message: a queue bound to "${exchange}" is full or has failed.`,
         };
       case 'unknown':
         return withCause(

@@ -29,7 +29,7 @@ function classify(error: unknown): PublishOutcome {
   if (text.startsWith('Too many Cluster redirections')) return { kind: 'unreachable', error: text };
   return {
     kind: 'retry',
-    error: `Redis may have the event, but did not answer: ${describeError(error)}`,
+    error: `Redis may have the event, but did not respond: ${describeError(error)}`,
     mayBeOutage: true,
   };
 }
@@ -40,5 +40,5 @@ export function needsNewConnection(outcome: PublishOutcome): boolean {
 
 function rejection(reply: string): PublishOutcome {
   const isOutage = STALE_CONNECTION.test(reply) || OUTAGE.test(reply);
-  return { kind: isOutage ? 'unreachable' : 'retry', error: `Redis refused: ${reply}` };
+  return { kind: isOutage ? 'unreachable' : 'retry', error: `Redis rejected the command: ${reply}` };
 }

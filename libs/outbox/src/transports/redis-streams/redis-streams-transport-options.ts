@@ -6,16 +6,19 @@ import { requireWhole } from '../require-whole.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 
-/** Where Redis is, and which streams it has for events. */
+/** The connection and streams of RedisStreamsTransport. */
 export interface RedisStreamsTransportOptions {
   /**
-   * Where Redis is: `redis://…` or `rediss://…`, options of ioredis (Sentinel and TLS included), or a function that
-   * makes a client, for a cluster. The transport connects, reconnects and disconnects it, so it must not be shared.
+   * A `redis://` or `rediss://` URL, ioredis options (Sentinel and TLS included), or a function that creates a client,
+   * such as a cluster. The transport connects, reconnects and disconnects it, so it must not be shared.
    */
   readonly redis: string | RedisOptions | (() => Redis | Cluster);
-  /** Name of the stream; default `outbox.event.` and the aggregate type. All events of an aggregate belong into one. */
+  /**
+   * Name of the stream; default `outbox.event.` and the aggregate type. All events of an aggregate must use the same
+   * stream.
+   */
   readonly stream?: (event: OutgoingEvent) => string;
-  /** About how many entries a stream keeps (`MAXLEN ~`); older ones are gone, read or not. Default: all. */
+  /** Approximate maximum stream length (`MAXLEN ~`). Older entries are trimmed even if unread. Default: no limit. */
   readonly maxLength?: number;
   /** Replicas that must confirm an entry (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
   readonly minReplicas?: number;
@@ -54,7 +57,7 @@ export function clientFactory(user: string, redis: RedisStreamsTransportOptions[
   if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...OURS });
   if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, OURS);
   throw new ConfigurationError(
-    `${user}: "redis" must be a URL (redis:// or rediss://), options of ioredis, or a function that makes a client.`,
+    `${user}: "redis" must be a URL (redis:// or rediss://), ioredis options, or a function that creates a client.`,
   );
 }
 

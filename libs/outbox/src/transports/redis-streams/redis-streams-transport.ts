@@ -34,10 +34,11 @@ type StreamClient = (Redis | Cluster) & {
 };
 
 /**
- * Appends events to Redis Streams, in one round trip for each stream of a batch. `delivered` means that Redis answered
- * with the id of the entry; how safe it is then is up to the server's `appendfsync` and replication.
+ * Appends events to Redis Streams, in one round trip for each stream of a batch. `delivered` means that Redis returned
+ * the id of the entry; durability depends on the server's `appendfsync` and replication.
  *
- * An entry has a field for each CloudEvents attribute (`ce_id`, `ce_type`, …), `content-type`, and the payload in `data`.
+ * An entry has a field for each CloudEvents attribute (`ce_id`, `ce_type`, …), `content-type`, and the payload in
+ * `data`.
  */
 export class RedisStreamsTransport implements Transport {
   readonly capabilities: TransportCapabilities;
@@ -47,7 +48,7 @@ export class RedisStreamsTransport implements Transport {
   readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
   #warned: Promise<void> | undefined;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RedisStreamsTransportOptions) {
     this.#options = resolveRedisStreamsOptions(options);
     // Only the default is known to bring an aggregate into one stream.

@@ -30,12 +30,12 @@ function classify(error: unknown): Dead | Retry | Unreachable {
     code?: unknown;
   };
   const text = describeError(error);
-  if (isOutage(String(name))) return { kind: 'unreachable', error: `SQS refuses the queue: ${text}` };
-  if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS refused the message: ${text}` };
+  if (isOutage(String(name))) return { kind: 'unreachable', error: `SQS rejected the request for this queue: ${text}` };
+  if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS rejected the message: ${text}` };
   if (NO_CONNECTION.has(String(code))) return { kind: 'unreachable', error: `SQS cannot be reached: ${text}` };
   return {
     kind: 'retry',
-    error: `SQS did not answer for the event: ${text}`,
+    error: `SQS did not acknowledge the event: ${text}`,
     mayBeOutage: !INVALID_VALUE.test(String(name)),
   };
 }
@@ -51,7 +51,7 @@ export function entryFailure({
   Message = '',
   SenderFault,
 }: BatchResultErrorEntry): Dead | Retry | Unreachable {
-  const error = `SQS refused the message (${Code}): ${Message}`;
+  const error = `SQS rejected the message (${Code}): ${Message}`;
   if (isOutage(Code)) return { kind: 'unreachable', error };
   return { kind: SenderFault ? 'dead' : 'retry', error };
 }

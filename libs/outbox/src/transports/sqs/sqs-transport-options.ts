@@ -5,15 +5,15 @@ import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custo
 import { requireSource } from '../source.js';
 import type { OutgoingEvent } from '../transport.js';
 
-/** Which queue events go to. */
+/** The queue and client of SqsTransport. */
 export interface SqsTransportOptions {
   /** URL of the queue. One that ends in `.fifo` is a FIFO queue: it keeps the order of each group and drops duplicates. */
   readonly queueUrl: string;
-  /** Options of `SQSClient`, or one of your own, which the transport then leaves open. Default: those of the environment. */
+  /** `SQSClient` options, or an existing client, which the transport does not close. Default: from the environment. */
   readonly sqs?: SQSClientConfig | SQSClient;
   /**
-   * FIFO queues only: within which events keep their order. Default: the aggregate. 1 to 128 characters; another text is
-   * hashed.
+   * The message group of a FIFO queue. A value that is not a valid group id of 1 to 128 characters is hashed. Default:
+   * the aggregate.
    */
   readonly groupId?: (event: OutgoingEvent) => string;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */

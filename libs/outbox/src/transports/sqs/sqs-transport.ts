@@ -23,17 +23,17 @@ interface SqsMessage extends SqsContent {
 }
 
 /**
- * Sends events to a queue of Amazon SQS, ten in a request. `delivered` means that SQS named the message among those that
- * it has stored.
+ * Sends events to an Amazon SQS queue, up to ten per request. `delivered` means that SQS reported the message as
+ * stored.
  *
- * The body is the whole CloudEvent as JSON, because SQS has no more than ten attributes for a message.
+ * The body is the whole CloudEvent as JSON, because SQS allows only ten attributes per message.
  */
 export class SqsTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedSqsOptions;
   #client: SQSClient | undefined;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsTransportOptions) {
     this.#options = resolveSqsOptions('SqsTransport', options);
     // Of one request some messages may be stored and others not, so an aggregate's next one waits for the answer.
@@ -67,7 +67,7 @@ export class SqsTransport implements Transport {
     if (isDead(content)) return content;
     const bytes = bytesOf(content);
     if (bytes <= MAX_BYTES) return { ...content, bytes, group };
-    return { kind: 'dead', error: `it has ${bytes} bytes as a message, the limit of SQS is ${MAX_BYTES}.` };
+    return { kind: 'dead', error: `the message has ${bytes} bytes, but the SQS limit is ${MAX_BYTES}.` };
   }
 
   /** Notes an outcome for each event of one request. Never rejects. */

@@ -35,7 +35,8 @@ export class DurableConsumer {
     private readonly logger: LoggerService,
   ) {
     const { stream, durable, ackWaitMs = 30_000 } = options;
-    if (!stream || !durable) throw new ConfigurationError('JetStreamServer: "stream" and "durable" must be names.');
+    if (!stream || !durable)
+      throw new ConfigurationError('JetStreamServer: "stream" and "durable" must be non-empty strings.');
     this.initialAckWait = nanos(requireWhole('JetStreamServer', 'ackWaitMs', ackWaitMs, { min: 100 }));
   }
 

@@ -1,7 +1,7 @@
 import type { MessageServerOptions } from '../../consuming/index.js';
 import type { NatsTransportOptions } from '../nats-transport-options.js';
 
-/** Which stream is consumed, and by whom. */
+/** The stream and durable consumer of JetStreamServer. */
 export interface JetStreamServerOptions extends MessageServerOptions {
   /** As for NatsTransport. */
   readonly nats: NatsTransportOptions['nats'];
@@ -9,7 +9,7 @@ export interface JetStreamServerOptions extends MessageServerOptions {
   readonly stream: string;
   /** Name of the durable consumer, whose messages are shared by all processes that use it. Created if it is missing. */
   readonly durable: string;
-  /** Which subjects of the stream; default all. Used only when the durable consumer is created. */
+  /** The subjects to consume; default all. Used only when the durable consumer is created. */
   readonly filterSubject?: string;
   /** Messages processed at once; default 1. */
   readonly concurrency?: number;

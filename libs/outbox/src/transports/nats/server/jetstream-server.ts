@@ -52,7 +52,7 @@ export class JetStreamServer extends MessageServer {
   private readonly gaps = new DeliveryGaps();
   private lastMissing = 0;
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: JetStreamServerOptions) {
     super(resolveLimits('JetStreamServer', options, options.concurrency ?? 1));
     this.durable = new DurableConsumer(options, this.logger);

@@ -6,21 +6,21 @@ import { type MessageServerOptions, wantsActiveConsumer } from '../../consuming/
 import { requireWhole } from '../../require-whole.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';
 
-/** Which streams are consumed, and by whom. */
+/** The streams and consumer group of RedisStreamsServer. */
 export interface RedisStreamsServerOptions extends MessageServerOptions {
-  /** As of RedisStreamsTransport. */
+  /** As for RedisStreamsTransport. */
   readonly redis: RedisStreamsTransportOptions['redis'];
   /** Names of the streams to read, for example `outbox.event.order`. */
   readonly streams: readonly string[];
-  /** Consumer group: each group gets every entry, and each entry goes to one of its consumers. Made when it is missing. */
+  /** Consumer group: each group gets every entry, and each entry goes to one of its consumers. Created if it is missing. */
   readonly group: string;
   /** Name within the group; default host, process and a random part. A name must not be used by two processes at once. */
   readonly consumer?: string;
-  /** Where a group that is made now begins: `0` (default) with all that is there, `$` with what comes from now on. */
+  /** Where a new group starts: `0` (default) reads existing entries, and `$` reads only new ones. */
   readonly startAt?: '0' | '$';
   /** Entries processed at once; default 1. */
   readonly concurrency?: number;
-  /** Entries that nobody has accepted for so many ms are taken over from their consumer; default 60,000. */
+  /** Idle time in ms after which another consumer claims a pending entry; default 60,000. */
   readonly takeOverAfterMs?: number;
   /** Only one process of the group reads each stream, which keeps order across processes and restarts; default false. */
   readonly activeConsumer?: boolean;

@@ -25,7 +25,7 @@ export class RedisStreamsServer extends MessageServer {
   private readonly readers: GroupConnection[] = [];
   private readonly elections: ActiveConsumer[] = [];
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RedisStreamsServerOptions) {
     super(resolveLimits('RedisStreamsServer', options, options.concurrency ?? 1));
     this.settings = resolveRedisStreamsServerOptions(options);

@@ -17,13 +17,13 @@ import { requireWhole } from '../../require-whole.js';
 import { withDeadline } from '../../with-deadline.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../sqs-transport-options.js';
 
-/** Which queue is consumed, and how fast. */
+/** The queue, concurrency and polling of SqsServer. */
 export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' | 'sqs'>, MessageServerOptions {
-  /** Messages in work at once; default 10. A FIFO queue keeps the order of each group, however many there are. */
+  /** Messages processed concurrently; default 10. A FIFO queue still keeps the order of each group. */
   readonly concurrency?: number;
-  /** After so many seconds without a word of its process a message comes again; default 60, at most 43,200. */
+  /** Visibility timeout, after which the messages of a crashed process are redelivered; 1 to 43,200, default 60. */
   readonly visibilitySeconds?: number;
-  /** How long a request waits for messages; default 20 seconds, Amazon's longest. */
+  /** Long-polling wait time; default 20 seconds. */
   readonly waitSeconds?: number;
 }
 
@@ -32,10 +32,10 @@ const MAX_VISIBILITY_SECONDS = 43_200;
 const MAX_BATCH = 10;
 
 /**
- * A server for Nest's microservices that polls a queue of Amazon SQS: each message is deleted after its handlers, and one of
- * a process that died is visible again after `visibilitySeconds`.
+ * A NestJS microservice server that polls an Amazon SQS queue. A message is deleted after its handlers, and the
+ * messages of a crashed process are redelivered after `visibilitySeconds`.
  *
- * A handler is found by the event's type, or by the name of the queue.
+ * A handler is selected by the event type or the queue name.
  */
 export class SqsServer extends MessageServer {
   private readonly queueUrl: string;
@@ -48,7 +48,7 @@ export class SqsServer extends MessageServer {
   /** Messages that are running or waiting for their turn, each with its latest renewal. */
   private readonly unsettled = new Map<Message, Promise<void> | undefined>();
 
-  /** @throws ConfigurationError when an option is missing or out of its bounds. */
+  /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsServerOptions) {
     super(resolveLimits('SqsServer', options, options.concurrency ?? MAX_BATCH));
     const { queueUrl, isFifo, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
