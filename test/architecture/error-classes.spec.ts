@@ -23,7 +23,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'store/queue/claimed-row.ts: new TypeError':
     'Narrows a type. The columns are NOT NULL, or the error becomes the text of a dead letter.',
   'store/partitions/postgres-partition-store.ts: new TypeError':
-    'Narrows a type. Range partitions have an upper bound.',
+    'Narrows a type. The caller skips unbounded partitions.',
   'transports/http/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',
   'transports/http/guarded-lookup.ts: new Error': 'Implements dns.lookup(), so it is a Node error with code ENODATA.',
 };

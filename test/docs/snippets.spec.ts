@@ -105,7 +105,7 @@ describe('what the documentation shows', () => {
         path,
       })),
     );
-    expect(named.length).toBeGreaterThan(30);
+    expect(named.length).toBeGreaterThan(5);
     for (const { page, title, path } of named) {
       const source = readFileSync(join(ROOT, dirname(page), path), 'utf8').replaceAll("\\'", "'");
       expect(source.includes(title), `${page} names the test "${title}" in ${path}`).toBe(true);

@@ -42,10 +42,10 @@ function defaultOf(option: DocumentedOption): string {
 /** The doc comment without the default and the bounds, which have their own columns. */
 function descriptionOf({ comment }: DocumentedOption): string {
   return comment
-    .replaceAll(/\s+/g, ' ')
+
     .replace(' (default)', '')
     .replace(/(?:[;,] d|\. D)efault:? (?:`[^`]*`|[^.;:])+/, '')
-    .replace(/; \d[\d,]* to (?:\d[\d,]*(?: days)?|ten years)(?=\.)/, '');
+    .replace(/; \d[\d,]* to (?:\d[\d,]*(?: days)?|ten years|(?:a|one) (?:day|week))(?=\.)/, '');
 }
 
 function boundsOf({ bounds }: DocumentedOption): string {

@@ -27,7 +27,7 @@ export function documentedOptions(api: PublicApi, optionType: OptionType): Docum
       name: property.name,
       type,
       isRequired,
-      comment: api.commentOf(property),
+      comment: api.commentOf(property).replaceAll(/\s+/g, ' '),
       applied: isPrimitive(value) ? value : undefined,
       bounds: type === 'number' ? boundsOf(optionType, property.name) : undefined,
     };

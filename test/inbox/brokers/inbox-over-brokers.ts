@@ -227,7 +227,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect(one).toMatchObject({
         messageId: expect.stringMatching(/^sha256:/),
         attempts: 1,
-        error: expect.stringContaining('no event'),
+        error: expect.stringContaining('not an event'),
       });
       expect(one?.body.toString()).toContain('no event');
       await broker.publishRaw(Buffer.from('{"pattern":"order.placed","data":"no event either"}'));

@@ -118,7 +118,7 @@ describe('a plain client.emit is processed once, also after parking', () => {
     expect((await parked.redrive()).processed).toHaveLength(1);
     for (const data of [payload, { ...payload, cents: 2 }, {}]) await emit(data);
     await expectParked('different content');
-    await expectParked(source ? 'id is missing' : 'no event');
+    await expectParked(source ? 'id is missing' : 'not an event');
     expect(seen).toMatchObject([{ id: 'e1', type: pattern, payload }]);
   }
 

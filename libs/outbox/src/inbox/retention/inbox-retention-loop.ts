@@ -17,7 +17,7 @@ export class InboxRetentionLoop implements OnApplicationBootstrap, OnModuleDestr
     if (options === undefined) return;
     const events = {
       onFailed: (error: unknown) =>
-        this.logger.error(logLine('retention failed, retrying', { error: describeError(error) })),
+        this.logger.error(logLine('retention failed, trying again', { error: describeError(error) })),
       onRecovered: () => this.logger.log('retention recovered'),
     };
     this.recurrence = new Recurrence(options.everyMs, (signal) => this.prune(options, signal), events, systemRandom);
