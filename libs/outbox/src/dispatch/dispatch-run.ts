@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Claim, ClaimAnswer } from '../store/queue/index.js';
 import { Alarm } from './alarm.js';
+import { ClaimCompetition } from './claim-competition.js';
 import type { ClaimPlanner, PlannedClaim, Room } from './claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
@@ -19,6 +20,8 @@ const LINGER_MS = 10;
 /** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms, up to 20 times. */
 const CONTENTION_WAIT_MS = 5;
 const CONTENTION_ROUNDS = 20;
+/** A batch that is published within this time is cheaper to wait for than to claim around. */
+const DEFERRAL_MS = 5;
 
 export interface RunParts extends DispatchParts {
   readonly planner: ClaimPlanner;
@@ -41,9 +44,14 @@ export interface RunOptions {
 export class DispatchRun {
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
+  private readonly competition = new ClaimCompetition();
   private readonly nextDue = new Alarm(() => this.wake());
   /** No claim starts while this is set: the last one met contention or the rate limit. */
   private readonly backOff = new Alarm(() => this.wake());
+  /** One claim is wanted after the running ones, unless another starts first. */
+  private readonly deferred: Alarm = new Alarm(() =>
+    this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.wake(),
+  );
   private readonly linger = new Alarm(() => this.step({ flushes: true }));
   private readonly eviction = new Alarm(() => this.evict(LONGEST_WAIT_MS));
   /** One claim is wanted. */
@@ -100,9 +108,9 @@ export class DispatchRun {
     if (writer.hasOutcomes) this.linger.within(LINGER_MS);
     else this.linger.clear();
     if (window.hasWaiting && mode !== 'once') this.eviction.within(LONGEST_WAIT_MS / 4);
-    const isOver = draining.aborted || (mode !== 'loop' && !this.backOff.isSet);
+    const isOver = draining.aborted || (mode !== 'loop' && !this.backOff.isSet && !this.deferred.isSet);
     if (isOver && this.tasks === 0 && writer.isEmpty) {
-      for (const alarm of [this.nextDue, this.backOff, this.eviction]) alarm.clear();
+      for (const alarm of [this.nextDue, this.backOff, this.deferred, this.eviction]) alarm.clear();
       this.end = undefined;
       end();
     } else if (!this.isWoken || this.parts.breaker.remainingMs() > 0) {
@@ -118,7 +126,10 @@ export class DispatchRun {
     const groups = writer.hasOutcomes && (room !== undefined || flushes || writer.isRipe) ? writer.collect() : [];
     if (groups.some(freesWork)) room ??= this.reserve();
     if (room === undefined && groups.length === 0) return false;
-    if (room !== undefined) this.isWoken = false;
+    if (room !== undefined) {
+      this.isWoken = false;
+      this.deferred.clear();
+    }
     this.spawn(() => this.exchange(groups, room));
     return true;
   }
@@ -154,8 +165,13 @@ export class DispatchRun {
     if (room === undefined || planned === undefined) return;
     const leavesMore = await planner.answered(planned, answer);
     this.window.unreserve(room);
-    this.pace(answer);
-    if (leavesMore) this.isWoken = true;
+    if (this.options.mode !== 'once' && this.competition.isLikelyAfter(answer, this.window)) {
+      this.hasBacklog = false;
+      this.deferred.within(DEFERRAL_MS);
+    } else {
+      this.pace(answer);
+      if (leavesMore) this.isWoken = true;
+    }
     if (answer?.kind === 'claimed') this.hold(answer.claim, planned);
   }
 

@@ -23,7 +23,7 @@ export interface Job {
 
 /** Accounts for the slots of one destination: what runs, what waits for a slot, and how much more may be claimed. */
 export class PublishWindow {
-  private readonly takesBatches: boolean;
+  readonly takesBatches: boolean;
   private readonly slots: number;
   private readonly running = new Set<Job>();
   private waiting: Job[] = [];
@@ -46,6 +46,10 @@ export class PublishWindow {
 
   get hasWaiting(): boolean {
     return this.waiting.length > 0;
+  }
+
+  get isClaiming(): boolean {
+    return this.reserved.size > 0;
   }
 
   /** Reserves room for a claim until `unreserve`. Returns undefined if a claim is not worthwhile yet. */
