@@ -19,9 +19,15 @@ export async function extractDocumentedSetups() {
       if (code === undefined) throw new Error(`docs/transports/${page}.md has no code block under "${section}".`);
       await write(`${page}-${section.toLowerCase()}`, code);
       if (page === 'redis-streams') await write(`redis-cluster-${section.toLowerCase()}`, withCluster(code));
+      if (page === 'redis-streams') await write(`redis-ordered-${section.toLowerCase()}`, withActiveConsumer(code));
     }
   }
   return files;
+}
+
+/** Applies the changes that the page's section on the active consumer asks for. */
+function withActiveConsumer(code) {
+  return code.replace('group:', 'activeConsumer: true, concurrency: 64, group:');
 }
 
 /** Applies the one change that the page's section on Redis Cluster asks for. */

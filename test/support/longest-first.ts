@@ -7,8 +7,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONGEST = [
   'test/compat/',
   'test/faults/kafka-under-load.spec.ts',
-  'test/faults/kafka-under-load.spec.ts',
-  'test/compat/',
+  'test/faults/endurance.spec.ts',
   'test/e2e/bench.spec.ts',
   'test/e2e/demo.spec.ts',
   'test/e2e/golevelup.spec.ts',
