@@ -71,7 +71,7 @@ describe('error classes', () => {
 
   it.each([
     ['RetryLaterError', (): unknown => new RetryLaterError('Busy.', Number.NaN)],
-    ['FaultyTransport', (): unknown => new FaultyTransport(new MemoryTransport()).failNext(0)],
+    ['FaultyTransport', (): unknown => new FaultyTransport(new MemoryTransport()).loseAcknowledgements(0)],
   ])('an invalid number for %s is a RangeError with a code', (_, call) => {
     expect(call).toThrow(RangeError);
     expect(call).toThrow(OutOfRangeError);

@@ -31,9 +31,9 @@ describe('emit where it has no transaction', () => {
 
   it.each([
     ['without a manager', () => app.outbox.emit(noted(randomUUID())), 'Use @EmitsEvent'],
-    ['with undefined as manager', () => app.outbox.emit(undefinedManager, noted(randomUUID())), 'got undefined'],
-    ['with null as manager', () => app.outbox.emit(nullManager, noted(randomUUID())), 'got null'],
-    ['with a number as manager', () => app.outbox.emit(numberManager, noted(randomUUID())), 'got number'],
+    ['with undefined as manager', () => app.outbox.emit(undefinedManager, noted(randomUUID())), 'received undefined'],
+    ['with null as manager', () => app.outbox.emit(nullManager, noted(randomUUID())), 'received null'],
+    ['with a number as manager', () => app.outbox.emit(numberManager, noted(randomUUID())), 'received number'],
     [
       'with the manager of the DataSource',
       () => app.outbox.emit(app.dataSource.manager, noted(randomUUID())),

@@ -61,7 +61,7 @@ describe('SqsTransport, by what SQS answers', () => {
       { kind: 'delivered' },
       { kind: 'dead', error: expect.stringContaining('not allowed') },
       { kind: 'delivered' },
-      { kind: 'retry', error: expect.stringContaining('did not acknowledge') },
+      { kind: 'retry', error: expect.stringContaining('did not respond') },
     ]);
   });
 

@@ -1,0 +1,18 @@
+import { ConnectionError, InboxService } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ConnectionState } from '../../libs/outbox/src/transaction/connection-state.js';
+import { startInboxApp } from './inbox-app.js';
+
+it('the inbox is unavailable when every pooled connection has an abandoned transaction', async () => {
+  const app = await startInboxApp({ controllers: [] });
+  const isIdle = vi.spyOn(ConnectionState.prototype, 'isIdle').mockResolvedValue(false);
+  onTestFinished(async () => {
+    isIdle.mockRestore();
+    await app.close();
+  });
+  const message = { consumer: 'shipping', event: { id: 'a', type: 'order.placed', payload: {} } };
+  await expect(app.app.get(InboxService).process(message, async () => undefined)).rejects.toMatchObject({
+    code: 'INBOX_UNAVAILABLE',
+    cause: expect.any(ConnectionError),
+  });
+});
