@@ -23,7 +23,7 @@ describe('a receiver that fails', () => {
               url: receiver.url,
               // By default, several events that all get a 500 are an outage.
               classify: ({ status }) =>
-                status === 500 ? { kind: 'retry', error: `${receiver.url} answered 500.` } : undefined,
+                status === 500 ? { kind: 'retry', error: `${receiver.url} responded 500.` } : undefined,
             }),
             maxAttempts: 4,
             retryBaseMs: 1,

@@ -264,6 +264,6 @@ describe('an application that is to have no rows', () => {
 
   it('may not give the WAL up that holds the only copy of events', async () => {
     const refused = startOutboxApp({ outbox: { relay: 'wal-only', wal: { giveUpRetainedBytes: 1_000_000_000 } } });
-    await expect(refused).rejects.toThrow('"wal.giveUpRetainedBytes" is set, and "relay" is "wal-only"');
+    await expect(refused).rejects.toThrow('"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only"');
   });
 });

@@ -120,7 +120,7 @@ describe('retention by itself', () => {
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     expect(said).toEqual([
       expect.stringContaining(
-        'warn: "retention.deliveredForMs" (86400000) is less than an event may be on its way to "memory" (608100000 = "maxDeferAgeMs" 604800000 + 11 retries × "retryCapMs" 300000)',
+        'warn: "retention.deliveredForMs" (86400000) is less than the longest delivery time for "memory" (608100000 = "maxDeferAgeMs" 604800000 + 11 retries × "retryCapMs" 300000)',
       ),
     ]);
   });

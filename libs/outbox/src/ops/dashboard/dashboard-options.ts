@@ -20,7 +20,7 @@ export interface OutboxDashboardOptions {
   readonly operator?: (request: unknown) => string;
   /** Modules that provide the guards' dependencies, and `OutboxModule` if it is not global. */
   readonly imports?: ModuleMetadata['imports'];
-  /** The DataSource of the outbox. Default: the default DataSource. */
+  /** The DataSource of the outbox. Default: the unnamed DataSource. */
   readonly dataSource?: InjectionToken;
   /** The DataSource of the inbox, if there is one. Default: that of the outbox. */
   readonly inboxDataSource?: InjectionToken;
