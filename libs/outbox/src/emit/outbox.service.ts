@@ -94,7 +94,7 @@ export class OutboxService {
   }
 
   /**
-   * What `@EmitsEvent` does: runs `work` in a transaction and stores the events that it answers with, in one statement.
+   * What `@EmitsEvent` does: runs `work` in a transaction and stores the events that it returns, in one statement.
    *
    * @param managers those among the method's arguments; the first that has an active transaction here is joined.
    * @internal
