@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, inject, it } from 'vitest';
 import { startChild } from '../support/child-process.js';
 import { createTestDatabase } from '../support/database.js';
+import { mayLackKafka } from '../support/kafka-cluster.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const bench = new URL('../bench/dist/main.js', import.meta.url);
@@ -39,6 +40,19 @@ describe('the bench', () => {
     });
     expect(await leftBehind()).toEqual([]);
   }, 300_000);
+
+  it.skipIf(mayLackKafka)(
+    'measures end to end over HTTP and Kafka, and against the other packages',
+    async () => {
+      const child = start(['--quick', '--only', 'end-to-end,peer-throughput', '--json']);
+      expect(await child.exited, child.lines.join('\n')).toBe(0);
+      const { parts } = JSON.parse(await child.waitForLine(/^\{"end-to-end"/))['end-to-end'];
+      expect(Math.min(parts.HTTP.ours, parts.Kafka.ours)).toBeGreaterThan(0);
+      expect(child.lines.join()).toMatch(/@fullstackhouse\/nestjs-outbox \d+\.\d+/);
+      expect(await leftBehind()).toEqual([]);
+    },
+    600_000,
+  );
 
   it('refuses arguments that make no sense, with exit code 2', async () => {
     const child = start(['--out', '/nowhere/results.json']);

@@ -1,7 +1,8 @@
 import { parseArgs } from 'node:util';
+import { nameOf, numberedIdOf } from './numbered-ids.js';
 
 export interface BenchArguments {
-  /** Ids of the targets to run; empty for all. */
+  /** Names or numbered ids of the targets to run; empty for all. */
   readonly only: ReadonlySet<string>;
   readonly isQuick: boolean;
   readonly isJson: boolean;
@@ -26,19 +27,18 @@ const MOST_SOAK_MINUTES = 24 * 60;
 export function usage(known: readonly { readonly id: string; readonly title: string }[]): string {
   return `npm run bench [-- options]
 
-  --only P1,P4      run these targets only; may be given again
-  --quick           small sizes, one round: shows that everything works, its figures mean nothing
-  --repeats N       measured rounds of each side, ${LEAST_REPEATS} to ${MOST_REPEATS}; fewer with --quick only (default ${LEAST_REPEATS}, or 1)
-  --out FILE        keep all samples and plots for npm run bench:report; results of other targets in FILE stay
-  --json            print the result as one JSON object, last of all
-  --soak [MINUTES]  a mixed load at a constant rate instead of the targets (default ${DEFAULT_SOAK_MINUTES})
-  --help            print this
+  --only NAME,NAME  run only these benchmarks; can be repeated
+  --quick           use small sizes and one round, to check that the benchmarks run
+  --repeats N       measured rounds per side, ${LEAST_REPEATS} to ${MOST_REPEATS} (default ${LEAST_REPEATS}); fewer only with --quick
+  --out FILE        save the samples for npm run bench:report, keeping the file's other results
+  --json            print the results as one JSON object on the last line
+  --soak [MINUTES]  run a constant mixed load instead of the benchmarks (default ${DEFAULT_SOAK_MINUTES})
+  --help            print this help
 
-${known.map(({ id, title }) => `  ${id.padEnd(4)} ${title}`).join('\n')}
+${known.map(({ id, title }) => `  ${id.padEnd(22)} ${(numberedIdOf(id) ?? '').padEnd(4)} ${title}`).join('\n')}
 
-DATABASE_URL=postgres://… uses a server of yours instead of the embedded one; databases are created there, and dropped.
-The exit status is 0 when everything was measured, whether or not a bound was met; 1 when something could not be
-measured; 2 when an argument is wrong.
+Set DATABASE_URL to use an existing server instead of the embedded one. Temporary databases are created there.
+The exit status is 0 even if a target is missed, 1 if a benchmark fails, and 2 for an invalid argument.
 `;
 }
 
@@ -46,7 +46,7 @@ measured; 2 when an argument is wrong.
 export function readArguments(given: readonly string[], known: readonly string[]): BenchArguments {
   const values = parse(withSoakMinutes(given));
   if (values.soak !== undefined && (values.only.length > 0 || values.quick || values.repeats !== undefined)) {
-    throw new ArgumentError('--soak runs by itself: leave out --only, --quick and --repeats.');
+    throw new ArgumentError('--soak cannot be combined with --only, --quick or --repeats.');
   }
   return {
     only: readOnly(values.only, known),
@@ -103,9 +103,9 @@ function readOnly(given: readonly string[], known: readonly string[]): ReadonlyS
     .flatMap((list) => list.split(','))
     .map((id) => id.trim().toUpperCase())
     .map((id) => known.find((name) => name.toUpperCase() === id) ?? id);
-  const unknown = ids.find((id) => !known.includes(id));
+  const unknown = ids.find((id) => !known.includes(nameOf(id)));
   if (unknown === undefined) return new Set(ids);
-  throw new ArgumentError(`--only names "${unknown}", which is no target. Choose among ${known.join(', ')}.`);
+  throw new ArgumentError(`--only names "${unknown}", which is not a benchmark. Choose from ${known.join(', ')}.`);
 }
 
 function readRepeats(given: string | undefined, isQuick: boolean): number {

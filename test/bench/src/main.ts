@@ -3,15 +3,15 @@ import { ArgumentError, type BenchArguments, readArguments, usage } from './argu
 import { BenchServer } from './measure/bench-server.js';
 import { describeMachine } from './measure/machine.js';
 import { Progress } from './measure/progress.js';
+import { nameOf, numberedIdOf } from './numbered-ids.js';
 import { toJson } from './report/json-line.js';
 import { ResultsFile, ResultsFileError } from './report/results-file.js';
 import { runTargets } from './run-targets.js';
 import { soak } from './soak/soak.js';
-import { targets as allTargets } from './targets/index.js';
+import { targets } from './targets/index.js';
 import type { Target } from './targets/target.js';
 
 const SIGNAL_EXIT_CODES = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
-const targets = allTargets.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
 
 process.exit(await main());
 
@@ -28,7 +28,7 @@ async function main(): Promise<number> {
     return await measure(options, options.out === undefined ? undefined : await ResultsFile.open(pathOf(options.out)));
   } catch (error) {
     if (!(error instanceof ArgumentError) && !(error instanceof ResultsFileError)) throw error;
-    process.stderr.write(`bench: ${error.message}\nbench: npm run bench -- --help names all options.\n`);
+    process.stderr.write(`bench: ${error.message}\nbench: npm run bench -- --help lists the options.\n`);
     return 2;
   }
 }
@@ -70,13 +70,15 @@ async function measureOn(
     size: (full: number, quick: number) => (options.isQuick ? quick : full),
   };
   const outcomes = await runTargets(chosen(options), bench, run, file, signal);
-  if (options.isJson && !signal.aborted) process.stdout.write(`${toJson(outcomes)}\n`);
+  const keyOf = (name: string): string => (options.only.has(name) ? name : (numberedIdOf(name) ?? name));
+  const keyed = new Map([...outcomes].map(([name, outcome]) => [keyOf(name), outcome]));
+  if (options.isJson && !signal.aborted) process.stdout.write(`${toJson(keyed)}\n`);
   return [...outcomes.values()].some((outcome) => 'failure' in outcome) ? 1 : 0;
 }
 
 function chosen({ only, soakMinutes }: BenchArguments): readonly Target[] {
   if (soakMinutes !== undefined) return [soak(soakMinutes)];
-  return targets.filter(({ id }) => only.size === 0 || only.has(id));
+  return targets.filter(({ id }) => only.size === 0 || [...only].map(nameOf).includes(id));
 }
 
 /** As somebody else would type it: the file that the result went to is nobody's business. */
@@ -98,7 +100,7 @@ function untilSignal(interruption: AbortController): Promise<number> {
       process.once(signal, () => {
         process.on('uncaughtException', () => undefined);
         interruption.abort();
-        process.stderr.write(`bench: ${signal}; everything is taken down.\n`);
+        process.stderr.write(`bench: ${signal}; shutting down.\n`);
         finish(code);
       });
     }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ArgumentError, readArguments, usage } from '../src/arguments.js';
 
-const KNOWN = ['P1', 'P2', 'P10'];
+const KNOWN = ['dispatcher-overhead', 'peer-throughput', 'hot-updates'];
 
 describe('arguments of the bench', () => {
   it('without any, every target is measured five times', () => {
@@ -17,8 +17,8 @@ describe('arguments of the bench', () => {
   });
 
   it('targets may be named in any case, in lists and again', () => {
-    const { only } = readArguments(['--only', 'p1, P10', '--only=P2'], KNOWN);
-    expect([...only]).toEqual(['P1', 'P10', 'P2']);
+    const { only } = readArguments(['--only', 'p1, P10', '--only=Peer-Throughput'], KNOWN);
+    expect([...only]).toEqual(['P1', 'P10', 'peer-throughput']);
   });
 
   it('fewer rounds than five need a quick run, which has one', () => {
@@ -35,8 +35,8 @@ describe('arguments of the bench', () => {
   });
 
   it.each([
-    [['--only', 'P3'], '--only names "P3", which is no target. Choose among P1, P2, P10.'],
-    [['--only', ''], '--only names "", which is no target.'],
+    [['--only', 'P3'], '--only names "P3", which is not a benchmark. Choose from dispatcher-overhead,'],
+    [['--only', ''], '--only names "", which is not a benchmark.'],
     [['--repeats', '3'], '--repeats is "3"; it must be a whole number from 5 to 100 (fewer only with --quick).'],
     [['--repeats', '4', '--only', 'P1'], '--repeats is "4"'],
     [['--quick', '--repeats', '0'], '--repeats is "0"; it must be a whole number from 1 to 100.'],
@@ -44,8 +44,8 @@ describe('arguments of the bench', () => {
     [['--repeats', 'many'], '--repeats is "many"'],
     [['--soak', 'long'], '--soak is "long"; it must be a number of minutes up to 1440.'],
     [['--soak', '0'], '--soak is "0"'],
-    [['--soak', '5', '--quick'], '--soak runs by itself: leave out --only, --quick and --repeats.'],
-    [['--soak', '--only', 'P1'], '--soak runs by itself'],
+    [['--soak', '5', '--quick'], '--soak cannot be combined with --only, --quick or --repeats.'],
+    [['--soak', '--only', 'P1'], '--soak cannot be combined'],
     [['--out', ''], '--out is empty; it must name a file.'],
     [['--fast'], "Unknown option '--fast'"],
     [['P1'], "Unexpected argument 'P1'"],
@@ -56,9 +56,9 @@ describe('arguments of the bench', () => {
   });
 
   it('the help names every option and every target', () => {
-    const text = usage([{ id: 'P1', title: 'it is fast' }]);
+    const text = usage([{ id: 'dispatcher-overhead', title: 'it is fast' }]);
     for (const option of ['only', 'quick', 'repeats', 'out', 'json', 'soak', 'help'])
       expect(text).toContain(`--${option}`);
-    expect(text).toContain('P1   it is fast');
+    expect(text).toMatch(/dispatcher-overhead +P1 +it is fast/);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { againstPolling, interleaveRelays, tableOf } from '../src/relays/interleave-relays.js';
+import { againstPolling, interleaveRelays } from '../src/relays/interleave-relays.js';
 import type { Bench } from '../src/targets/target.js';
 
 describe('the relays at the same work', () => {
@@ -32,6 +32,5 @@ describe('the relays at the same work', () => {
       ['WAL, a load: wal', (5 / 6 + 8 / 7) / 2, undefined],
       ['WAL, a load: wal-only', (4 / 6 + 9 / 7) / 2, undefined],
     ]);
-    expect(tableOf('Load', figures).rows[0]).toEqual(['p50, a load, ms', 4, 3, 8]);
   });
 });

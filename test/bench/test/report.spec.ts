@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compare, figure } from '../src/measure/comparison.js';
-import { fillBlocks } from '../src/report/fill-blocks.js';
 import { toReport } from '../src/report/markdown.js';
 import { mergeResults, ResultsFile, readResults, type StoredResult } from '../src/report/results-file.js';
 
@@ -35,29 +34,41 @@ describe('the report', () => {
   const plot = { title: 'A curve', kind: 'lines', xLabel: 'x', yLabel: 'y', series: [] } as const;
 
   it('shows each comparison with its medians, spreads, ratio, bound and outcome', () => {
-    const { page } = toReport({ P1: result() });
-    expect(page).toContain('### P1: the dispatcher costs little');
+    const { page } = toReport({ http: result() });
+    expect(page).toContain('### http\n\nthe dispatcher costs little: `npm run bench -- --only http`');
     expect(page).toContain(
-      '| batch 100 | dispatcher: 40,000 events/s (39,000 to 41,000) | raw loop: 50,000 events/s (50,000 to 50,000) | 0.80 | at least 0.8 | met |',
+      '| batch 100 | dispatcher: 40,000 events/s (39,000–41,000) | raw loop: 50,000 events/s (50,000–50,000) | 0.80 | at least 0.8 | met |',
     );
-    expect(page).toContain('| P1 | the dispatcher costs little | met |');
+    expect(page).toContain('| [http](#http) | 0 of 1 |');
   });
 
   it('says plainly what was missed', () => {
     const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
     const { page } = toReport({ P4: result({ comparisons: [missed] }) });
     expect(page).toContain('| 3.00 | at most 2 | **missed** |');
-    expect(page).toContain('| P4 | the dispatcher costs little | 0 of 1 met |');
+    expect(page).toContain('| **1** of 1 | slow: 3.00 (at most 2) |');
   });
 
-  it('names machine, settings, day and command, of each run', () => {
-    const later = { ...RUN, at: '2026-03-02T10:00:00.000Z', command: 'npm run bench -- --soak 30', repeats: 1 };
-    const { page } = toReport({ P1: result(), P2: result(), SOAK: result({ run: later }) });
-    expect(page).toContain(
-      '- P1, P2: `npm run bench -- --only P1` on 2026-03-01, 5 rounds of each side, on 2 cores (Some CPU)',
+  it('shows the worst rows in the summary, even if every target is met', () => {
+    const row = (name: string, unit: string, value: number, bound?: { atLeast: number }) =>
+      compare(name, figure('a', unit, [value]), figure('b', unit, [100]), bound);
+    const comparisons = [
+      row('easy', 'events/s', 70, { atLeast: 0.1 }),
+      row('tight', 'events/s', 90, { atLeast: 0.8 }),
+      row('quick', 'ms', 1),
+      row('ordered', 'events/s', 9),
+    ];
+    expect(toReport({ http: result({ comparisons }) }).page).toContain(
+      '| 0 of 2 | tight: 0.90 (at least 0.8) | ordered: 0.09 |',
     );
-    expect(page).toContain('- SOAK: `npm run bench -- --soak 30` on 2026-03-02, 1 round of each side');
-    expect(page).toContain('PostgreSQL 18.1 with `fsync` on');
+  });
+
+  it('names each environment once', () => {
+    const later = { ...RUN, at: '2026-03-02T10:00:00.000Z', command: 'npm run bench -- --soak 30', repeats: 1 };
+    const { page } = toReport({ http: result(), inbox: result(), soak: result({ run: later }) });
+    expect(page.match(/Some CPU/g)).toHaveLength(2);
+    expect(page).toMatch(/Measured on 2026-03-01 on 2 cores .*PostgreSQL 18.1 with `fsync` on: http, inbox\./);
+    expect(page).toContain('`npm run bench -- --soak 30`');
   });
 
   it('puts pictures beside the page and shows them', () => {
@@ -78,20 +89,6 @@ describe('the report', () => {
     expect(page).toContain('| size | bytes |\n| --- | --: |\n| 300 B | 1,235 |');
     expect(page).toContain('- Nothing else ran.');
   });
-
-  it('fills the measured tables of a page that is written by hand, and leaves the rest of it alone', () => {
-    const tables = [{ title: 'Costs', columns: ['size'], rows: [['300 B']] }];
-    const page = 'before\n\n<!-- measured: P15 Costs -->\n\nold\n\n<!-- end -->\n\nafter\n';
-    expect(fillBlocks(page, {})).toBe(page);
-    const filled = 'before\n\n<!-- measured: P15 Costs -->\n\n| size |\n| --- |\n| 300 B |\n\n<!-- end -->\n\nafter\n';
-    expect(fillBlocks(page, { P15: result({ tables }) })).toBe(filled);
-    expect(fillBlocks(filled, { P15: result({ tables }) })).toBe(filled);
-    expect(() => fillBlocks(page, { P15: result() })).toThrow('P15 has no table "Costs"');
-    const conditions = '<!-- measured: P15 conditions -->\n<!-- end -->';
-    expect(fillBlocks(conditions, { P15: result() })).toContain(
-      'Measured on 2026-03-01 on 2 cores (Some CPU) with 8 GiB',
-    );
-  });
 });
 
 describe('files of results', () => {
@@ -101,15 +98,15 @@ describe('files of results', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('a later run of one target replaces that target only', async () => {
+  it('a later run of one target replaces that target only, also in a file with numbered ids', async () => {
     const path = join(folder, 'kept.json');
     const first = await ResultsFile.open(path);
     await first.add('P1', result({ title: 'old' }));
     await first.add('P2', result({ title: 'other' }));
-    await (await ResultsFile.open(path)).add('P1', result({ title: 'new' }));
+    await (await ResultsFile.open(path)).add('dispatcher-overhead', result({ title: 'new' }));
     const kept = await readResults(path);
-    expect([kept.P1?.title, kept.P2?.title]).toEqual(['new', 'other']);
-    expect(kept.P1?.comparisons[0]?.ours.samples).toEqual([40_000, 41_000, 39_000]);
+    expect([kept['dispatcher-overhead']?.title, kept['peer-throughput']?.title]).toEqual(['new', 'other']);
+    expect(kept['dispatcher-overhead']?.comparisons[0]?.ours.samples).toEqual([40_000, 41_000, 39_000]);
   });
 
   it('of several files, the later one counts', () => {

@@ -3,6 +3,8 @@ import { fork } from 'node:child_process';
 export interface Child {
   /** The next message that it sends. Rejects when the process ends without one. */
   next(): Promise<unknown>;
+  /** Calls `listener` with every further message. */
+  onMessage(listener: (message: unknown) => void): void;
   /** Disconnects it, and resolves when it is gone. */
   stop(): Promise<void>;
 }
@@ -24,6 +26,7 @@ export function startProcess(program: string, args: readonly string[] = []): Chi
           throw new Error(`the process "${program}" ended without a message`);
         }),
       ]),
+    onMessage: (listener) => void child.on('message', listener),
     stop: async () => {
       if (child.connected) child.disconnect();
       await ended;

@@ -38,6 +38,12 @@ export function compare(name: string, ours: Figure, against: Figure, bound: Boun
   return { name, ours, against, ratio, bound, isMet: meets(ratio, bound) };
 }
 
+/** The factor by which a ratio is better than its bound, or than the other side if it has none. Below 1 it is worse. */
+export function slack({ ratio, bound, ours }: Comparison): number {
+  if (bound === undefined) return ours.unit.endsWith('/s') ? ratio : 1 / ratio;
+  return 'atLeast' in bound ? ratio / bound.atLeast : bound.atMost / ratio;
+}
+
 function meets(ratio: number, bound: Bound | undefined): boolean {
   if (bound === undefined) return true;
   return 'atLeast' in bound ? ratio >= bound.atLeast : ratio <= bound.atMost;

@@ -10,7 +10,7 @@ export const LOAD_UNITS = {
   transactions: 'tx/event',
   WAL: 'bytes/event',
   'dead row versions': 'rows/event',
-  'pages looked at': 'pages/event',
+  'buffer accesses': 'pages/event',
 };
 
 export type Load = Readonly<Record<keyof typeof LOAD_UNITS, number>>;
@@ -37,7 +37,7 @@ export async function measureLoad(
     transactions: perEvent('transactions'),
     WAL: perEvent('WAL'),
     'dead row versions': perEvent('dead row versions'),
-    'pages looked at': perEvent('pages looked at'),
+    'buffer accesses': perEvent('buffer accesses'),
   };
 }
 
@@ -58,7 +58,7 @@ async function readLoad(database: BenchDatabase, walBefore: number): Promise<Loa
      from pg_stat_database where datname = current_database()`,
   );
   if (row === undefined) throw new Error('the database has no statistics');
-  return { transactions: row.transactions, WAL, 'dead row versions': row.dead, 'pages looked at': row.pages };
+  return { transactions: row.transactions, WAL, 'dead row versions': row.dead, 'buffer accesses': row.pages };
 }
 
 /** They tell what they have done when they end, at the latest. */

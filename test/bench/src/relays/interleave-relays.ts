@@ -1,7 +1,7 @@
 import type { Relay } from 'nestjs-transactional-outbox';
 import { type Comparison, compare, type Figure, figure } from '../measure/comparison.js';
 import { interleave, type Side } from '../measure/interleave.js';
-import type { Bench, Table } from '../targets/target.js';
+import type { Bench } from '../targets/target.js';
 
 /** One figure of the same work, by each relay. */
 export interface RelayFigures extends Readonly<Record<Relay, Figure>> {
@@ -58,18 +58,4 @@ export function againstPolling(figures: readonly RelayFigures[]): Comparison[] {
   return figures.flatMap(({ name, poll, wal, 'wal-only': walOnly }) =>
     [wal, walOnly].map((ours) => compare(`${name}: ${ours.side}`, ours, poll, undefined)),
   );
-}
-
-/** The medians side by side. */
-export function tableOf(title: string, figures: readonly RelayFigures[]): Table {
-  return {
-    title,
-    columns: ['', 'poll', 'wal', 'wal-only'],
-    rows: figures.map(({ name, poll, wal, 'wal-only': walOnly }) => [
-      `${name}, ${poll.unit}`,
-      poll.median,
-      wal.median,
-      walOnly.median,
-    ]),
-  };
 }

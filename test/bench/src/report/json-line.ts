@@ -1,4 +1,4 @@
-import type { Comparison } from '../measure/comparison.js';
+import { type Comparison, slack } from '../measure/comparison.js';
 import type { TargetResult } from '../targets/target.js';
 
 /** What became of one target: its result, or why it could not be measured. */
@@ -16,12 +16,6 @@ function summaryOf(outcome: TargetOutcome): object {
   const tightest = bounded.toSorted((a, b) => slack(a) - slack(b))[0] ?? comparisons[0];
   const parts = Object.fromEntries(comparisons.map((comparison) => [comparison.name, lineOf(comparison)]));
   return { ...(tightest && lineOf(tightest)), met: bounded.every(({ isMet }) => isMet), parts };
-}
-
-/** How far the ratio is on the good side of its bound, as a factor; below 1 it is on the wrong side. */
-function slack({ ratio, bound }: Comparison): number {
-  if (bound === undefined) return Number.POSITIVE_INFINITY;
-  return 'atLeast' in bound ? ratio / bound.atLeast : bound.atMost / ratio;
 }
 
 function lineOf({ ours, against, ratio, bound, isMet }: Comparison): object {

@@ -1,19 +1,15 @@
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fillBlocks } from './fill-blocks.js';
 import { PLOT_FOLDER, type Report, toReport } from './markdown.js';
 import { mergeResults, ResultsFileError, readResults } from './results-file.js';
 
-// Program: writes docs/performance.md, its pictures and the measured tables of the guides from files of results.
-
-/** Written by hand, with measured tables in them. */
-const FILLED_PAGES = ['operations/sizing.md', 'operations/retention.md', 'guides/wal.md'];
+// Writes docs/performance.md and its charts from result files.
 
 const USAGE = `npm run bench:report -- FILE [FILE …]
 
-Writes docs/performance.md and its pictures from what npm run bench -- --out FILE has kept. Of several files, a later one
-replaces the targets that it has.
+Writes docs/performance.md and its charts from the files of npm run bench -- --out FILE. If several files contain a
+benchmark, the last one is used.
 `;
 
 process.exit(await main(process.argv.slice(2)));
@@ -30,10 +26,6 @@ async function main(files: readonly string[]): Promise<number> {
     const results = mergeResults(runs);
     const docs = fileURLToPath(new URL('../../../../docs', import.meta.url));
     await write(toReport(results), docs);
-    for (const page of FILLED_PAGES) {
-      const path = join(docs, page);
-      await writeFile(path, fillBlocks(await readFile(path, 'utf8'), results));
-    }
     return 0;
   } catch (error) {
     if (!(error instanceof ResultsFileError)) throw error;

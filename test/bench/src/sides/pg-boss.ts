@@ -1,4 +1,4 @@
-import PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import type { BenchDatabase } from '../measure/bench-server.js';
 import { chunksOf, HandledCount, type Peer, payloadOf } from './peer.js';
 
@@ -17,9 +17,12 @@ export async function startPgBoss(database: BenchDatabase): Promise<Peer> {
   await boss.createQueue(QUEUE);
   return {
     async fill(events) {
-      await boss.clearStorage();
+      await boss.deleteAllJobs();
       for (const chunk of chunksOf(events, 10_000))
-        await boss.insert(chunk.map((number) => ({ name: QUEUE, data: payloadOf(number) })));
+        await boss.insert(
+          QUEUE,
+          chunk.map((number) => ({ data: payloadOf(number) })),
+        );
       await database.query('vacuum analyze pgboss.job');
     },
     async drain(events) {
@@ -27,7 +30,7 @@ export async function startPgBoss(database: BenchDatabase): Promise<Peer> {
       await Promise.all(Array.from({ length: LOOPS }, () => work(boss, handled)));
       return handled.perSecond(database, "select exists (select from pgboss.job where state < 'completed') as is_left");
     },
-    close: () => boss.stop({ graceful: false, wait: true }),
+    close: () => boss.stop({ graceful: false }),
   };
 }
 

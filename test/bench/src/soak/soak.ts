@@ -19,8 +19,8 @@ const DRAIN_TIMEOUT_MS = 60_000;
 export function soak(minutes: number): Target {
   const plan = planSoak(minutes);
   return {
-    id: 'SOAK',
-    title: `${minutes} minutes of mixed load: nothing grows and nothing gets slower`,
+    id: 'soak',
+    title: `Resource use and latency during ${minutes} minutes of mixed load`,
     run: ({ server, progress }: Bench) => server.withDatabase((database) => runSoak(database, plan, progress)),
   };
 }
@@ -101,16 +101,14 @@ async function expectAllDelivered(
 
 function resultOf(samples: readonly SoakSample[], plan: SoakPlan, emitted: number): TargetResult {
   const comparisons = judge(samples, plan);
-  const missed = comparisons.filter(({ isMet }) => !isMet).map(({ name }) => name);
   const seconds = (ms: number): string => `${Number((ms / 1000).toPrecision(3))} s`;
   return {
     comparisons,
     notes: [
-      missed.length === 0 ? 'Flat: every figure stayed within its bound.' : `Not flat: ${missed.join(', ')}.`,
-      `First and last mean the first and the last ${seconds(plan.windowMs)} of the recording, which began ${seconds(plan.warmUpMs)} after the load.`,
-      `${plan.eventsPerSecond} business transactions per second, each with one event for two destinations, in turn ordered and unordered; ${emitted.toLocaleString('en')} events in all, every one delivered to both, none out of order.`,
-      `The failing destination cannot be reached for ${seconds(plan.outageMs)} every ${seconds(plan.outageEveryMs)} and refuses every 50th event once.`,
-      `Delivered events older than ${seconds(plan.keepMs)} are pruned every ${seconds(plan.pruneEveryMs)}; completion by delete. The dispatcher and the load run in one process.`,
+      `The last ${seconds(plan.windowMs)} are compared with the first, after a warm-up of ${seconds(plan.warmUpMs)}.`,
+      `One process emits and dispatches ${plan.eventsPerSecond} events per second, half of them ordered. All ${emitted.toLocaleString('en')} reached both destinations, none out of order.`,
+      `The failing destination is unreachable for ${seconds(plan.outageMs)} every ${seconds(plan.outageEveryMs)} and rejects every 50th event once.`,
+      `Delivered events older than ${seconds(plan.keepMs)} are pruned every ${seconds(plan.pruneEveryMs)}.`,
     ],
     plots: soakPlots(samples),
   };

@@ -11,7 +11,7 @@ import type { Bench, Target, TargetResult } from './target.js';
 
 export const emitOverhead: Target = {
   id: 'emit-overhead',
-  title: '@EmitsEvent costs about as much as a hand-written outbox insert',
+  title: 'Duration of @EmitsEvent compared with a hand-written outbox insert',
   run: (bench) =>
     bench.server.withDatabase(async ({ url }): Promise<TargetResult> => {
       const near = await measure(bench, url, bench.size(1500, 50));

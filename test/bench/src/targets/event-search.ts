@@ -17,7 +17,7 @@ interface Log extends Library {
 
 export const eventSearch: Target = {
   id: 'event-search',
-  title: 'a search by aggregate takes at most twice as long in a log ten times as large',
+  title: 'Search time by size of the event log, and the cost of its index',
   run: (bench) =>
     withLog(bench, bench.size(500_000, 1000), async (small) => {
       const { repeats, progress } = bench;

@@ -17,7 +17,7 @@ interface Queue {
 
 export const heldBack: Target = {
   id: 'held-back',
-  title: 'rate of healthy aggregates while others are held back',
+  title: 'Throughput of healthy aggregates while others are blocked',
   run(bench) {
     const events = bench.size(10_000, 1000);
     return withQueue(bench, events, (undisturbed) =>

@@ -1,4 +1,5 @@
 import { emitOverhead } from './emit-overhead.js';
+import { endToEnd } from './end-to-end.js';
 import { eventSearch } from './event-search.js';
 import { heldBack } from './held-back.js';
 import { rawLoop } from './p1-raw-loop.js';
@@ -18,6 +19,7 @@ import { retention } from './p16-retention.js';
 import { relays } from './p17-relays.js';
 import { relayLoad } from './p18-relay-load.js';
 import { oneAggregate } from './p19-one-aggregate.js';
+import { partitionedEmit } from './partitioned-emit.js';
 import { scaleOut } from './scale-out.js';
 import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
@@ -25,6 +27,7 @@ import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
 
 export const targets: readonly Target[] = [
+  endToEnd,
   rawLoop,
   peers,
   slowReceiverLatency,
@@ -47,6 +50,7 @@ export const targets: readonly Target[] = [
   scaleOut,
   sizing,
   retention,
+  partitionedEmit,
   relays,
   relayLoad,
   oneAggregate,

@@ -22,8 +22,8 @@ type Figures = Readonly<Record<'dispatcher' | 'rawLoop' | 'bareLoop', Figure>>;
  * beside them says what this machine can do at all.
  */
 export const rawLoop: Target = {
-  id: 'P1',
-  title: 'the dispatcher costs little beside its own statements',
+  id: 'dispatcher-overhead',
+  title: 'Dispatcher throughput compared with its SQL statements alone',
   async run(bench: Bench): Promise<TargetResult> {
     const measured: (Cell & { figures: Figures })[] = [];
     for (const workers of WORKERS) {

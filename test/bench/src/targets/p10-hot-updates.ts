@@ -10,8 +10,8 @@ import type { Bench, Target, TargetResult } from './target.js';
  * default settings every update of the table is a claim: what was delivered is deleted.
  */
 export const hotUpdates: Target = {
-  id: 'P10',
-  title: 'claims are heap-only updates at default settings',
+  id: 'hot-updates',
+  title: 'Share of claims that are heap-only tuple (HOT) updates',
   async run(bench: Bench): Promise<TargetResult> {
     const events = bench.size(50_000, 2000);
     return {

@@ -11,8 +11,8 @@ import type { Bench, Target, TargetResult } from './target.js';
 
 /** What applying each event once costs the transaction of its effect, and how much sooner a duplicate is done. */
 export const inbox: Target = {
-  id: 'P11',
-  title: 'recording an event adds little to its effect, and a duplicate is cheaper than a first delivery',
+  id: 'inbox',
+  title: 'Consumer throughput with and without the inbox',
   async run(bench: Bench): Promise<TargetResult> {
     const comparisons: Comparison[] = [];
     for (const workers of [1, 8]) comparisons.push(...(await measureWorkers(bench, workers)));

@@ -13,8 +13,8 @@ const BATCHES_IN_FLIGHT = 2;
 
 /** What the dispatcher costs where each event is a request: sender and receiver do the same without a database. */
 export const http: Target = {
-  id: 'P12',
-  title: 'HTTP through the dispatcher is not much slower than the same client without a database',
+  id: 'http',
+  title: 'HTTP throughput with and without the dispatcher',
   async run(bench: Bench): Promise<TargetResult> {
     const receiver = startProcess('http-receiver');
     try {
@@ -63,7 +63,7 @@ function measureAt(concurrency: number, origin: string, { server, size, repeats,
     await direct.close();
     return [
       compare(`concurrency ${concurrency}`, ours, against, { atLeast: 0.7 }),
-      compare(`transport beside undici, concurrency ${concurrency}`, against, bare, undefined),
+      compare(`transport compared with undici, concurrency ${concurrency}`, against, bare, undefined),
     ];
   });
 }

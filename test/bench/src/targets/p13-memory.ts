@@ -26,8 +26,8 @@ interface Backlog {
 
 /** Memory must depend on the settings, not on how much waits. */
 export const memory: Target = {
-  id: 'P13',
-  title: 'memory stays within a documented bound',
+  id: 'memory',
+  title: 'Memory growth compared with the documented bound',
   async run(bench: Bench): Promise<TargetResult> {
     const many = bench.size(1_000_000, 20_000);
     const large = bench.size(200, 20);
@@ -59,7 +59,7 @@ export const memory: Target = {
       comparisons.push(compare(backlog.name, figure('growth of the process', 'MiB', growths), bound, { atMost: 1 }));
       const peakRss = Math.max(...reports.map((report) => mib(report.peakRss)));
       const peakHeap = Math.max(...reports.map((report) => mib(report.peakHeapUsed)));
-      notes.push(`${backlog.name}: at most ${peakRss} MiB resident in all, ${peakHeap} MiB of them used heap.`);
+      notes.push(`${backlog.name}: the peak resident size is ${peakRss} MiB, and the peak heap is ${peakHeap} MiB.`);
     }
     return { comparisons, notes };
   },

@@ -39,8 +39,8 @@ interface CleanUp {
 
 /** The same day's worth of delivered events, removed row by row and as a partition. */
 export const retention: Target = {
-  id: 'P16',
-  title: 'removing an old day by dropping its partition, against deleting its rows in batches (for information)',
+  id: 'retention',
+  title: 'Dropping a partition compared with deleting its rows',
   run: ({ server, progress, repeats, size }: Bench): Promise<TargetResult> =>
     server.withDatabase((rows) =>
       server.withDatabase(async (days) => {
@@ -59,21 +59,16 @@ export const retention: Target = {
             compare('time to remove them', time.ours, time.against, undefined),
             compare('99th percentile of a business transaction meanwhile', p99.ours, p99.against, undefined),
           ],
+          notes: [`Business transactions run at ${EMITS_PER_SECOND} per second.`],
           tables: [
             {
-              title: `An old day with ${events.toLocaleString('en')} delivered events`,
+              title: `One day of ${events.toLocaleString('en')} delivered events`,
               columns: ['', 'dropped as a partition', 'deleted in batches of 1,000'],
               rows: [
-                ['time, ms', time.ours.median, time.against.median],
                 ['WAL, MB', ...inMegabytes('walBytes')],
-                ['log with indexes afterwards, MB', ...inMegabytes('bytesAfter')],
-                ['of that free for new events, MB', ...inMegabytes('freeBytes')],
-                [
-                  `p99 of ${EMITS_PER_SECOND} business transactions a second meanwhile, ms`,
-                  p99.ours.median,
-                  p99.against.median,
-                ],
-                ['the same with no clean-up, ms', alone.alone.median, alone.alone.median],
+                ['event log and indexes afterwards, MB', ...inMegabytes('bytesAfter')],
+                ['reusable space in it, MB', ...inMegabytes('freeBytes')],
+                ['p99 of a business transaction without cleanup, ms', '', alone.alone.median],
               ],
             },
           ],

@@ -1,5 +1,5 @@
 import { measureEmitTime, measureWholeWay } from '../relays/emit-time.js';
-import { againstPolling, interleaveRelays, type RelayFigures, tableOf } from '../relays/interleave-relays.js';
+import { againstPolling, interleaveRelays, type RelayFigures } from '../relays/interleave-relays.js';
 import { measureLatency } from '../relays/publish-latency.js';
 import { leaveBacklog, workOff } from '../relays/relay-backlog.js';
 import { PER_SECOND } from '../sides/publish-path.js';
@@ -7,8 +7,8 @@ import type { Bench, Target, TargetResult } from './target.js';
 
 /** What the ways into the queue cost the emitter, and how fast they are. */
 export const relays: Target = {
-  id: 'P17',
-  title: 'events that are read from the WAL, against events that are polled (for information)',
+  id: 'relays',
+  title: 'Speed of the WAL relays compared with polling',
   async run(bench: Bench): Promise<TargetResult> {
     const figures = [
       ...(await emitting(bench, 1)),
@@ -20,10 +20,9 @@ export const relays: Target = {
     ];
     return {
       comparisons: againstPolling(figures),
-      tables: [tableOf('The three relays at the same work', figures)],
       notes: [
-        'Each transaction writes an order and one unordered event, by @EmitsEvent.',
-        'The clock of the latency starts when COMMIT is about to be sent.',
+        'Each transaction writes an order and one unordered event with @EmitsEvent.',
+        'Latency is measured from just before COMMIT.',
       ],
     };
   },
@@ -31,7 +30,7 @@ export const relays: Target = {
 
 function emitting(bench: Bench, writers: number): Promise<RelayFigures[]> {
   const calls = bench.size(3000, 100);
-  const work = `${writers} ${writers === 1 ? 'writer' : 'writers'}, nobody delivers`;
+  const work = `${writers} ${writers === 1 ? 'writer' : 'writers'}, no dispatcher`;
   return interleaveRelays(bench, work, { 'time per transaction': 'µs' }, async (relay) => ({
     'time per transaction': await measureEmitTime(bench.server, relay, { writers, calls }),
   }));
@@ -54,7 +53,7 @@ function latency(bench: Bench, processes: 1 | 2): Promise<RelayFigures[]> {
 
 function backlog(bench: Bench): Promise<RelayFigures[]> {
   const events = bench.size(20_000, 500);
-  return interleaveRelays(bench, 'a backlog, nobody emits', { throughput: 'events/s' }, (relay) =>
+  return interleaveRelays(bench, 'backlog', { throughput: 'events/s' }, (relay) =>
     bench.server.withDatabase(async (database) => {
       await leaveBacklog(database, relay, events);
       return { throughput: await workOff(database, relay, events) };

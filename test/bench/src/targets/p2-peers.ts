@@ -5,6 +5,7 @@ import { fillBacklog } from '../sides/backlog.js';
 import { type DrainingLibrary, startDrainingLibrary } from '../sides/draining-library.js';
 import { startGraphileWorker, TUNED } from '../sides/graphile-worker.js';
 import { startNestOutbox } from '../sides/nest-outbox.js';
+import { packageLabel } from '../sides/package-label.js';
 import type { Peer } from '../sides/peer.js';
 import { startPgBoss } from '../sides/pg-boss.js';
 import { startPgTransactionalOutbox } from '../sides/pg-transactional-outbox.js';
@@ -15,8 +16,8 @@ import type { Bench, Target, TargetResult } from './target.js';
  * settings that its documentation or its code knows. Slow ones get fewer events, because rates are compared.
  */
 export const peers: Target = {
-  id: 'P2',
-  title: 'many times the throughput of other outboxes, and more than job queues tuned for it',
+  id: 'peer-throughput',
+  title: 'Backlog throughput compared with other packages',
   run: ({ server, progress, repeats, size }: Bench): Promise<TargetResult> =>
     server.withDatabase(async (database) => {
       const ourDefaults = await startDrainingLibrary(database);
@@ -32,11 +33,11 @@ export const peers: Target = {
         {
           ourDefaults: ours('defaults', database, ourDefaults, many),
           ourTuned: ours('batch 500, 2 in flight', database, ourTuned, many),
-          graphileTuned: theirs('graphile-worker tuned', graphileTuned, many),
-          graphileDefaults: theirs('graphile-worker, 24 jobs', graphileDefaults, some),
-          boss: theirs('pg-boss fetch and complete', boss, many),
-          transactionalOutbox: theirs('pg-transactional-outbox polling', transactionalOutbox, some),
-          nestOutbox: theirs('nestjs-outbox', nestOutbox, some),
+          graphileTuned: theirs(`${packageLabel('graphile-worker')}, tuned`, graphileTuned, many),
+          graphileDefaults: theirs(packageLabel('graphile-worker'), graphileDefaults, some),
+          boss: theirs(packageLabel('pg-boss'), boss, many),
+          transactionalOutbox: theirs(packageLabel('pg-transactional-outbox'), transactionalOutbox, some),
+          nestOutbox: theirs(packageLabel('@fullstackhouse/nestjs-outbox'), nestOutbox, some),
         },
         { repeats, unit: 'events/s', progress },
       );
@@ -48,9 +49,9 @@ export const peers: Target = {
         compare('graphile-worker, both tuned', tuned, figures.graphileTuned, { atLeast: 1.5 }),
         compare('pg-boss, both tuned', tuned, figures.boss, { atLeast: 2.5 }),
         compare('pg-transactional-outbox, both tuned', tuned, figures.transactionalOutbox, { atLeast: 40 }),
-        compare('nestjs-outbox, both tuned', tuned, figures.nestOutbox, { atLeast: 40 }),
+        compare('@fullstackhouse/nestjs-outbox, both tuned', tuned, figures.nestOutbox, { atLeast: 40 }),
         compare('pg-transactional-outbox, ours by default', byDefault, figures.transactionalOutbox, undefined),
-        compare('nestjs-outbox, ours by default', byDefault, figures.nestOutbox, undefined),
+        compare('@fullstackhouse/nestjs-outbox, ours by default', byDefault, figures.nestOutbox, undefined),
         compare('graphile-worker, both by default', byDefault, figures.graphileDefaults, undefined),
         compare('graphile-worker tuned, ours by default', byDefault, figures.graphileTuned, undefined),
         compare('pg-boss, ours by default', byDefault, figures.boss, undefined),
@@ -58,6 +59,11 @@ export const peers: Target = {
       const bars = Object.values(figures).map(({ side, median }) => [side, median] as const);
       return {
         comparisons,
+        notes: [
+          'graphile-worker runs 24 jobs at once; when tuned, it also uses a local queue of 500 and batched completion.',
+          'pg-boss runs two loops of fetch and complete with 1,000 jobs each. pg-transactional-outbox uses its polling listener.',
+          `A round has ${many} events, or ${some} for untuned graphile-worker and the two other outboxes. The official @nestjs/outbox is not measured.`,
+        ],
         plots: [
           {
             title: 'Draining a backlog with a handler that does nothing',

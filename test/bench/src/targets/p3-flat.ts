@@ -16,13 +16,10 @@ const AGGREGATES = 1000;
 /** Undefined for unordered events. */
 type Aggregates = { readonly aggregates?: number };
 
-/**
- * What lies around must not slow down what is due. Unordered events have the bounds; ordered ones, of 1,000 aggregates,
- * are shown for information.
- */
+/** Finished and delayed events must not slow down due ones. Ordered events belong to 1,000 aggregates. */
 export const flat: Target = {
-  id: 'P3',
-  title: 'as fast at the end of a long backlog, under a long transaction, and beside much that is finished or delayed',
+  id: 'large-backlog',
+  title: 'Throughput with large tables and during a long transaction',
   async run(bench: Bench): Promise<TargetResult> {
     const unordered = await along(bench, {});
     const ordered = await along(bench, { aggregates: AGGREGATES });
@@ -32,10 +29,10 @@ export const flat: Target = {
         await underPinnedXmin(bench, 'pinned xmin', {}, 0.8),
         await besideFinished(bench, 'behind a million finished', {}, 0.8),
         await besideDelayed(bench, 'behind 100,000 delayed', {}, 0.9),
-        compare('ordered: last tenth of a million', ordered.last, ordered.first, undefined),
-        await underPinnedXmin(bench, 'ordered: pinned xmin', { aggregates: AGGREGATES }),
-        await besideFinished(bench, 'ordered: behind a million finished', { aggregates: AGGREGATES }),
-        await besideDelayed(bench, 'ordered: behind 100,000 delayed', { aggregates: AGGREGATES }),
+        compare('ordered: last tenth of a million', ordered.last, ordered.first, { atLeast: 0.85 }),
+        await underPinnedXmin(bench, 'ordered: pinned xmin', { aggregates: AGGREGATES }, 0.8),
+        await besideFinished(bench, 'ordered: behind a million finished', { aggregates: AGGREGATES }, 0.8),
+        await besideDelayed(bench, 'ordered: behind 100,000 delayed', { aggregates: AGGREGATES }, 0.9),
       ],
       plots: [
         {
@@ -79,7 +76,7 @@ async function along({ server, progress, repeats, size }: Bench, { aggregates }:
   });
 }
 
-async function underPinnedXmin(bench: Bench, name: string, { aggregates }: Aggregates, bound?: number) {
+async function underPinnedXmin(bench: Bench, name: string, { aggregates }: Aggregates, bound: number) {
   const { server, progress, repeats, size } = bench;
   return await server.withDatabase(async (database) => {
     const library = await startDrainingLibrary(database);
@@ -88,7 +85,7 @@ async function underPinnedXmin(bench: Bench, name: string, { aggregates }: Aggre
     const figures = await interleave(
       {
         ours: { name, prepare, measure: () => withPinnedXmin(database, () => library.drain(events)) },
-        against: { name: 'nobody looks', prepare, measure: () => library.drain(events) },
+        against: { name: 'no long transaction', prepare, measure: () => library.drain(events) },
       },
       { repeats, unit: 'events/s', progress },
     );
@@ -97,14 +94,14 @@ async function underPinnedXmin(bench: Bench, name: string, { aggregates }: Aggre
   });
 }
 
-function besideFinished(bench: Bench, name: string, { aggregates }: Aggregates, bound?: number): Promise<Comparison> {
+function besideFinished(bench: Bench, name: string, { aggregates }: Aggregates, bound: number): Promise<Comparison> {
   const events = bench.size(1_000_000, 10_000);
   return beside(bench, { name, without: 'an empty log', aggregates, bound }, (database) =>
     addFinished(database, { events, aggregates }),
   );
 }
 
-function besideDelayed(bench: Bench, name: string, { aggregates }: Aggregates, bound?: number): Promise<Comparison> {
+function besideDelayed(bench: Bench, name: string, { aggregates }: Aggregates, bound: number): Promise<Comparison> {
   const events = bench.size(100_000, 1000);
   return beside(bench, { name, without: 'nothing delayed', aggregates, bound }, (database) =>
     addDelayed(database, { events, aggregates }),
@@ -114,7 +111,7 @@ function besideDelayed(bench: Bench, name: string, { aggregates }: Aggregates, b
 /** The sides have a database each, so that what lies there is written once: rounds only add what is due. */
 async function beside(
   { server, progress, repeats, size }: Bench,
-  { name, without, aggregates, bound }: Aggregates & { name: string; without: string; bound?: number },
+  { name, without, aggregates, bound }: Aggregates & { name: string; without: string; bound: number },
   lay: (database: BenchDatabase) => Promise<void>,
 ): Promise<Comparison> {
   const events = size(20_000, 500);
@@ -143,6 +140,6 @@ async function beside(
   );
 }
 
-function bounded(name: string, { ours, against }: Record<'ours' | 'against', Figure>, bound?: number): Comparison {
-  return compare(name, ours, against, bound === undefined ? undefined : { atLeast: bound });
+function bounded(name: string, { ours, against }: Record<'ours' | 'against', Figure>, bound: number): Comparison {
+  return compare(name, ours, against, { atLeast: bound });
 }

@@ -10,6 +10,7 @@ import { startWorkerWithLatency } from '../sides/graphile-worker-latency.js';
 import { startIdleInstance } from '../sides/idle-instance.js';
 import { startLibrary } from '../sides/library.js';
 import { CHANNEL, notifyInside } from '../sides/notify-floor.js';
+import { packageLabel } from '../sides/package-label.js';
 import { emitting, measureLatencies, PER_SECOND, type PublishPath } from '../sides/publish-path.js';
 import { SecondProcess } from '../sides/second-process.js';
 import type { Bench, Plot, Target, TargetResult } from './target.js';
@@ -19,14 +20,14 @@ const NAMES = {
   inProcess: 'dispatcher, same process',
   floorAcross: 'NOTIFY, second process',
   across: 'dispatcher, second process',
-  worker: 'graphile-worker, same process',
+  worker: `${packageLabel('graphile-worker')}, same process`,
 };
 type Name = keyof typeof NAMES;
 
 /** How soon after its commit an event is published, and what a dispatcher costs that has nothing to do. */
 export const latency: Target = {
-  id: 'P4',
-  title: 'an event is published within milliseconds of its commit, and waiting costs next to nothing',
+  id: 'publish-latency',
+  title: 'Latency from commit to publish, and idle load',
   async run(bench: Bench): Promise<TargetResult> {
     const measured = await measurePaths(bench);
     return {
@@ -82,7 +83,9 @@ function measurePaths(bench: Bench): Promise<{ comparisons: Comparison[]; plot: 
           yLabel: 'share of the events',
           series: names.map((name) => ({ name: NAMES[name], points: cumulativeShares(measuredRounds(name).flat()) })),
         },
-        notes: [`the clock starts when COMMIT is about to be sent; ${calls} events in each round`],
+        notes: [
+          `Latency is measured from just before COMMIT, for ${calls} events per round. NOTIFY is a bare notification between two connections.`,
+        ],
       };
     }),
   );

@@ -43,8 +43,8 @@ const NAMES: Readonly<Record<Variant, string>> = {
 
 /** What stating a fact costs the business transaction: the same transaction with and without the event. */
 export const emit: Target = {
-  id: 'P5',
-  title: 'an event adds little to the business transaction that states it',
+  id: 'emit-cost',
+  title: 'Duration of a transaction with and without events',
   async run(bench: Bench): Promise<TargetResult> {
     const comparisons: Comparison[] = [];
     for (const setting of SETTINGS) comparisons.push(...(await measureSetting(bench, setting)));

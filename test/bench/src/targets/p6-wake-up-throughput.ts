@@ -13,8 +13,8 @@ import type { Bench, Target, TargetResult } from './target.js';
 
 /** What telling other processes of new events costs those who write them. */
 export const wakeUpThroughput: Target = {
-  id: 'P6',
-  title: 'wake-ups take little from the throughput of the business transactions',
+  id: 'wake-up-cost',
+  title: 'Transaction throughput with and without wake-ups',
   async run(bench: Bench): Promise<TargetResult> {
     const comparisons: Comparison[] = [];
     for (const hasDispatcher of [true, false]) {

@@ -17,6 +17,7 @@ interface Skew extends Omit<Backlog, 'events'> {
 function skews(events: number): Readonly<Record<string, Skew>> {
   return {
     unordered: {},
+    '50 aggregates': { aggregates: 50 },
     '1000 aggregates': { aggregates: 1000 },
     'all distinct': { aggregates: events },
     'half in one': { aggregates: 1000, shareOfFirst: 0.5 },
@@ -28,8 +29,8 @@ function skews(events: number): Readonly<Record<string, Skew>> {
 
 /** Order within an aggregate is to be cheap however the events are spread, and is checked while it is measured. */
 export const ordered: Target = {
-  id: 'P7',
-  title: 'order per aggregate costs little, however the events are spread',
+  id: 'ordering',
+  title: 'Throughput of ordered events compared with unordered events',
   async run(bench: Bench): Promise<TargetResult> {
     const comparisons = [];
     const series: Plot['series'][number][] = [];
@@ -56,7 +57,7 @@ export const ordered: Target = {
 };
 
 function measureSkews({ server, size, repeats, progress }: Bench, workers: number) {
-  const events = size(100_000, 2000);
+  const events = size(50_000, 2000);
   return server.withDatabase(async (database) => {
     const transport = new OrderCheckingTransport();
     const library = await startLibrary(database, {

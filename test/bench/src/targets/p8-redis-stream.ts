@@ -11,8 +11,8 @@ const BATCH_SIZE = 500;
 
 /** What PostgreSQL and Redis take should not add up: while one batch is published, the next one is claimed. */
 export const redisStream: Target = {
-  id: 'P8',
-  title: 'from the table to a Redis Stream no slower than claim, XADD and finalize by hand',
+  id: 'redis-streams',
+  title: 'Time to move a backlog to a Redis stream',
   async run(bench: Bench): Promise<TargetResult> {
     const stream = await BenchStream.open();
     if (stream === undefined) return skipped(bench);
@@ -75,7 +75,7 @@ function measureOn(stream: BenchStream, { server, size, repeats, progress }: Ben
     return {
       comparisons: [
         compare(`${events} events, batch ${BATCH_SIZE}`, ours, against, { atMost: 1 }),
-        compare('beside XADD alone', ours, alone, undefined),
+        compare('compared with XADD alone', ours, alone, undefined),
       ],
     };
   });

@@ -11,8 +11,8 @@ const WORKERS = 4;
  * was leased, must not lead the planner to another plan for a large batch: a join that is harmless for few rows.
  */
 export const staleStatistics: Target = {
-  id: 'P9',
-  title: 'large batches survive stale statistics',
+  id: 'stale-statistics',
+  title: 'Throughput of large batches with stale planner statistics',
   run: ({ server, progress, repeats, size }: Bench): Promise<TargetResult> =>
     server.withDatabase(async (database) => {
       const large = await startDrainingLibrary(database, { batchSize: 1000, batchesInFlight: WORKERS });

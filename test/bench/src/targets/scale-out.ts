@@ -23,8 +23,8 @@ interface Sharing {
 
 /** What more dispatcher processes on one database bring, how they share the work, and what one costs that does nothing. */
 export const scaleOut: Target = {
-  id: 'P14',
-  title: 'several dispatcher processes on one database (for information)',
+  id: 'scale-out',
+  title: 'Several dispatcher processes on one database',
   async run(bench: Bench): Promise<TargetResult> {
     const together = await bench.server.withDatabase((database) => measureTogether(bench, database));
     const takeover = await bench.server.withDatabase((database) => measureTakeovers(bench, database));
@@ -34,8 +34,8 @@ export const scaleOut: Target = {
       tables: [...(together.tables ?? []), idle],
       plots: together.plots,
       notes: [
-        'A backlog for two destinations is worked off by processes that start at the same moment; all of them, the load and the server share the cores named below.',
-        `A process that holds leases of ${LEASE_MS / 1000} s is killed (SIGKILL) while another one is idle: what the dead one held is published when its leases have ended and the other looks again; it polls every ${POLL_INTERVAL_MS} ms here, and every few seconds by default.`,
+        'The processes drain a backlog for two destinations. They share their cores with PostgreSQL.',
+        `For the takeover, a process with leases of ${LEASE_MS / 1000} s is killed while another polls every ${POLL_INTERVAL_MS} ms.`,
       ],
     };
   },
@@ -127,8 +127,8 @@ async function measureIdleProcesses(bench: Bench): Promise<Table> {
     );
     rows.push([processes, transactions, connections]);
   }
-  const columns = ['processes', 'transactions per second and process', 'connections per process'];
-  return { title: 'Processes that have nothing to do', columns, rows };
+  const columns = ['processes', 'transactions per second per process', 'connections per process'];
+  return { title: 'Idle processes', columns, rows };
 }
 
 function sharingTable(sharing: ReadonlyMap<EventKind, Sharing>): Table {
@@ -165,7 +165,7 @@ function plotsOf(
       })),
     },
     {
-      title: `Two equal backlogs, ${SHARING} processes: how far each destination had come`,
+      title: `Two equal backlogs, ${SHARING} processes: progress by destination`,
       kind: 'lines',
       xLabel: 'seconds',
       yLabel: 'thousand events published',

@@ -16,7 +16,7 @@ const LIMIT_MS = 100;
 
 export const scheduled: Target = {
   id: 'scheduled',
-  title: 'a million scheduled events do not slow dispatch, and a due event leaves within 100 ms',
+  title: 'Throughput and punctuality with scheduled events',
   run: (bench) =>
     bench.server.withDatabase(async (full) => ({
       comparisons: [

@@ -10,10 +10,10 @@ const BATCHES = [10, 100, 500] as const;
 const DESTINATIONS = ['first', 'second', 'third', 'fourth'] as const;
 const [SMALL] = SIZES;
 
-/** The tables that the sizing guide quotes; it names them by their titles. */
+/** The inputs of the sizing guide. */
 export const sizing: Target = {
-  id: 'P15',
-  title: 'what an event costs, by payload size, batch and destinations (for information)',
+  id: 'sizing',
+  title: 'Cost of an event by payload size, batch size and number of destinations',
   async run(bench: Bench): Promise<TargetResult> {
     const costs = await measureCosts(bench);
     const bySize = await measureSizes(bench);
@@ -24,8 +24,8 @@ export const sizing: Target = {
       tables: [bySize.table, byDestinations, costs, processes],
       plots: [bySize.plot],
       notes: [
-        'One process with one dispatcher at default settings but for the batch size, and a destination that does nothing. Emitting: 8 writers of one process, one event per transaction.',
-        'Write-ahead log without the images of whole pages that follow a checkpoint; payloads that cannot be compressed.',
+        'Emitting and dispatching are measured separately. Eight writers emit one event per transaction; one dispatcher publishes to a destination that does no work.',
+        'WAL sizes exclude full-page images. The payloads are incompressible.',
       ],
     };
   },
@@ -38,9 +38,9 @@ async function measureCosts({ server, size: pick, progress }: Bench): Promise<Ta
     progress.step(`  cost of ${size.name}: ${[emitWal, claimWal, finalizeWal].map(Math.round).join(', ')} bytes`);
     rows.push([size.name, emitWal, claimWal, finalizeWal, deadRows]);
   }
-  const wal = (step: string): string => `${step}, bytes of write-ahead log`;
+  const wal = (step: string): string => `${step}, WAL bytes`;
   const columns = ['payload', wal('emit'), wal('claim'), wal('finalize'), 'dead rows'];
-  return { title: 'What one event for one destination costs the database', columns, rows };
+  return { title: 'Database cost of one event with one destination', columns, rows };
 }
 
 async function measureSizes(bench: Bench): Promise<{ readonly table: Table; readonly plot: Plot }> {
@@ -83,7 +83,7 @@ async function measureSizes(bench: Bench): Promise<{ readonly table: Table; read
   return {
     table: {
       title: 'Events per second by payload size',
-      columns: ['payload', 'emitted', ...ofBatches, 'ms of Node for 1,000 events, batch 100'],
+      columns: ['payload', 'emitted', ...ofBatches, 'Node CPU ms per 1,000 events, batch 100'],
       rows,
     },
     plot: {
@@ -116,7 +116,7 @@ async function measureDestinations(bench: Bench): Promise<Table> {
     const rates = await ratesOf(sides, bench);
     return {
       title: 'Deliveries per second by number of destinations',
-      columns: ['destinations', 'deliveries per second', 'events per second', 'ms of Node for 1,000 deliveries'],
+      columns: ['destinations', 'deliveries per second', 'events per second', 'Node CPU ms per 1,000 deliveries'],
       rows: counts.map((count, index) => {
         const rate = rates[index] ?? Number.NaN;
         return [count, rate, rate / count, cpuOf(sides[index])];
@@ -129,12 +129,12 @@ async function measureProcess({ server }: Bench): Promise<Table> {
   const { emitting, dispatching } = await measureConnections(server, SMALL);
   const statements = await measureStatements(server, SMALL, 100);
   return {
-    title: 'What a process takes of the database at default settings',
-    columns: ['what', 'how many'],
+    title: 'Database resources per process at default settings',
+    columns: ['resource', 'count'],
     rows: [
       ['connections of a process that only emits', emitting],
       ['connections of a process that emits and dispatches', dispatching],
-      ['statements for a batch', statements],
+      ['statements per batch', statements],
     ],
   };
 }

@@ -3,6 +3,7 @@ import { type Comparison, compare, type Figure, figure } from '../measure/compar
 import { interleave, type Side } from '../measure/interleave.js';
 import { percentile } from '../measure/statistics.js';
 import { until } from '../measure/until.js';
+import { packageLabel } from '../sides/package-label.js';
 import { type Instance, SLOTS, type StartInstance, startGraphile, startOurs } from '../sides/receiving-system.js';
 import type { Bench, Target } from './target.js';
 
@@ -22,7 +23,7 @@ const withTail =
 
 export const slowReceiverLatency: Target = {
   id: 'slow-receiver-latency',
-  title: 'time from emit to publish with a slow receiver',
+  title: 'Latency from emit to publish with a slow receiver',
   async run(bench) {
     const events = bench.size(300, 40);
     const comparisons: Comparison[] = [];
@@ -36,7 +37,7 @@ export const slowReceiverLatency: Target = {
     }
     const notes = [
       `${events} events per round at 100 per second, timed from the start of the emit to the start of the publish.`,
-      `Default settings against graphile-worker 0.17.3 with ${SLOTS} workers. Its emit is one statement; ours is a transaction.`,
+      `Default settings against ${packageLabel('graphile-worker')} with ${SLOTS} workers. Its emit is one statement; ours is a transaction.`,
       'Three dispatchers are three application instances in one process, which emit in turn.',
     ];
     return { comparisons, notes };
@@ -45,7 +46,7 @@ export const slowReceiverLatency: Target = {
 
 export const slowReceiverBacklog: Target = {
   id: 'slow-receiver-backlog',
-  title: 'rate of a backlog when the receiver takes 20 ms, and 1 s for 1% of the events',
+  title: 'Backlog throughput when the receiver takes 20 ms, and 1 s for 1% of the events',
   async run(bench) {
     const numbers = Array.from({ length: bench.size(3000, 100) }, (_, number) => number);
     const takesMs = withTail(1000);

@@ -49,7 +49,7 @@ export interface TargetResult {
 /** One of the project's performance targets, with how it is measured. */
 export interface Target {
   readonly id: string;
-  /** What is promised, in one sentence. */
+  /** What is measured. It does not state a result. */
   readonly title: string;
   run(bench: Bench): Promise<TargetResult>;
 }
