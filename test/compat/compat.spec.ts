@@ -6,7 +6,7 @@ import { describe, expect, inject, it } from 'vitest';
 const PROGRAM = fileURLToPath(new URL('main.mjs', import.meta.url));
 
 // Concurrent, because much of the time is spent waiting for the registry.
-describe.concurrent("a new Nest 11 application passes its Jest tests and runs the README's files", () => {
+describe.concurrent("a new Nest 11 application passes its Jest tests and runs the setup guide's files", () => {
   it.each([
     ['the tarball', 'nest-11'],
     ['a git URL', 'git-url'],

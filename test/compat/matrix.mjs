@@ -18,7 +18,7 @@ const CLIENTS = versions(
   tested,
 );
 
-/** What the README asks for, without any optional peer. */
+/** What the setup guide asks for, without any optional peer. */
 const minimal = (major) => ({
   ...versions(PEERS, range),
   ...nest(major, 'typeorm'),

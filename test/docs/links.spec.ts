@@ -15,8 +15,10 @@ describe('the pages', () => {
   const all = pages();
   const links = [...all].flatMap(([page, text]) => linksOf(page, text));
 
-  it('are all listed in docs/README.md', () => {
-    const listed = new Set(links.filter(({ page }) => page === 'docs/README.md').map(({ path }) => path));
+  it('are all listed in an index', () => {
+    const listed = new Set(
+      links.filter(({ page }) => ['docs/README.md', 'docs/decisions/README.md'].includes(page)).map(({ path }) => path),
+    );
     const unlisted = [...all.keys()].filter(
       (page) => page.startsWith('docs/') && page !== 'docs/README.md' && !listed.has(page),
     );

@@ -14,7 +14,7 @@ import { ROOT } from './pages.js';
 
 const PROGRAMS = join(ROOT, 'test/docs/.snippets-run');
 
-// All pages' programs in one process, which costs a start less for each. The README's `autoLoadEntities` would take the
+// All pages' programs in one process, which costs a start less for each. The setup guide's `autoLoadEntities` would take the
 // entities of the others: it is the only one that has any.
 describe('the files that a page shows, put together', { timeout: 60_000 }, () => {
   let database: TestDatabase;
@@ -33,7 +33,9 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
 
     writePageFiles(PROGRAMS, javascriptOf);
     const mains = pageFiles().filter(({ name }) => name === 'main.ts');
-    expect(mains.map(({ page }) => page)).toEqual(expect.arrayContaining(['README.md', 'docs/guides/side-effects.md']));
+    expect(mains.map(({ page }) => page)).toEqual(
+      expect.arrayContaining(['docs/guides/manual-setup.md', 'docs/guides/side-effects.md']),
+    );
     const all = join(PROGRAMS, 'all.js');
     const imports = mains.map(({ page }) => `await import('${join(folderOf(page, PROGRAMS), 'main.js')}');`);
     writeFileSync(all, [...imports, "console.log('all programs have started');"].join('\n'));
@@ -55,7 +57,7 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
     await database.drop();
   });
 
-  it('of the README are an application that stores an order with its event and applies the event once', async () => {
+  it('of the setup guide are an application that stores an order with its event and applies the event once', async () => {
     const response = await fetch(`http://127.0.0.1:${port}/orders`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },

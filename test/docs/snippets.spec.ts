@@ -63,7 +63,7 @@ describe('what the documentation shows', () => {
       }
     }
     for (const name of Object.keys(scripts)) {
-      expect(pages().get('README.md'), `README.md does not name ${name}`).toContain(
+      expect(pages().get('CONTRIBUTING.md'), `CONTRIBUTING.md does not name ${name}`).toContain(
         name === 'test' ? 'npm test' : `npm run ${name}`,
       );
     }
