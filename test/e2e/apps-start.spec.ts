@@ -105,7 +105,7 @@ describe('the database of a sample application', () => {
   it('that cannot be used is named, with what to do and without its password', async () => {
     const url = inject('adminDatabaseUrl');
     await expect(open('postgres://me:hush@127.0.0.1:1/orders')).rejects.toThrow(
-      'PostgreSQL does not answer at 127.0.0.1:1: start it, or correct DATABASE_URL (`pg_isready -h 127.0.0.1 -p 1` tells when it does).',
+      'PostgreSQL is not reachable at 127.0.0.1:1: start it, or correct DATABASE_URL (`pg_isready -h 127.0.0.1 -p 1` checks the connection).',
     );
     await expect(open(`${url}_unknown`)).rejects.toThrow(/does not exist at .*: create it with `createdb /);
     const { username, password } = new URL(url);

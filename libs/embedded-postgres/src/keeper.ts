@@ -31,7 +31,7 @@ try {
   await Promise.race([
     toldToEnd,
     server.ended.then((log) => {
-      throw new Error(`The embedded PostgreSQL ended by itself:\n${log}`);
+      throw new Error(`The embedded PostgreSQL exited unexpectedly:\n${log}`);
     }),
   ]);
   await server.stop();

@@ -30,7 +30,7 @@ export class DatabaseServer {
 
   private static async openGiven(url: string, cleanup: Cleanup): Promise<DatabaseServer> {
     if (!URL.canParse(url))
-      throw new Error('DATABASE_URL is no URL; give it as postgres://user:password@host:5432/postgres.');
+      throw new Error('DATABASE_URL is not a valid URL; give it as postgres://user:password@host:5432/postgres.');
     const { host } = new URL(url);
     const server = new DatabaseServer(url, false, `external, at ${host}`, cleanup);
     try {

@@ -4,7 +4,7 @@ export class DatabaseUnavailableError extends Error {}
 /** Says in one sentence why connecting failed and what to run; never shows the password. */
 export function explainDatabaseFailure(error: unknown, url: string): DatabaseUnavailableError {
   if (!URL.canParse(url))
-    return new DatabaseUnavailableError('DATABASE_URL is no URL: encode what is special in its password.');
+    return new DatabaseUnavailableError('DATABASE_URL is not a valid URL: percent-encode special characters in its password.');
   const { host, hostname, port, username, pathname } = new URL(url);
   const database = pathname.slice(1);
   return new DatabaseUnavailableError(reason(), { cause: error });
@@ -15,7 +15,7 @@ export function explainDatabaseFailure(error: unknown, url: string): DatabaseUna
       case 'ENOTFOUND':
       case 'EAI_AGAIN':
       case 'ETIMEDOUT':
-        return `PostgreSQL does not answer at ${host}: start it, or correct DATABASE_URL (\`pg_isready -h ${hostname} -p ${port || 5432}\` tells when it does).`;
+        return `PostgreSQL is not reachable at ${host}: start it, or correct DATABASE_URL (\`pg_isready -h ${hostname} -p ${port || 5432}\` checks the connection).`;
       case '3D000':
         return `the database "${database}" does not exist at ${host}: create it with \`createdb -h ${hostname} -p ${port || 5432} -U ${username} ${database}\`, or correct DATABASE_URL.`;
       case '28P01':
