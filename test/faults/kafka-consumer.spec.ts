@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Controller, Logger, type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import { Ctx, EventPattern, type KafkaContext, type KafkaOptions, Transport } from '@nestjs/microservices';
-import { logLevel } from 'kafkajs';
+import kafkajs, { logLevel } from 'kafkajs';
 import { Inbox } from 'nestjs-transactional-outbox';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { concatMap } from 'rxjs';
@@ -117,6 +117,26 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
     await publish(1);
     await expectProcessed(1);
     expect(health().status).toBe('up');
+  });
+
+  it('a consumer whose commits go to a former coordinator rejoins before the next message', async () => {
+    const steps: string[] = [];
+    const inHandler = (context: KafkaContext) => {
+      if (steps.push(`handled ${context.getMessage().value}`) > 1) return;
+      // The state after a join that failed halfway: heartbeats succeed, but commits fail until the next join.
+      const consumer = context.getConsumer();
+      const cause = new Error('Broker 0 not found in the cached metadata');
+      const failure = new kafkajs.KafkaJSNumberOfRetriesExceeded(cause, { retryCount: 5, retryTime: 1 });
+      const commit = vi.spyOn(consumer, 'commitOffsets').mockRejectedValue(failure);
+      consumer.on(consumer.events.GROUP_JOIN, () => {
+        steps.push('joined');
+        commit.mockRestore();
+      });
+    };
+    await publish(1, 2, 3);
+    await start({ inHandler });
+    await expectProcessed(1, 2, 3);
+    expect(steps.slice(0, 2)).toEqual(['handled 1', 'joined']);
   });
 
   it('a consumer whose connections are silent is reported until it recovers', async () => {

@@ -1,4 +1,5 @@
 import type { RawMessage } from '../../store/inbox/index.js';
+import { commitOffset } from './kafka-commit.js';
 import { contentOf, type KafkaRecord } from './kafka-record.js';
 import type { KafkaConsumer, KafkaDelivery, KafkaPosition } from './kafka-server.js';
 import type { MessageSource } from './message-source.js';
@@ -34,7 +35,7 @@ export const kafkaSource: MessageSource = {
   async accept(context) {
     const { topic, partition, offset } = positionOf(context as KafkaContext);
     const next = String(BigInt(offset) + 1n);
-    await (context as KafkaContext).getConsumer().commitOffsets([{ topic, partition, offset: next }]);
+    await commitOffset((context as KafkaContext).getConsumer(), { topic, partition, offset: next });
   },
   /**
    * An error would make KafkaJS try again on its own and then stop the consumer. So the partition is put back to this

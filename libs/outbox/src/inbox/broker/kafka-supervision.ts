@@ -1,5 +1,6 @@
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
+import { failedCommitOf } from './kafka-commit.js';
 import { keepOriginalRecords } from './kafka-record.js';
 import type { KafkaDelivery, KafkaServer } from './kafka-server.js';
 import { repeatSeek } from './kafka-source.js';
@@ -34,7 +35,7 @@ function accompanyHandlers(server: KafkaServer): void {
   const intervalMs = (server.options.consumer?.heartbeatInterval ?? HEARTBEAT_INTERVAL_MS) / 2;
   const handleMessage = server.handleMessage.bind(server);
   server.handleMessage = async (delivery) => {
-    await confirmMembership(delivery);
+    await confirmMembership(delivery, failedCommitOf(server.consumer));
     // An error, such as a rebalance, recurs at KafkaJS's own heartbeat after this message and is handled there.
     const timer = setInterval(() => delivery.heartbeat().catch(() => undefined), intervalMs).unref();
     try {
@@ -50,8 +51,9 @@ function accompanyHandlers(server: KafkaServer): void {
  * Throws before a message is handled if the group's coordinator is gone. KafkaJS looks for the new one only when the old one
  * responds that it has moved. Without that response it retries the commit of every fetched batch, which takes minutes.
  */
-async function confirmMembership(delivery: KafkaDelivery): Promise<void> {
+async function confirmMembership(delivery: KafkaDelivery, failedCommit: Error | undefined): Promise<void> {
   try {
+    if (failedCommit !== undefined) throw failedCommit;
     await delivery.heartbeat();
   } catch (error) {
     const isResponse = !(error instanceof Error) || 'type' in error;
