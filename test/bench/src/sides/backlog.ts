@@ -38,7 +38,8 @@ export async function addBacklog(
 ): Promise<void> {
   await database.query(
     `with input as (
-       select n, gen_random_uuid() as id,
+       -- The ids ascend with time, like the UUIDv7 that emit generates.
+       select n, (lpad(to_hex((extract(epoch from now()) * 1000)::bigint), 12, '0') || '70008' || lpad(to_hex(n), 15, '0'))::uuid as id,
          case when $2::int is null then n::text when n % 1000 < $3::float8 * 1000 then '0' else (n % $2)::text end as aggregateid
        from generate_series(1, $1::int) n
      ), stored as (

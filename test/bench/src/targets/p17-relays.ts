@@ -29,7 +29,7 @@ export const relays: Target = {
 };
 
 function emitting(bench: Bench, writers: number): Promise<RelayFigures[]> {
-  const calls = bench.size(3000, 100);
+  const calls = bench.size(1500, 100);
   const work = `${writers} ${writers === 1 ? 'writer' : 'writers'}, no dispatcher`;
   return interleaveRelays(bench, work, { 'time per transaction': 'µs' }, async (relay) => ({
     'time per transaction': await measureEmitTime(bench.server, relay, { writers, calls }),
@@ -37,14 +37,14 @@ function emitting(bench: Bench, writers: number): Promise<RelayFigures[]> {
 }
 
 function wholeWay(bench: Bench): Promise<RelayFigures[]> {
-  const calls = bench.size(10_000, 200);
+  const calls = bench.size(4000, 200);
   return interleaveRelays(bench, '8 writers, the same process delivers', { throughput: 'events/s' }, async (relay) => ({
     throughput: await measureWholeWay(bench.server, relay, { writers: 8, calls }),
   }));
 }
 
 function latency(bench: Bench, processes: 1 | 2): Promise<RelayFigures[]> {
-  const calls = bench.size(500, 30);
+  const calls = bench.size(300, 30);
   const work = `${PER_SECOND} events/s, ${processes === 1 ? 'same process' : 'second process'}`;
   return interleaveRelays(bench, work, { p50: 'ms', p99: 'ms' }, (relay) =>
     measureLatency(bench.server, relay, { calls, processes }),
