@@ -48,18 +48,18 @@ const UNUSABLE = [Number.NaN, Number.POSITIVE_INFINITY, 1.5, '5', null];
 const outOfBounds: [string, OutboxModuleOptions][] = [
   ...Object.entries(NUMBERS).flatMap(([name, values]) =>
     [...values, ...UNUSABLE.filter((value) => value !== null)].map((value): [string, OutboxModuleOptions] => [
-      `destinations.memory.${name} is ${value}`,
+      `destinations.memory.${name} is ${shown(value)}`,
       destination({ [name]: value }),
     ]),
   ),
   ...Object.entries(DISPATCHER_NUMBERS).flatMap(([name, values]) =>
     [...values, Number.NaN].map((value): [string, OutboxModuleOptions] => [
-      `dispatcher.${name} is ${value}`,
+      `dispatcher.${name} is ${shown(value)}`,
       dispatcher({ [name]: value }),
     ]),
   ),
   ...[0, 2 ** 28 + 1, Number.NaN].map((value): [string, OutboxModuleOptions] => [
-    `maxPayloadBytes is ${value}`,
+    `maxPayloadBytes is ${shown(value)}`,
     given({ maxPayloadBytes: value }),
   ]),
 ];
@@ -128,6 +128,10 @@ const contradicting: [string, OutboxModuleOptions, string[]][] = [
     ['"dispatcher.enabled"', '"dispatcher.schedule"'],
   ],
 ];
+
+function shown(value: unknown) {
+  return typeof value === 'string' ? `the string "${value}"` : value;
+}
 
 function messageOf(options: OutboxModuleOptions): string {
   try {

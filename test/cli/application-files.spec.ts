@@ -80,4 +80,5 @@ it.each([
 it('doctor --url reports pool sizes as unknown', async () => {
   const { out } = await outboxHere(['doctor', '--url', database.url]);
   expect(out).toMatch(/connections .*pool sizes are unknown/);
+  expect(out).toContain('retention settings are unknown');
 });

@@ -107,7 +107,7 @@ describe('scheduled events', () => {
   });
 
   it('cannot be canceled outside a transaction', async () => {
-    await expect(app.outbox.cancel({ key: 'a' })).rejects.toThrow('cancel() was called where no transaction');
+    await expect(app.outbox.cancel({ key: 'a' })).rejects.toThrow('cancel() was called outside a transaction');
   });
 
   it('survive partitioning and retention', async () => {

@@ -37,14 +37,14 @@ describe('emit where it has no transaction', () => {
     [
       'with the manager of the DataSource',
       () => app.outbox.emit(app.dataSource.manager, noted(randomUUID())),
-      'no transaction of the default DataSource is active',
+      'outside a transaction of the default DataSource',
     ],
     [
       'with the manager of a repository',
       () => app.outbox.emit(app.orders.manager, noted(randomUUID())),
-      'no transaction of the default DataSource is active',
+      'outside a transaction of the default DataSource',
     ],
-    ['with an empty list', () => app.outbox.emit([]), 'no transaction of the default DataSource is active'],
+    ['with an empty list', () => app.outbox.emit([]), 'outside a transaction of the default DataSource'],
   ])('%s is refused, and the error says what to do', async (_how, emit, message) => {
     await expect(emit()).rejects.toThrow(NoActiveTransactionError);
     await expect(emit()).rejects.toThrow(message);

@@ -12,7 +12,7 @@ interface OldRow {
 /** Moves the oldest unsent rows, at most `limit`, in one transaction. Returns how many; call it until that is 0. */
 export function moveUnsent(outbox: OutboxService, limit = 500): Promise<number> {
   return outbox.transaction(async (manager) => {
-    // Waits for transactions that are writing a row, and keeps others from it: a late commit cannot be overtaken.
+    // Waits for transactions that are writing a row, and blocks new writes: a late commit cannot be overtaken.
     await manager.query('lock table outbox in share row exclusive mode');
     const rows: OldRow[] = await manager.query(
       'select id, type, payload from outbox where sent_at is null order by id limit $1',

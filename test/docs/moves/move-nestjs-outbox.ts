@@ -21,7 +21,7 @@ interface OldMessage {
  */
 export function moveMessages(outbox: OutboxService, limit = 500): Promise<number> {
   return outbox.transaction(async (manager) => {
-    // Waits for transactions that are adding a message, and keeps others from it.
+    // Waits for transactions that are adding a message, and blocks new writes.
     await manager.query('lock table nest_outbox.messages in share row exclusive mode');
     const messages: OldMessage[] = await manager.query(
       `select id, topic, payload, headers, coalesce(lease_until, 0) > $1 as is_leased

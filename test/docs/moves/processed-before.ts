@@ -1,7 +1,7 @@
 import type { ReceivedEvent } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 
-/** Whether the consumer has had this event already, as a message of the old outbox. */
+/** Whether the consumer has already processed this event, as a message of the old outbox. */
 export async function processedBefore(
   manager: EntityManager,
   consumer: string,

@@ -81,7 +81,7 @@ export interface DestinationOptions {
   readonly concurrency?: number;
   /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
   readonly rateLimit?: RateLimitOptions;
-  /** How long a claim is valid unless renewed; default 30,000 ms. Renewed every third of it while a publish runs. */
+  /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
   /** Timeout of one transport call; default 10,000 ms. It must be shorter than `leaseMs`. */
   readonly publishTimeoutMs?: number;

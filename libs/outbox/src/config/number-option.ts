@@ -10,7 +10,8 @@ export function wholeNumber(
 ): number {
   const value = given ?? fallback;
   if (!Number.isSafeInteger(value) || value < min || value > max) {
-    throw new ConfigurationError(`${name} is ${String(value)}; it must be a whole number from ${min} to ${max}.`);
+    const shown = typeof value === 'string' ? `the string "${value}"` : String(value);
+    throw new ConfigurationError(`${name} is ${shown}; it must be a whole number from ${min} to ${max}.`);
   }
   return value;
 }

@@ -4,7 +4,8 @@ import { OutboxError } from './outbox-error.js';
 export type RefusalStatus = 400 | 401 | 413 | 415 | 422;
 
 /**
- * The message is malformed, unsigned or of a type that this handler does not accept. A retry cannot succeed.
+ * The message is malformed, unsigned or of a type that this handler does not accept. A retry succeeds only after a
+ * change of configuration.
  *
  * What to do: read `problems` and the status. 401: compare the secrets of both sides, and their clocks. 413: raise
  * `maxBodyBytes`. 422: give the type a handler, or route it elsewhere. Otherwise fix the sender. Then redrive the

@@ -25,7 +25,7 @@ export class SchemaVersionError extends OutboxError {
 }
 
 /**
- * The database could not be queried at startup, or it or the pool did not respond within `databaseTimeoutMs`.
+ * The database could not be queried at startup, or a connection did not respond within `databaseTimeoutMs`.
  *
  * What to do: check that PostgreSQL accepts connections from this host and that the pool is not exhausted; see `cause`.
  * Restarting the process is safe. A commit that received no response may have succeeded.

@@ -8,7 +8,7 @@ export type EventClass<T extends object = object> = new (...args: any[]) => T;
 /** What happens to the later events of an aggregate when an ordered event becomes a dead letter. */
 export type OnDead = 'block' | 'skip';
 
-/** Functions by version. Each converts the JSON payload of that version to the next version. */
+/** Functions that convert a payload to the next version, by version. Each converts the JSON payload of that version to the next version. */
 // biome-ignore lint/suspicious/noExplicitAny: the payload has the shape of a class that may no longer exist.
 export type Upcast = Readonly<Record<number, (payload: any) => object>>;
 

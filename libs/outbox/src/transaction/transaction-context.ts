@@ -149,7 +149,7 @@ export class TransactionContext {
     }
     if (owner !== this.dataSource) {
       throw new ForeignDataSourceError(
-        `${caller} was given a manager of ${nameOf(owner)}, but this outbox is in ${this.name} (${nameOf(this.dataSource)}). Use the outbox of that DataSource, or its transaction.`,
+        `${caller} was given a manager of ${nameOf(owner)}, but this outbox is in ${this.name} (${nameOf(this.dataSource)}). Use an outbox and a manager of the same DataSource.`,
       );
     }
     if (manager.queryRunner?.isTransactionActive !== true || manager.queryRunner.isReleased)
@@ -159,7 +159,7 @@ export class TransactionContext {
 
   private noTransaction(caller: string): NoActiveTransactionError {
     return new NoActiveTransactionError(
-      `${caller} was called where no transaction of ${this.name} is active, and nothing was stored. Use @EmitsEvent, outbox.transaction(), or pass the manager of dataSource.transaction().`,
+      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Use @EmitsEvent or outbox.transaction(), or pass the manager of dataSource.transaction().`,
     );
   }
 }

@@ -4,7 +4,9 @@ export class DatabaseUnavailableError extends Error {}
 /** Says in one sentence why connecting failed and what to run; never shows the password. */
 export function explainDatabaseFailure(error: unknown, url: string): DatabaseUnavailableError {
   if (!URL.canParse(url))
-    return new DatabaseUnavailableError('DATABASE_URL is not a valid URL: percent-encode special characters in its password.');
+    return new DatabaseUnavailableError(
+      'DATABASE_URL is not a valid URL: percent-encode special characters in its password.',
+    );
   const { host, hostname, port, username, pathname } = new URL(url);
   const database = pathname.slice(1);
   return new DatabaseUnavailableError(reason(), { cause: error });

@@ -34,7 +34,7 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
     return await dataSource.initialize();
   } catch (error) {
     throw new Failure(
-      `${placeOf(options)} is unreachable: ${describeError(error)}. Check the address and that the server is running.`,
+      `${placeOf(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running.`,
       error,
     );
   }

@@ -45,7 +45,7 @@ export function planChanges(project: Project, { modulePath, example }: Wishes): 
   const hasExample = existsSync(join(project.directory, folder));
   const isExampleNew = example && !hasExample;
   if (isExampleNew && there.outboxModule) {
-    throw new CannotEdit('the application has an OutboxModule, whose routes the example would have to change.');
+    throw new CannotEdit('--example works only in an application that does not import OutboxModule yet.');
   }
   importModules(rootModule, there, isExampleNew ? project : undefined);
   const migratedBy = registerMigrations(all, there);

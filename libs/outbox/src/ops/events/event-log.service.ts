@@ -36,7 +36,7 @@ export class EventLogService {
   ) {}
 
   /**
-   * Newest first. Without `emittedAfter`, a filter that no index serves covers 24 hours; `searchedFrom` is then set.
+   * Returns the matching entries, newest first. Without `emittedAfter`, a filter that no index serves covers 24 hours; `searchedFrom` is then set.
    *
    * @param options.limit 1 to 10,000, default 50.
    * @param options.after `next` of the previous page.
@@ -75,7 +75,7 @@ export class EventLogService {
     return { events: rows.slice(0, limit).map(({ event }) => event), next, searchedFrom: from, notes };
   }
 
-  /** Undefined if the event is neither logged nor scheduled. */
+  /** Returns the timeline of an event, or undefined if it is neither logged nor scheduled. */
   async timeline(eventId: string): Promise<EventTimeline | undefined> {
     const event = await this.find(eventId);
     if (event === undefined) return undefined;

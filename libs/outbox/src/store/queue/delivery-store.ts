@@ -1,9 +1,9 @@
 import type { EventEnvelope } from '../../event/index.js';
 
-/** What a dispatcher wants to take of one destination, for how long. */
+/** The destination, limits and lease duration of a claim. */
 export interface ClaimRequest {
   readonly destination: string;
-  /** Who claims, for people; correctness rests on the token alone. */
+  /** The dispatcher's name, for operators. Only the token affects correctness. */
   readonly owner: string;
   readonly leaseMs: number;
   /** Most deliveries taken, of ordered and of unordered ones each. */
@@ -18,12 +18,12 @@ export interface ClaimRequest {
   readonly fromUs?: number | undefined;
 }
 
-/** One event on its way to one destination, under the token of its claim. */
+/** A delivery held under a claim's fencing token. */
 export interface ClaimedDelivery {
   readonly id: string;
   /** Attempts including this one, since the last redrive. */
   readonly attempts: number;
-  /** Number of the change by hand, a redrive or a replay, that it was last sent by; 0 for none. */
+  /** The number of the last redrive or replay that queued it, or 0. */
   readonly redrives: number;
   /** 64-bit key of the aggregate; undefined for unordered events. */
   readonly orderingKey: string | undefined;
@@ -42,7 +42,7 @@ export interface ClaimedDelivery {
   readonly problem: string | undefined;
 }
 
-/** A delivery that went to the dead letters at this claim: its last attempt ended without an outcome. */
+/** A delivery that this claim made a dead letter, because its last attempt ended without an outcome. */
 export interface ReapedDelivery {
   readonly id: string;
   readonly eventId: string;
@@ -69,7 +69,7 @@ export interface Claim {
   readonly lastUs: number | undefined;
 }
 
-/** What a claim came to; only `claimed` holds anything. */
+/** The result of a claim. Only `claimed` contains deliveries. */
 export type ClaimAnswer =
   | { readonly kind: 'claimed'; readonly claim: Claim }
   /**
@@ -85,12 +85,12 @@ export type ClaimAnswer =
     }
   /** Ordered deliveries were in the way. Ask again: at once if it `madeProgress`, otherwise in a moment. */
   | { readonly kind: 'contended'; readonly madeProgress?: boolean }
-  /** Somebody has paused the destination. */
+  /** An operator has paused the destination. */
   | { readonly kind: 'paused-by-hand' }
-  /** The destination could not be reached; it is left alone for that long, or until a probe reaches it. */
+  /** The circuit breaker is open for `resumeMs`, or until a probe succeeds. */
   | { readonly kind: 'paused'; readonly resumeMs: number };
 
-/** To be tried again later. */
+/** A delivery to retry later. */
 export interface Rescheduled {
   readonly id: string;
   /** From now, by the database's clock. */
@@ -99,15 +99,15 @@ export interface Rescheduled {
   readonly error: string;
 }
 
-/** Given up: becomes a dead letter. */
+/** A delivery to mark as a dead letter. */
 export interface DeadLettered {
   readonly id: string;
   readonly error: string;
-  /** Ordered events: hold the later ones of the aggregate until a person decides. */
+  /** Ordered events: hold the later ones of the aggregate until an operator intervenes. */
   readonly blocksKey: boolean;
 }
 
-/** What became of the deliveries of one claim; each delivery stands in one list. */
+/** The outcomes of one claim. Each delivery appears in one list. */
 export interface Finalization {
   readonly delivered: readonly string[];
   readonly rescheduled: readonly Rescheduled[];
@@ -125,9 +125,9 @@ export interface DeliveryStore {
   prepare(destination: string): Promise<void>;
   /** Counts the attempt of what it takes. */
   claim(request: ClaimRequest): Promise<ClaimAnswer>;
-  /** Extends the lease of what is still held; answers how many of `ids` were. */
+  /** Extends the lease of what is still held; returns how many of `ids` were. */
   renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
-  /** Writes all outcomes and gives the lane back, if there is one; answers how many were not held any more and did not change. */
+  /** Writes all outcomes and releases the lane, if there is one; returns how many were not held any more and did not change. */
   finalize(claim: Claim, outcomes: Finalization): Promise<number>;
   /** `finalize` and then `claim`, both or neither: one round trip and one commit for the whole step from batch to batch. */
   finalizeAndClaim(
@@ -135,6 +135,6 @@ export interface DeliveryStore {
     outcomes: Finalization,
     request: ClaimRequest,
   ): Promise<{ readonly missed: number; readonly answer: ClaimAnswer }>;
-  /** Lets the followers of dead letters pass. */
+  /** Unblocks the aggregates of these dead letters. */
   unblock(ids: readonly string[]): Promise<void>;
 }

@@ -9,14 +9,14 @@ const LONG_MS = 90 * 86_400_000;
 export const retentionCheck: Check = {
   name: 'retention',
   isAtStart: false,
-  async look({ database, outbox }) {
+  async look({ database, outbox, applicationPoolSize }) {
     if (outbox === undefined) return undefined;
     const { names, options, retainForMs } = outbox;
     const { oldestEventMs = 0 } = await database.ages(names);
     const oldest = oldestEventMs === 0 ? 'the event log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
     if (retainForMs === undefined) {
       return warning(
-        `no retention is configured; ${oldest}`,
+        `${applicationPoolSize === undefined ? 'the retention settings are unknown without --config' : 'no retention is configured'}; ${oldest}`,
         'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly.',
       );
     }
