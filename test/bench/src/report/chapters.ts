@@ -62,4 +62,11 @@ export const NOT_MEASURED = `- Separate machines, and network latency except in 
 - The throughput of Debezium, of a replicated Kafka cluster and of sharded outboxes.
 - Runs longer than the soak.`;
 
-export const MISSED = `TODO`;
+export const MISSED = `- **emit-cost and emit-overhead.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes
+  one row or none. Sending the event with COMMIT saves a round trip, which matters only over a network.
+- **publish-latency.** One claim lies between the commit and the publish.
+- **slow-receiver-latency.** The emitting transaction has three round trips; graphile-worker needs one.
+- **held-back and ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
+- **http.** Claims and finalizes share two cores with the sender and the receiver.
+
+The other misses have not been profiled.`;
