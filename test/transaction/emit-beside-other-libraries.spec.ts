@@ -93,7 +93,7 @@ describe('beside typeorm-transactional', () => {
     const shop = await start();
     await shop.placeByHand(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
-    await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('no transaction');
+    await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('outside a transaction');
   });
 
   it('its transaction inside a decorated method is part of ours', async () => {
@@ -179,7 +179,7 @@ describe('beside nestjs-cls', () => {
     const shop = await start();
     await shop.placeByHand(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
-    await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('no transaction');
+    await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('outside a transaction');
   });
 
   it('its transaction inside a decorated method is part of ours', async () => {
