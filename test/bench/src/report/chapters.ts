@@ -40,7 +40,7 @@ library's SQL statements without the dispatcher; the bare loop is a minimal queu
   },
   {
     title: 'Polling and the WAL relays',
-    text: `Each round starts a new application on a new database and is short, so polling is slower here than in the other benchmarks.
+    text: `Each round starts a new application on a new database, so the absolute figures include more warm-up than the other benchmarks.
 See [the WAL relay](guides/wal.md) for when to use each mode.`,
     ids: ['relays', 'relay-load', 'hot-aggregate'],
   },
@@ -49,7 +49,8 @@ See [the WAL relay](guides/wal.md) for when to use each mode.`,
 export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run. Higher is better for rates, and lower is better for
-durations and sizes. Absolute figures apply only to the test machine. Differences below 15% are within the noise.`;
+durations and sizes. Absolute figures apply only to the test machine. Differences below 15% are within the noise. The benchmarks that
+[ran on Node 20](#method) predate the current code.`;
 
 export const METHOD = `The two sides alternate for five rounds after one warm-up, in reverse order every second round. The state is restored before each
 round. A cell shows the median and the range; the ratio is the median of the rounds' ratios. The soak and the idle load are measured once.
@@ -67,6 +68,7 @@ export const MISSED = `- **emit-cost and emit-overhead.** An emit validates the 
 - **publish-latency.** One claim lies between the commit and the publish.
 - **slow-receiver-latency.** The emitting transaction has three round trips; graphile-worker needs one.
 - **held-back and ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
+- **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.
 - **http.** Claims and finalizes share two cores with the sender and the receiver.
 
 The other misses have not been profiled.`;
