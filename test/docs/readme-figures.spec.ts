@@ -9,6 +9,6 @@ it('each headline figure of the README is in the benchmark that it links to', ()
     const figures = [...cells.matchAll(/\*\*(.+?)\*\*/g)].map(([, figure]) => figure);
     const section = sections.find((text) => text.startsWith(`${name}\n`));
     expect(figures, name).not.toEqual([]);
-    for (const figure of figures) expect(section, name).toContain(`| ${figure} `);
+    for (const figure of figures) expect(section?.replaceAll(/ +/g, ' '), name).toContain(`| ${figure} `);
   }
 });
