@@ -17,6 +17,10 @@ describe.each([1, 25])('a backlog of %i aggregates, with four batches in flight'
   });
   afterEach(() => queue.close());
 
+  /** The sort is stable, so it keeps the order within each aggregate. */
+  const byAggregate = (ids: string[]) =>
+    ids.toSorted((a, b) => (busy.indexOf(a) % aggregates) - (busy.indexOf(b) % aggregates));
+
   const start = (whenBusy?: Promise<unknown>) => {
     const transport: Transport = {
       capabilities: { batch: true, keepsOrderPerKey: true, deduplicates: false },
@@ -34,7 +38,7 @@ describe.each([1, 25])('a backlog of %i aggregates, with four batches in flight'
   it('is claimed together with its outcomes, without competing claims', async () => {
     const { claim, drained } = start();
     await drained;
-    expect(published.toSorted()).toEqual(busy.toSorted());
+    expect(byAggregate(published)).toEqual(byAggregate(busy));
     // One finds the backlog, and one confirms that it has ended.
     expect(claim.mock.calls.length).toBeLessThanOrEqual(2);
   });
@@ -46,6 +50,6 @@ describe.each([1, 25])('a backlog of %i aggregates, with four batches in flight'
     await eventually(async () => expect(published).toEqual(others));
     slow.open();
     await drained;
-    expect(published).toHaveLength(others.length + busy.length);
+    expect(byAggregate(published.slice(others.length))).toEqual(byAggregate(busy));
   });
 });
