@@ -65,13 +65,16 @@ describe.each(SCENARIOS)('a claim beside $what, with 50 more waiting', ({ backlo
     ['with fresh statistics', 'vacuum (analyze)'],
   ])('reads through indexes and touches few pages, %s', async (_, before) => {
     await queue.database.query(before);
-    const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, null, null, true, null, null];
-    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), values);
+    for (const kinds of ['all', 'narrow'] as const) {
+      const chains = kinds === 'narrow' ? 13 : null;
+      const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, chains, null, true, null, null];
+      const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames, kinds), values);
 
-    const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
-    expect(whole).not.toContain('Seq Scan outbox_event');
-    if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
-    expect(plan.buffers).toBeLessThan(FEW_PAGES);
+      const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
+      expect(whole).not.toContain('Seq Scan outbox_event');
+      if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
+      expect(plan.buffers).toBeLessThan(FEW_PAGES);
+    }
   });
 });
 

@@ -6,7 +6,7 @@ import type { OutageWatch } from './outage-watch.js';
 import { rateOf } from './rate-limit.js';
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
-export type Room = Pick<WindowRequest, 'maxChains' | 'maxFollowers'>;
+export type Room = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
 
 export interface PlannedClaim {
   readonly request: WindowRequest;

@@ -151,7 +151,7 @@ export class DispatchRun {
   private async exchange(groups: readonly Group[], room: Room | undefined): Promise<void> {
     const { planner, log, store } = this.parts;
     const planned =
-      room && (await planner.plan(this.options.mode === 'once' ? { ...room, maxChains: undefined } : room));
+      room && (await planner.plan(this.options.mode === 'once' ? { maxFollowers: room.maxFollowers } : room));
     const answer =
       planned !== undefined && groups.length === 0
         ? await log.askingDatabase('claim', () => store.claim(planned.request)).catch(() => undefined)

@@ -57,7 +57,8 @@ export class PublishWindow {
     const { batchSize, rateLimit } = this.destination;
     const { batchesInFlight, reserved } = this;
     if (reserved.size >= batchesInFlight) return undefined;
-    const reservedOf = (limit: keyof Room): number => [...reserved].reduce((sum, room) => sum + (room[limit] ?? 0), 0);
+    const reservedOf = (limit: 'maxChains' | 'maxFollowers'): number =>
+      [...reserved].reduce((sum, room) => sum + (room[limit] ?? 0), 0);
     let maxChains: number | undefined;
     if (this.takesBatches) {
       // A job that needs further calls takes turns with new ones.
@@ -73,7 +74,8 @@ export class PublishWindow {
     // charged at the claim, so everything claimed must start at once.
     const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
     const startsLater = !(this.takesBatches && this.destination.transport.capabilities.keepsOrderPerKey);
-    const room = { maxChains, maxFollowers: rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare)) };
+    const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
+    const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
     reserved.add(room);
     return room;
   }

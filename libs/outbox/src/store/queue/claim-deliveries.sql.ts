@@ -7,7 +7,7 @@ import { headOf, IS_READY, ofAggregate, timeOfUs } from './ordered-rows.js';
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 export const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 
-type Kinds = 'all' | 'unordered';
+type Kinds = 'all' | 'narrow' | 'unordered';
 
 const LEASE_END = "now() + $3 * interval '1 millisecond'";
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
@@ -32,7 +32,8 @@ const IS_SUSPECT = `($11::boolean is not null and d.lease_until is not null and 
  * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate limit.
  * One row has the ClaimFacts in its last column; it has no `id` if nothing was taken.
  *
- * @param kinds with `unordered`, the statement takes nothing and reports `needsLanes` if an ordered delivery is due.
+ * @param kinds with `unordered`, the statement takes nothing and reports `needsLanes` if an ordered delivery is due. With
+ * `narrow`, it looks for the followers of every head, and not only of those that are known to have some.
  */
 export function claimDeliveriesSql(names: OutboxNames, kinds: Kinds = 'all'): string {
   return `with token as materialized (
@@ -69,7 +70,7 @@ function gate(names: OutboxNames, kinds: Kinds): string {
   left join (select failures, greatest(resume_at, now() - $13::float8 * interval '1 millisecond') as rate_at from ${names.destination}
     where destination = $1 and paused_at is null and case when failures > 0 then resume_at <= now() else $12::float8 is not null end
     for update) u on true
-  cross join (${kinds === 'all' ? lanes : `select null::bigint as lanes, ${hasOrdered} as needs_lanes`}) s
+  cross join (${kinds !== 'unordered' ? lanes : `select null::bigint as lanes, ${hasOrdered} as needs_lanes`}) s
   where t.destination = $1
 )`;
 }
@@ -96,13 +97,14 @@ function candidates(names: OutboxNames, kinds: Kinds): string {
   select * from (select o.*, case when o.id = min(o.id) over same_key then o.id = ${headOf(names, 'o.ordering_key')} else false end,
     count(*) over same_key - 1
   from (${walk(IS_READY, `${inSharedLane} and ${isAlone}`)}) o window same_key as (partition by o.ordering_key)) w
-  where ${kinds === 'all'}
+  where ${kinds !== 'unordered'}
 )`;
 }
 
 /** Heads, then their followers without a gap. Followers sort last and by id, so every limit leaves a prefix of a chain. */
 function selection(names: OutboxNames, kinds: Kinds): string {
-  const leads = '(has_waiters or behind > 0) and not is_suspect and not is_spent';
+  const mayHaveFollowers = kinds === 'narrow' ? 'ordering_key is not null' : '(has_waiters or behind > 0)';
+  const leads = `${mayHaveFollowers} and not is_suspect and not is_spent`;
   return `head as materialized (
   select * from seen where is_head and (not is_suspect or id = (select min(id) from seen where is_head and is_suspect))
   order by available_at, id limit $9::int
@@ -119,7 +121,7 @@ function selection(names: OutboxNames, kinds: Kinds): string {
             and not ${IS_SUSPECT} and not ${IS_SPENT} for update skip locked) is not null) over (order by n.id) as is_unbroken
         from (select k.id, k.payload_bytes ${ofAggregate(names, 'h.ordering_key')} and k.id > h.id order by k.ordering_key, k.id
           limit (select greatest(h.behind, (followers + chains - 1) / chains) from room)) n) f
-        where ${leads} and f.is_unbroken order by f.id limit (select followers from room)) c where ${kinds === 'all'}) p
+        where ${leads} and f.is_unbroken order by f.id limit (select followers from room)) c where ${kinds !== 'unordered'}) p
   ) s where bytes_before < $6::bigint order by available_at, id limit (select allowance from gate)) t
 )`;
 }
@@ -161,7 +163,7 @@ function facts(names: OutboxNames, kinds: Kinds): string {
       select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
       from (select ordering_key, available_at, is_head, id in (select unnest(ids) from taken) as is_taken from seen) s
       group by ordering_key is null having count(*) >= least($4::int, $9::int) or not bool_and(is_taken)) r),
-    'blocked', case when ${kinds === 'all'} then (select json_build_object('keys', array_agg(ordering_key::text), 'fromUs', extract(epoch from min(available_at)) * 1000000)
+    'blocked', case when ${kinds !== 'unordered'} then (select json_build_object('keys', array_agg(ordering_key::text), 'fromUs', extract(epoch from min(available_at)) * 1000000)
       from seen where not is_head and ordering_key not in (select ordering_key from seen where is_head and behind > 0) having count(*) > 0) end,
     'nextDueMs', case when c.id is null then extract(epoch from least(${firstWaiting(IS_UNORDERED)}, ${firstWaiting(IS_READY)}) - now()) * 1000 end)
     from gate g)`;

@@ -4,6 +4,8 @@ import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } fr
 export interface WindowRequest extends ClaimRequest {
   readonly maxChains?: number | undefined;
   readonly maxFollowers?: number | undefined;
+  /** Whether the claim may prefer long chains to many, because a whole chain is published in one call. */
+  readonly mayNarrow?: boolean;
   /** Whether one delivery that may have stopped a process can be taken. Undefined turns isolation off. */
   readonly mayIsolate?: boolean | undefined;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */

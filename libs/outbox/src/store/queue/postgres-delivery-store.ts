@@ -7,6 +7,7 @@ import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery
 import type { ClaimOutcomes, DispatchStore, Finalized, Refund, WindowRequest } from './dispatch-store.js';
 import { finalizeDeliveredSql } from './finalize-delivered.sql.js';
 import { finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
+import { NarrowClaims } from './narrow-claims.js';
 import { findUntriedSql, refundAttemptsSql } from './outage.sql.js';
 import { prepareDestinationSql } from './prepare-destination.sql.js';
 import { refundFollowersSql } from './refund-followers.sql.js';
@@ -23,6 +24,7 @@ const CLAIM_TRIES = 3;
 
 export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly claiming: Statement;
+  private readonly claimingNarrow: Statement;
   private readonly claimingUnordered: Statement;
   private readonly renewing: Statement;
   private readonly sharingLanes: Statement;
@@ -33,6 +35,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly obstacles = new Map<string, ClaimFacts>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
+  private readonly narrowing = new Map<string, NarrowClaims>();
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
@@ -40,6 +43,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     completion: Completion,
   ) {
     this.claiming = { name: 'outbox-claim', text: claimDeliveriesSql(names) };
+    this.claimingNarrow = { name: 'outbox-claim-narrow', text: claimDeliveriesSql(names, 'narrow') };
     this.claimingUnordered = { name: 'outbox-claim-unordered', text: claimDeliveriesSql(names, 'unordered') };
     this.renewing = { name: 'outbox-renew', text: renewLeasesSql(names) };
     this.sharingLanes = { name: 'outbox-share-lanes', text: shareLanesSql(names) };
@@ -137,15 +141,32 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
       const values = [destination, blocked.fromUs, examined, bigints(blocked.keys)];
       steps.push({ statement: this.settingAside, values });
     }
-    const statement = this.withOrder.has(destination) ? this.claiming : this.claimingUnordered;
-    steps.push({ statement, values: claimValues(request, { isAlone: writes.length === 0 }) });
-    const results = await this.client.execute(steps);
+    const claim = this.claimStep(request, { isAlone: writes.length === 0 });
+    const results = await this.client.execute([...steps, claim]);
     const rows = results.at(-1)?.rows ?? [];
     const facts = factsOf(rows);
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
     const madeProgress = !blocked || results.at(-2)?.count !== 0;
-    return { results: results.slice(needsLanes ? 1 : 0), answer: toAnswer(destination, rows, facts, { madeProgress }) };
+    const answer = toAnswer(destination, rows, facts, { madeProgress });
+    if (claim.statement === this.claimingNarrow) this.narrowingOf(destination).noteNarrow(answer);
+    else this.narrowingOf(destination).noteOrdinary(request, facts);
+    return { results: results.slice(needsLanes ? 1 : 0), answer };
+  }
+
+  private claimStep(request: WindowRequest, commit: { readonly isAlone: boolean }): Step {
+    const maxChains = this.narrowingOf(request.destination).chainsFor(request);
+    if (maxChains !== undefined) {
+      return { statement: this.claimingNarrow, values: claimValues({ ...request, maxChains }, commit) };
+    }
+    const statement = this.withOrder.has(request.destination) ? this.claiming : this.claimingUnordered;
+    return { statement, values: claimValues(request, commit) };
+  }
+
+  private narrowingOf(destination: string): NarrowClaims {
+    const narrowing = this.narrowing.get(destination) ?? new NarrowClaims();
+    this.narrowing.set(destination, narrowing);
+    return narrowing;
   }
 
   private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes): Step[] {
