@@ -32,8 +32,10 @@ describe('a dispatcher process whose database sessions are all ended', () => {
     eventually(() => expect(new Set(receivedIds(receiver))).toEqual(new Set(ids)), { timeoutMs: 20_000 });
   const livesOn = async (): Promise<void> => {
     const emitted = await queue.emitUnordered(3);
-    await eventually(() => expect(receivedIds(receiver)).toEqual(expect.arrayContaining(emitted)));
-    expect(child.exitCode).toBeUndefined();
+    await eventually(() => {
+      expect(child.exitCode, child.lines.join('\n')).toBeUndefined();
+      expect(receivedIds(receiver)).toEqual(expect.arrayContaining(emitted));
+    });
     expect(child.lines.filter((line) => /unhandledRejection|uncaughtException/.test(line))).toEqual([]);
   };
 

@@ -3,7 +3,7 @@ import { ConnectionError, DatabaseUnreachableError } from '../errors/index.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
-import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
+import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
 
 const checkOuts = new WeakMap<PgPool, { count: number }>();
 
@@ -42,6 +42,7 @@ async function requireIdle(runner: QueryRunner): Promise<void> {
   if (client === undefined || runner.isTransactionActive) return;
   const state = ConnectionState.of(client);
   try {
+    if (state.isLost) throw new ConnectionError('the server closed the connection before its first statement.');
     if (await state.isIdle()) return;
     throw new ConnectionError(
       'the pool returned a connection inside a transaction. Commit or roll back before release().',
@@ -55,7 +56,7 @@ async function requireIdle(runner: QueryRunner): Promise<void> {
 
 /** The pool serves its queue in order, so the wait continues for as long as that queue moves. */
 async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Promise<void> {
-  const progress = progressOf(pool);
+  const progress = watchCheckOuts(pool);
   const connected = runner.connect();
   for (let seen = -1; seen !== progress.count; ) {
     seen = progress.count;
@@ -68,12 +69,15 @@ async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Pr
   );
 }
 
-function progressOf(pool: PgPool): { readonly count: number } {
+function watchCheckOuts(pool: PgPool): { readonly count: number } {
   const known = checkOuts.get(pool);
   if (known !== undefined) return known;
   const progress = { count: 0 };
-  pool.on('acquire', () => {
+  pool.on('acquire', (client: PgClient) => {
     progress.count += 1;
+    // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
+    // from the packet that made the connection available, would end the process.
+    ConnectionState.of(client);
   });
   checkOuts.set(pool, progress);
   return progress;

@@ -12,7 +12,6 @@ interface PooledClient extends PostgresConnection, StepClient {
   ): Promise<StepAnswer & { readonly rows: readonly SqlRow[] }>;
   release(destroy?: boolean): void;
   on(event: 'error', listener: () => void): unknown;
-  off(event: 'error', listener: () => void): unknown;
 }
 
 interface PgPool {
@@ -20,6 +19,7 @@ interface PgPool {
   connect(): Promise<PooledClient>;
   query(config: { text: string; values: unknown[]; types: object }): Promise<{ rows: SqlRow[] }>;
   on(event: 'error', listener: (error: Error) => void): unknown;
+  on(event: 'connect', listener: (client: PooledClient) => void): unknown;
   end(): Promise<void>;
 }
 
@@ -53,8 +53,6 @@ select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false
 /** The lock timeout is below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
 const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = 500;
 set local idle_in_transaction_session_timeout = 10000`;
-
-const isSaidByItsStatements = (): undefined => undefined;
 
 /**
  * A small pool of the dispatcher's own, so that a busy application cannot keep events from leaving, nor the dispatcher
@@ -112,6 +110,9 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       },
     });
     this.pool.on('error', onIdleError);
+    // The pool removes its listener before `connect()` resolves, and an error without a listener ends the process.
+    // The connection's statements report the failure.
+    this.pool.on('connect', (client) => client.on('error', () => undefined));
   }
 
   query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
@@ -139,15 +140,12 @@ export class DispatcherPool implements SqlClient, SqlSteps {
 
   private async withClient<T>(work: (client: PooledClient) => Promise<T>): Promise<T> {
     const client = await this.pool.connect();
-    // A connection may end between two answers. Its statements fail then; without a listener the process would end.
-    client.on('error', isSaidByItsStatements);
     let hasFailed = true;
     try {
       const results = await work(client);
       hasFailed = false;
       return results;
     } finally {
-      client.off('error', isSaidByItsStatements);
       // After a failure nobody knows what state the connection is in; a new one costs little.
       client.release(hasFailed);
     }

@@ -3,6 +3,7 @@ import { ConfigurationError, ConnectionError, describeError } from '../../errors
 import { waitFor } from '../../runtime/index.js';
 import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { sqlStateOf } from '../db/sql-state.js';
+import { onClientError } from './client-errors.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';
 
 /** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
@@ -146,6 +147,7 @@ export class WalStream {
 
   private listen({ onChange, onIdle }: WalListener): void {
     this.service.on('error', (error: unknown) => this.end(error));
+    onClientError(this.service, (error) => this.end(error));
     this.service.on('data', async (_lsn: string, message: Message) => {
       const change = changeIn(message);
       const isLast = this.received === this.told + 1;
