@@ -37,7 +37,7 @@ export async function workOff(database: BenchDatabase, relay: Relay, events: num
     for (const [, atMs] of transport.collect()) arrivedAtMs.push(atMs);
     return arrivedAtMs.length >= events;
   };
-  await until(haveArrived, { failure: 'the backlog was not worked off', withinMs: 300_000 });
+  await until(haveArrived, { failure: 'the backlog was not drained', withinMs: 300_000 });
   await close();
   await expectDrained(database);
   return events / (((arrivedAtMs.at(-1) ?? Number.NaN) - (arrivedAtMs[0] ?? Number.NaN)) / 1000);

@@ -26,7 +26,7 @@ export async function startRelaying(
     const { reader, slotState } = await service.status();
     return reader !== undefined && slotState === 'active';
   };
-  await until(isRead, { failure: 'nobody began to read the WAL (it needs wal_level = logical)' });
+  await until(isRead, { failure: 'no process started reading the WAL (it needs wal_level = logical)' });
   // To `wal-only` it would come by itself, some seconds later.
   if ((await service.status()).relay !== relay) await service.switchTo(relay, { by: 'bench', reason: 'to measure it' });
   return library;

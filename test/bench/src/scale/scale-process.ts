@@ -37,7 +37,7 @@ export class ScaleProcess {
   /** The next report of that kind. @throws Error when the process ends before. */
   next<Kind extends ScaleReport['report']>(kind: Kind): Promise<Extract<ScaleReport, { report: Kind }>> {
     return new Promise((resolve, reject) => {
-      const fail = (): void => reject(new Error(`dispatcher process ${this.name} ended by itself`));
+      const fail = (): void => reject(new Error(`dispatcher process ${this.name} exited unexpectedly`));
       this.child.once('exit', fail);
       const leave = this.on((report) => {
         if (report.report !== kind) return;

@@ -65,7 +65,7 @@ export async function postBare(origin: string, events: readonly OutgoingEvent[],
       body: JSON.stringify(events[index]?.envelope),
     });
     await body.dump();
-    if (statusCode !== 204) throw new Error(`event ${index} was answered ${statusCode}`);
+    if (statusCode !== 204) throw new Error(`event ${index} received status ${statusCode}`);
   });
   const perSecond = events.length / ((performance.now() - startedAt) / 1000);
   await pool.close();

@@ -19,7 +19,7 @@ export async function startPgTransactionalOutbox(
   const [who] = await database.query<{ role: string; name: string }>(
     'select current_user as role, current_database() as name',
   );
-  if (who === undefined) throw new Error('the database did not say who we are');
+  if (who === undefined) throw new Error('the database did not return the current user');
   await database.query(
     DatabaseSetupExporter.createPollingScript({
       outboxOrInbox: 'outbox',

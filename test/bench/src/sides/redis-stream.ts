@@ -4,7 +4,7 @@ import type { OutgoingEvent, PublishOutcome, Transport } from 'nestjs-transactio
 /** One XADD: the fields of an event, in pairs. */
 export type StreamEntry = readonly string[];
 
-const NO_ANSWER = [new Error('Redis did not answer')] as const;
+const NO_ANSWER = [new Error('Redis did not respond')] as const;
 
 /** A stream of its own in the server of REDIS_URL, or in the one of this machine; deleted by `close`. */
 export class BenchStream {

@@ -39,7 +39,7 @@ export class SecondProcess {
       this.child.once('message', (message: ArrivalMessage) => {
         this.child.off('exit', left);
         if (message.kind === kind) resolve(message);
-        else reject(new Error(`the second process said ${message.kind} instead of ${kind}`));
+        else reject(new Error(`the second process sent ${message.kind} instead of ${kind}`));
       });
     });
   }

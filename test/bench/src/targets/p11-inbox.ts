@@ -62,7 +62,7 @@ function httpSides({ dataSource, url }: Consumer, calls: number, rate: Rate): Si
         (response) => {
           response.resume();
           response.once('end', () =>
-            response.statusCode === 200 ? resolve() : reject(new Error(`${path} answered ${response.statusCode}`)),
+            response.statusCode === 200 ? resolve() : reject(new Error(`${path} returned ${response.statusCode}`)),
           );
         },
       );

@@ -106,6 +106,6 @@ async function countHeldBack(database: BenchDatabase, aggregateId: string): Prom
      from outbox_delivery d join outbox_event e on e.id = d.event_id`,
     [aggregateId],
   );
-  if (row?.others !== 0) throw new Error(`${row?.others} events of other aggregates did not flow`);
+  if (row?.others !== 0) throw new Error(`${row?.others} events of other aggregates were not delivered`);
   return row.left;
 }
