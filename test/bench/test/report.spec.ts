@@ -49,6 +49,13 @@ describe('the report', () => {
     expect(page).toContain('| **1** of 1 | slow: 3.00 (at most 2) |');
   });
 
+  it('does not round a missed ratio to its bound', () => {
+    const close = compare('close', figure('a', 'events/s', [599.6]), figure('b', 'events/s', [1000]), { atLeast: 0.6 });
+    const { page } = toReport({ inbox: result({ comparisons: [close] }) });
+    expect(page).toContain('| 0.5996 | at least 0.6 | **missed** |');
+    expect(page).toContain('close: 0.5996 (at least 0.6)');
+  });
+
   it('shows the worst rows in the summary, even if every target is met', () => {
     const row = (name: string, unit: string, value: number, bound?: { atLeast: number }) =>
       compare(name, figure('a', unit, [value]), figure('b', unit, [100]), bound);

@@ -44,7 +44,7 @@ export function slack({ ratio, bound, ours }: Comparison): number {
   return 'atLeast' in bound ? ratio / bound.atLeast : bound.atMost / ratio;
 }
 
-function meets(ratio: number, bound: Bound | undefined): boolean {
+export function meets(ratio: number, bound: Bound | undefined): boolean {
   if (bound === undefined) return true;
   return 'atLeast' in bound ? ratio >= bound.atLeast : ratio <= bound.atMost;
 }

@@ -4,7 +4,7 @@ import type { Table } from '../targets/target.js';
 import { CHAPTERS, type Chapter, FURTHER_TITLE, METHOD, MISSED, NOT_MEASURED, PREAMBLE } from './chapters.js';
 import type { RunDescription, StoredResult, StoredResults } from './results-file.js';
 import { drawPlot } from './svg/draw-plot.js';
-import { boundText, cellText } from './text.js';
+import { boundText, cellText, ratioText } from './text.js';
 
 export interface Report {
   readonly page: string;
@@ -70,7 +70,7 @@ function summary(results: StoredResults): string {
 function worstOf(comparisons: readonly Comparison[]): string {
   const [worst] = comparisons.filter(({ ratio }) => Number.isFinite(ratio)).sort((a, b) => slack(a) - slack(b));
   if (worst === undefined) return '';
-  return `${worst.name}: ${worst.ratio.toFixed(2)}${worst.bound === undefined ? '' : ` (${boundText(worst.bound)})`}`;
+  return `${worst.name}: ${ratioText(worst)}${worst.bound === undefined ? '' : ` (${boundText(worst.bound)})`}`;
 }
 
 function chapterText({ title, text, ids }: Chapter, results: StoredResults, plots: Map<string, string>): string {
@@ -109,7 +109,7 @@ function comparisonTable(comparisons: readonly Comparison[]): string {
     name,
     figureText(ours, name),
     figureText(against, name),
-    Number.isFinite(ratio) ? ratio.toFixed(2) : 'none',
+    Number.isFinite(ratio) ? ratioText({ ratio, bound }) : 'none',
     ...(hasBound ? (bound === undefined ? ['', ''] : [boundText(bound), isMet ? 'met' : '**missed**']) : []),
   ]);
   return markdownTable({ columns, rows });

@@ -1,4 +1,4 @@
-import type { Bound, Figure } from '../measure/comparison.js';
+import { type Bound, type Comparison, type Figure, meets } from '../measure/comparison.js';
 import { readable } from '../measure/progress.js';
 import type { Table, Target, TargetResult } from '../targets/target.js';
 
@@ -6,7 +6,7 @@ import type { Table, Target, TargetResult } from '../targets/target.js';
 export function toText({ id, title }: Target, { comparisons, tables = [], notes = [] }: TargetResult): string {
   const lines = comparisons.map(
     ({ name, ours, against, ratio, bound, isMet }) =>
-      `  ${name}: ${spread(ours)} against ${spread(against)} = ${ratio.toFixed(2)}${verdict(bound, isMet)}`,
+      `  ${name}: ${spread(ours)} against ${spread(against)} = ${ratioText({ ratio, bound })}${verdict(bound, isMet)}`,
   );
   return [`${id} ${title}`, ...lines, ...tables.map(tableText), ...notes.map((note) => `  ${note}`)].join('\n');
 }
@@ -17,6 +17,13 @@ export function spread({ side, unit, median, min, max }: Figure): string {
 
 export function boundText(bound: Bound): string {
   return 'atLeast' in bound ? `at least ${bound.atLeast}` : `at most ${bound.atMost}`;
+}
+
+/** Two decimals, or more if a missed ratio would otherwise look equal to its bound. */
+export function ratioText({ ratio, bound }: Pick<Comparison, 'ratio' | 'bound'>): string {
+  let decimals = 2;
+  while (!meets(ratio, bound) && meets(Number(ratio.toFixed(decimals)), bound)) decimals += 1;
+  return ratio.toFixed(decimals);
 }
 
 function verdict(bound: Bound | undefined, isMet: boolean): string {
