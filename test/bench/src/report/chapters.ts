@@ -49,8 +49,8 @@ See [the WAL relay](guides/wal.md) for when to use each mode.`,
 export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run. Higher is better for rates, and lower is better for
-durations and sizes. Absolute figures apply only to the test machine. Differences below 15% are within the noise. The benchmarks that
-[ran on Node 20](#method) predate the current code.`;
+durations and sizes. Absolute figures apply only to the test machine. It is a virtual machine whose speed varies: a ratio
+can differ by about 30% between runs, so a row near its target can fall on either side.`;
 
 export const METHOD = `The two sides alternate for five rounds after one warm-up, in reverse order every second round. The state is restored before each
 round. A cell shows the median and the range; the ratio is the median of the rounds' ratios. The soak and the idle load are measured once.
