@@ -8,7 +8,7 @@ export interface Chapter {
 export const CHAPTERS: readonly Chapter[] = [
   {
     title: 'From commit to effect',
-    text: 'Use this benchmark for capacity planning. The others isolate one step each and therefore show much higher rates.',
+    text: 'Use this benchmark for capacity planning. Most others isolate one step, so their rates can be much higher.',
     ids: ['end-to-end'],
   },
   {
@@ -20,7 +20,8 @@ With several writers, a duration is the elapsed time divided by the number of tr
   {
     title: 'Draining a backlog',
     text: `Nothing emits during these benchmarks, and the destination does no work. "Workers" is \`batchesInFlight\`. The raw loop runs the
-library's SQL statements without the dispatcher; the bare loop is a minimal queue on its own table.`,
+library's SQL statements without the dispatcher; the bare loop, or "bare limit", is a minimal queue on its own table.
+In the ordering rows, a key is an aggregate, and "half in one" means that half of the events belong to one aggregate.`,
     ids: ['peer-throughput', 'dispatcher-overhead', 'ordering', 'redis-streams', 'http'],
   },
   {
@@ -48,12 +49,15 @@ See [the WAL relay](guides/wal.md) for when to use each mode.`,
 
 export const FURTHER_TITLE = 'Further measurements';
 
-export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run. Higher is better for rates, and lower is better for
-durations and sizes. Absolute figures apply only to the test machine. It is a virtual machine whose speed varies: a ratio
+export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run, and a target is a bound that the project sets for that
+ratio. Higher is better for rates, and lower is better for durations and sizes. Each benchmark's table names its baseline.
+
+Absolute figures apply only to the test machine. It is a virtual machine whose speed varies: a ratio
 can differ by about 30% between runs, so a row near its target can fall on either side.`;
 
 export const METHOD = `The two sides alternate for five rounds after one warm-up, in reverse order every second round. The state is restored before each
-round. A cell shows the median and the range; the ratio is the median of the rounds' ratios. The soak and the idle load are measured once.
+round. A cell shows the median and the range. The ratio is the median of the rounds' ratios, so it can differ from the quotient of
+the two cells. The soak and the idle load are measured once.
 Payloads are about 300 bytes unless stated. Benchmarks differ in table size, warm-up and concurrency, so compare figures only within
 one table. The samples are in \`test/bench/results.json\`.`;
 

@@ -63,7 +63,7 @@ function summary(results: StoredResults): string {
     const count = bounded.length === 0 ? '' : `${missed === 0 ? 0 : `**${missed}**`} of ${bounded.length}`;
     return [[`[${id}](#${id})`, count, worstOf(bounded), worstOf(unbounded)]];
   });
-  const columns = ['Benchmark', 'Targets missed', 'Worst row with a target', 'Worst row without one'];
+  const columns = ['Benchmark', 'Targets missed', 'Worst ratio with a target', 'Worst ratio without a target'];
   return rows.length === 0 ? '' : `## Summary\n\n${markdownTable({ columns, rows })}`;
 }
 
