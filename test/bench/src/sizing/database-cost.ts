@@ -1,4 +1,6 @@
+import { mock } from 'node:test';
 import { type OutgoingEvent, type PublishOutcome } from 'nestjs-transactional-outbox';
+import pg from 'pg';
 import type { BenchDatabase, BenchServer } from '../measure/bench-server.js';
 import { readWalPosition } from '../measure/wal-position.js';
 import { eventOf, fillPayloads, type Size } from './payloads.js';
@@ -55,21 +57,23 @@ export async function measureDatabaseCost(server: BenchServer, size: Size, event
   });
 }
 
-/** Statements that one batch takes, each a transaction of its own: that of many batches less that of one. */
-export async function measureStatements(server: BenchServer, size: Size, batchSize: number): Promise<number> {
-  const batches = 20;
-  const transactionsOf = (events: number): Promise<number> =>
+/** Queries per batch of a backlog. A run of one batch is subtracted, because it has the same fixed costs. */
+export async function measureQueries(server: BenchServer, size: Size, batchSize: number): Promise<number> {
+  const batches = 200;
+  const queriesOf = (events: number): Promise<number> =>
     server.withDatabase(async (database) => {
       const app = await startSizingApp(database, { batchSize });
       await fillPayloads(database, events, size);
-      await app.dispatcher.drain();
-      await app.close();
-      const [row] = await database.query<{ count: string }>(
-        'select xact_commit as count from pg_stat_database where datname = current_database()',
-      );
-      return Number(row?.count);
+      const query = mock.method(pg.Client.prototype, 'query');
+      try {
+        await app.dispatcher.drain();
+        return query.mock.callCount();
+      } finally {
+        query.mock.restore();
+        await app.close();
+      }
     });
-  return ((await transactionsOf((batches + 1) * batchSize)) - (await transactionsOf(batchSize))) / batches;
+  return ((await queriesOf((batches + 1) * batchSize)) - (await queriesOf(batchSize))) / batches;
 }
 
 /** Connections of a process at the default settings: while it only emits, and with a running dispatcher. */

@@ -1,6 +1,6 @@
 import { interleave, type Side } from '../measure/interleave.js';
 import { median } from '../measure/statistics.js';
-import { measureConnections, measureDatabaseCost, measureStatements } from '../sizing/database-cost.js';
+import { measureConnections, measureDatabaseCost, measureQueries } from '../sizing/database-cost.js';
 import { SIZES, type Size } from '../sizing/payloads.js';
 import { startSizingApp } from '../sizing/sizing-app.js';
 import { type DrainSide, drainSide, emitSide } from '../sizing/throughput.js';
@@ -127,14 +127,14 @@ async function measureDestinations(bench: Bench): Promise<Table> {
 
 async function measureProcess({ server }: Bench): Promise<Table> {
   const { emitting, dispatching } = await measureConnections(server, SMALL);
-  const statements = await measureStatements(server, SMALL, 100);
+  const queries = await measureQueries(server, SMALL, 100);
   return {
     title: 'Database resources per process at default settings',
     columns: ['resource', 'count'],
     rows: [
       ['connections of a process that only emits', emitting],
       ['connections of a process that emits and dispatches', dispatching],
-      ['statements per batch', statements],
+      ['queries per batch of a backlog, including BEGIN and COMMIT', queries],
     ],
   };
 }
