@@ -190,4 +190,15 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     expect((await queuedSteps(app)).length).toBe(1);
     await closeWalApp(app);
   });
+
+  it('says to repeat it once a reader runs, and then reports that emits were not blocked', async () => {
+    const app = await startOutboxApp();
+    const relay = app.module.get(RelayService);
+    const failure = await relay.switchTo('wal', CHANGE, { readerWithinMs: 300 }).catch((error) => error);
+    expect.soft(failure.message).toContain('then repeat the switch');
+    const reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
+    expect.soft(await relay.switchTo('wal', CHANGE)).toMatchObject({ from: 'poll', to: 'wal', pausedMs: 0 });
+    await reader.module.close();
+    await closeWalApp(app);
+  });
 });

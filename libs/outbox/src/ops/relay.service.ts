@@ -154,7 +154,7 @@ export class RelayService {
     const undo = { by: change.by, reason: 'no WAL reader started' };
     await this.endReading(undo, { lockTimeoutMs, catchUpMs: 0 });
     throw new RelayNotChangedError(
-      `no WAL reader started within ${withinMs} ms, so the mode was reset to polling. Start an application with \`relay: 'wal'\` first. If one is running, check its application log.`,
+      `no WAL reader started within ${withinMs} ms, so the mode was reset to polling. Start an application with \`relay: 'wal'\`, then repeat the switch. If one is already running, check its application log.`,
     );
   }
 }

@@ -72,7 +72,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     const result = await this.withNewSlot(isReadOf, async (client, slot) => {
       await client.query(beginReadingSql(this.names), [slot, null]);
       await this.record(client, 'relay-wal', change, { slot }, 0);
-      return NOTHING_QUEUED;
+      return { ...NOTHING_QUEUED, pausedMs: 0 };
     });
     // Only now is there somebody to leave the events to, whoever dies here.
     if (result.kind === 'changed') await this.client.query(setRelayModeSql(this.names), [WAL]);
@@ -159,6 +159,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     const isNotLost = (state: RelayState): boolean => state.slotState !== 'lost';
     // The new slot comes first: what is committed between it and the lock lies before the position, and is not read again.
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
+      const sinceMs = monotonicMs();
       const state = await readRelay(client, this.names);
       // A transaction that found no slot numbers its own rows, and must end before the reader numbers messages again.
       if (state.relay === 'wal-only') await this.holdSenders(client);
@@ -167,13 +168,13 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       if (state.relay !== 'wal-only') {
         await client.query(beginReadingSql(this.names), [slot, null]);
         await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-        return unread;
+        return { ...unread, pausedMs: monotonicMs() - sinceMs };
       }
       // What was sent since the new slot is in no log, and is read from the place where it begins.
       const events = await this.lose(client, state, beginsAt);
       await client.query(beginReadingSql(this.names), [slot, beginsAt]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-      return { ...unread, lost: events };
+      return { ...unread, lost: events, pausedMs: monotonicMs() - sinceMs };
     });
   }
 
@@ -220,7 +221,11 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   /** Makes a slot, in place of one by that name that is of no use, and does `work` with it; if that fails, the slot goes. */
   private async withNewSlot(
     isThereAlready: (state: RelayState) => boolean,
-    work: (client: SqlClient, slot: string, beginsAt: string) => Promise<QueuedNow & { readonly lost?: LostEvents }>,
+    work: (
+      client: SqlClient,
+      slot: string,
+      beginsAt: string,
+    ) => Promise<QueuedNow & { readonly lost?: LostEvents; readonly pausedMs: number }>,
   ): Promise<RelayChange> {
     const slot = await this.slots.name();
     let isMade = false;
@@ -236,8 +241,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
         await this.slots.drop(slot);
         const beginsAt = await this.slots.create(client, slot, LOCK_TIMEOUT_MS);
         isMade = true;
-        const sinceMs = monotonicMs();
-        return { kind: 'changed', ...(await work(client, slot, beginsAt)), pausedMs: monotonicMs() - sinceMs };
+        return { kind: 'changed', ...(await work(client, slot, beginsAt)) };
       });
       isKept = result.kind === 'changed';
       return result;
