@@ -3,9 +3,10 @@ import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/index.js
 import { type RestartablePostgres, startRestartablePostgres } from '../chaos/outage-postgres.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
-import { queuedSteps, startWalApp } from '../support/wal-app.js';
+import { type QueuedStep, queuedSteps, startWalApp } from '../support/wal-app.js';
 
 const PATIENT = { timeoutMs: 60_000 };
+const TOO_LATE = 'the commit reached the disk before the crash';
 
 describe('a PostgreSQL that crashes while its WAL is read', { timeout: 120_000 }, () => {
   let postgres: RestartablePostgres;
@@ -31,32 +32,38 @@ describe('a PostgreSQL that crashes while its WAL is read', { timeout: 120_000 }
 
   it.each(['wal', 'wal-only'] as const)(
     'forgets that an event was queued: it is read and queued again (%s)',
+    // Another backend can write the WAL before the signal takes effect. Only that failure of the set-up is retried.
+    { retry: { count: 4, condition: new RegExp(TOO_LATE) } },
     async (relay) => {
       app = await startWalApp({ database: postgres.database, outbox: { relay } });
       const reading = app;
       const switched = `select from outbox_delivery_operation where action = 'relay-${relay}'`;
       await eventually(async () => expect(await postgres.database.query(switched)).toHaveLength(1), PATIENT);
       const queued: number[] = [];
-      let crash: Promise<void> | undefined;
+      let survivors: Promise<QueuedStep[]> | undefined;
+      const crashAndRecover = async () => {
+        await postgres.crash();
+        await postgres.start();
+        return queuedSteps(reading);
+      };
       const original = PostgresReadingStore.prototype.queue;
       vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
         this: PostgresReadingStore,
         ...args
       ) {
-        await crash; // whatever is committed until then would bring the queued event to the disk
+        await survivors; // whatever is committed until then would bring the queued event to the disk
         const answer = await original.apply(this, args);
         const count = args[1].events.length + args[1].messages.length;
         if (answer.kind !== 'queued' || count === 0) return answer;
         queued.push(count);
-        crash ??= postgres.crash();
+        survivors ??= crashAndRecover();
         return answer;
       });
       await stopWalWriter();
 
       await emitSteps(reading, 'a', 1);
-      await eventually(() => expect(crash).toBeDefined(), PATIENT);
-      await crash;
-      await postgres.start();
+      await eventually(() => expect(survivors).toBeDefined(), PATIENT);
+      expect(await survivors, TOO_LATE).toEqual([]);
 
       await emitSteps(reading, 'a', 2);
       await eventually(
@@ -67,7 +74,7 @@ describe('a PostgreSQL that crashes while its WAL is read', { timeout: 120_000 }
           ]),
         PATIENT,
       );
-      expect(queued.reduce((sum, count) => sum + count)).toBe(3);
+      await eventually(() => expect(queued.reduce((sum, count) => sum + count)).toBe(3));
     },
   );
 });
