@@ -121,6 +121,7 @@ describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
     const [source, receiver] = databases;
     const replayed = await outboxHere(args, { env: { DATABASE_URL: source?.url ?? '' } });
     expect(replayed).toMatchObject({ code: 0, err: '' });
+    await orders?.waitForLine(/duplicate delivery acknowledged.*shipping/);
     // Gone from the queue is what was answered with success.
     await eventually(async () => expect(await source?.query('select 1 from outbox_delivery')).toEqual([]));
     expect(await shipments()).toHaveLength(1);

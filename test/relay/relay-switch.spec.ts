@@ -196,8 +196,28 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     const relay = app.module.get(RelayService);
     const failure = await relay.switchTo('wal', CHANGE, { readerWithinMs: 300 }).catch((error) => error);
     expect.soft(failure.message).toContain('then repeat the switch');
+    // A reader asks for the lease after it has decided whether to activate the relay.
+    const begin = vi.spyOn(PostgresReadingStore.prototype, 'begin');
     const reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
+    await eventually(() => expect(begin).toHaveBeenCalled());
+    begin.mockRestore();
     expect.soft(await relay.switchTo('wal', CHANGE)).toMatchObject({ from: 'poll', to: 'wal', pausedMs: 0 });
+    await reader.module.close();
+    await closeWalApp(app);
+  });
+
+  it('reports that emits were blocked when it replaces a lost slot', async () => {
+    const app = await startOutboxApp();
+    const first = await startWalApp({ database: app.database });
+    await first.module.close();
+    const { slot } = await relayRow(app);
+    await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
+    const relay = app.module.get(RelayService);
+    const switched = relay.switchTo('wal', CHANGE);
+    const replaced = "select from outbox_delivery_operation where action = 'relay-slot-replaced'";
+    await eventually(async () => expect(await app.database.query(replaced)).toHaveLength(1), { timeoutMs: 45_000 });
+    const reader = await startWalApp({ database: app.database });
+    expect((await switched).pausedMs).toBeGreaterThan(0);
     await reader.module.close();
     await closeWalApp(app);
   });
