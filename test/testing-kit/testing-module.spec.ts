@@ -23,6 +23,7 @@ import {
 } from 'nestjs-transactional-outbox/testing';
 import type { EntityManager } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { gate } from '../support/gate.js';
 
 @OutboxEvent('seats.booked', { aggregate: 'show', ordered: true })
 class SeatsBooked {
@@ -170,9 +171,28 @@ describe('RecordingOutbox', () => {
     );
   });
 
-  it('rejects an emit that outlives its transaction', async () => {
+  it('records an emit that was not awaited, and rejects one that starts after its transaction', async () => {
     const outbox = new RecordingOutbox();
-    const { late } = await outbox.transaction(async () => ({ late: outbox.emit(booked(1)) }));
+    const over = gate();
+    const { started, late } = await outbox.transaction(async () => ({
+      started: outbox.emit(booked(1)),
+      late: over.opened.then(() => outbox.emit(booked(2))),
+    }));
+    over.open();
     await expect(late).rejects.toThrow(TransactionEndedError);
+    expect(await started).toHaveLength(1);
+  });
+
+  it('rejects a call that starts after its transaction was rolled back', async () => {
+    const outbox = new RecordingOutbox();
+    const over = gate();
+    let late: Promise<unknown> | undefined;
+    const failed = outbox.transaction(async () => {
+      late = over.opened.then(() => outbox.transaction(() => outbox.emit(booked(1))));
+      throw new Error('rolled back');
+    });
+    await expect(failed).rejects.toThrow('rolled back');
+    over.open();
+    await expect(late).rejects.toThrow('outsideTransaction()');
   });
 });

@@ -4,7 +4,7 @@ import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { gate } from '../support/gate.js';
 import { type LibraryApp, startLibraryApp } from '../support/library-app.js';
-import { author, Topic } from '../support/library-entities.js';
+import { Author, author, Topic } from '../support/library-entities.js';
 import { noted } from '../support/outbox-app.js';
 
 describe('after the transaction has ended', () => {
@@ -29,17 +29,56 @@ describe('after the transaction has ended', () => {
     return running;
   }
 
-  it.each(['commit', 'rollback'] as const)(
-    'a timer that was started inside works as usual after the %s',
-    async (how) => {
-      await runLate(async () => {
-        await app.authors.save(author(2));
-        await app.dataSource.query(`insert into author (id, name) values (3, 'three')`);
-        await app.dataSource.transaction((manager) => manager.save(author(4)));
-      }, how);
-      expect(await app.database.query('select id from author order by id')).toEqual([1, 2, 3, 4].map((id) => ({ id })));
-    },
-  );
+  const LATE_WRITES: readonly (readonly [string, () => Promise<unknown>])[] = [
+    ['save()', () => app.authors.save(author(2))],
+    ['insert()', () => app.authors.insert(author(2))],
+    ['dataSource.query()', () => app.dataSource.query(`insert into author (id, name) values (2, 'two')`)],
+    [
+      'a statement that starts like a read',
+      () => app.dataSource.query(`with added as (insert into author (id, name) values (2, 'two')) select 1`),
+    ],
+    ['dataSource.transaction()', () => app.dataSource.transaction((manager) => manager.save(author(2)))],
+    ['outbox.transaction()', () => app.outbox.transaction(() => app.authors.save(author(2)))],
+  ];
+
+  it.each(LATE_WRITES)('%s runs on its own after the commit', async (_what, write) => {
+    await runLate(write);
+    expect(await app.authors.count()).toBe(2);
+  });
+
+  it.each(LATE_WRITES)('%s is rejected after the rollback', async (_what, write) => {
+    const late = runLate(write, 'rollback');
+    await expect(late).rejects.toThrow(TransactionEndedError);
+    await expect(late).rejects.toThrow('outsideTransaction()');
+    expect(await app.authors.count()).toBe(1);
+  });
+
+  it.each(LATE_WRITES)('%s works in outsideTransaction() after the rollback', async (_what, write) => {
+    await runLate(() => outsideTransaction(write), 'rollback');
+    expect(await app.authors.count()).toBe(2);
+  });
+
+  it('reads work after the rollback', async () => {
+    const read = () =>
+      Promise.all([
+        app.authors.find({ relations: { books: true }, take: 1 }),
+        app.dataSource.query('/* comment */ with one as (select 1 as id) select id from one'),
+      ]);
+    expect(await runLate(read, 'rollback')).toMatchObject([[{ id: 1, books: [{ id: 1 }] }], [{ id: 1 }]]);
+  });
+
+  it.each(['commit', 'rollback'] as const)("the transaction's own manager writes nothing after the %s", async (how) => {
+    let manager = app.dataSource.manager;
+    const ended = app.outbox.transaction(async (inner) => {
+      manager = inner;
+      if (how === 'rollback') throw new Error('rolled back');
+    });
+    await Promise.allSettled([ended]);
+    await expect(manager.save(author(2))).rejects.toThrow(TransactionEndedError);
+    await expect(manager.insert(Author, author(2))).rejects.toThrow(TransactionEndedError);
+    await expect(manager.query('delete from book')).rejects.toThrow(TransactionEndedError);
+    expect(await app.authors.count()).toBe(1);
+  });
 
   it('a transaction that is opened later in that context is a new one', async () => {
     await runLate(() => app.outbox.transaction(() => app.outbox.emit(noted(randomUUID()))));
@@ -67,10 +106,10 @@ describe('after the transaction has ended', () => {
     expect(await app.authorsOnOwnManager.books().createQueryBuilder('b').getCount()).toBe(1);
   });
 
-  it('a query builder that was made inside is refused', async () => {
+  it('a query builder that was made inside runs on its own after the commit', async () => {
     const made = await app.outbox.transaction(async () => app.authors.createQueryBuilder().insert().values(author(2)));
-    await expect(made.execute()).rejects.toThrow('Query runner already released');
-    expect(await app.authors.count()).toBe(1);
+    await made.execute();
+    expect(await app.authors.count()).toBe(2);
   });
 
   it.each([

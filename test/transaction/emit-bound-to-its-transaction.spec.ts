@@ -113,25 +113,32 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
     expect(await stored()).toHaveLength(20);
   });
 
-  it.each(['commit', 'rollback'])('an event that is ready only after the %s is refused', async (how) => {
-    let late: Promise<unknown> | undefined;
-    const transaction = app.dataSource.transaction(async (manager) => {
-      late = app.outbox.emit(manager, new SlowlyValidated());
-      if (how === 'rollback') throw new Error('rolled back');
-    });
-    await transaction.catch(() => undefined);
-    validation.open();
-    await expect(late).rejects.toThrow(TransactionEndedError);
-    expect(await stored()).toEqual([]);
-  });
+  it.each(['commitTransaction', 'commit', 'commit and chain'])(
+    '%s waits for an emit that was not awaited',
+    async (how) => {
+      const runner = app.dataSource.createQueryRunner();
+      try {
+        await runner.startTransaction();
+        const late = app.outbox.emit(runner.manager, new SlowlyValidated());
+        const committed = how === 'commitTransaction' ? runner.commitTransaction() : runner.query(how);
+        expect(await stored()).toEqual([]);
+        validation.open();
+        await Promise.all([late, committed]);
+        if (runner.isTransactionActive) await runner.rollbackTransaction();
+      } finally {
+        await runner.release();
+      }
+      expect(await stored()).toEqual([{ type: 'slowly.validated' }]);
+    },
+  );
 
-  it.each(['commit', 'rollback'])('an event that is ready while the %s is on its way is refused', async (how) => {
+  it('an event that is ready while the rollback is in progress is rejected', async () => {
     const runner = app.dataSource.createQueryRunner();
     try {
       await runner.startTransaction();
       const late = app.outbox.emit(runner.manager, new SlowlyValidated());
-      const ended = how === 'commit' ? runner.commitTransaction() : runner.rollbackTransaction();
-      await new Promise((resolve) => process.nextTick(resolve)); // the statement has been sent, the answer is not here
+      const ended = runner.rollbackTransaction();
+      await new Promise((resolve) => process.nextTick(resolve));
       expect(runner.isTransactionActive).toBe(true);
       validation.open();
       await expect(late).rejects.toThrow(TransactionEndedError);
@@ -142,11 +149,34 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
     expect(await stored()).toEqual([]);
   });
 
+  it.each(['commitTransaction', 'rollbackTransaction'] as const)(
+    'a first emit is rejected if %s() has already sent its command',
+    async (end) => {
+      const runner = app.dataSource.createQueryRunner();
+      try {
+        await runner.startTransaction();
+        const ended = runner[end]();
+        await new Promise((resolve) => process.nextTick(resolve));
+        expect(runner.isTransactionActive).toBe(true);
+        await expect(app.outbox.emit(runner.manager, step(randomUUID(), 1))).rejects.toThrow(TransactionEndedError);
+        await ended;
+        await runner.startTransaction();
+        await app.outbox.emit(runner.manager, noted(randomUUID()));
+        await runner.commitTransaction();
+      } finally {
+        await runner.release();
+      }
+      expect(await stored()).toEqual([{ type: 'order.noted' }]);
+    },
+  );
+
   it("an event that is ready only in a stranger's transaction on the same connection is refused", async () => {
     let late: Promise<unknown> | undefined;
-    await app.dataSource.transaction(async (manager) => {
+    const first = app.dataSource.transaction(async (manager) => {
       late = app.outbox.emit(manager, new SlowlyValidated());
+      throw new Error('rolled back');
     });
+    await expect(first).rejects.toThrow('rolled back');
     await app.dataSource.transaction(async (stranger) => {
       await app.outbox.emit(stranger, noted(randomUUID()));
       validation.open();
@@ -154,17 +184,6 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
       await app.outbox.emit(stranger, noted(randomUUID()));
     });
     expect(await stored()).toEqual([{ type: 'order.noted' }, { type: 'order.noted' }]);
-  });
-
-  it('so is one that is ready only in the transaction that COMMIT AND CHAIN begins', async () => {
-    let late: Promise<unknown> | undefined;
-    await app.dataSource.transaction(async (manager) => {
-      late = app.outbox.emit(manager, new SlowlyValidated());
-      await manager.query('commit and chain');
-      validation.open();
-      await expect(late).rejects.toThrow(TransactionEndedError);
-    });
-    expect(await stored()).toEqual([]);
   });
 
   it('emit after a statement that failed is refused, and says that the transaction cannot commit', async () => {

@@ -1,9 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { EmitsEvent, OutboxService, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import {
+  EmitsEvent,
+  InvalidEventError,
+  OutboxService,
+  TransactionNotCommittedError,
+} from 'nestjs-transactional-outbox';
 import { DataSource, type EntityManager } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { gate } from '../support/gate.js';
 import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
 const order = (id: string = randomUUID()) => ({ id, amountCents: 100 });
@@ -110,44 +114,21 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('a nested transaction that was not awaited makes the transaction reject', async () => {
-    const [begun, over] = [gate(), gate()];
-    let nested: Promise<unknown> | undefined;
-    const transaction = app.outbox.transaction(async () => {
+  it('a nested transaction that was started by hand and left open makes the transaction reject', async () => {
+    const transaction = app.outbox.transaction(async (manager) => {
       await app.orders.insert(order());
-      nested = app.dataSource.transaction(async (manager) => {
-        begun.open();
-        await over.opened;
-        await manager.insert(Order, order());
-      });
-      nested.catch(() => undefined);
-      await begun.opened;
+      await manager.queryRunner?.startTransaction();
     });
     await expect(transaction).rejects.toThrow(TransactionNotCommittedError);
-    over.open();
-    await expect(nested).rejects.toThrow();
     await expectNothingLeft();
   });
 
-  it('so does one that had not begun when the method ended', async () => {
-    let nested: Promise<unknown> | undefined;
+  it('an emit that nobody awaited and that fails makes the transaction reject', async () => {
     const transaction = app.outbox.transaction(async () => {
       await app.orders.insert(order());
-      nested = app.dataSource.transaction((manager) => manager.insert(Order, order()));
-      nested.catch(() => undefined);
+      app.outbox.emit(noted('not a UUID')).catch(() => undefined);
     });
-    await expect(transaction).rejects.toThrow(TransactionNotCommittedError);
-    await expect(nested).rejects.toThrow();
-    await expectNothingLeft();
-  });
-
-  it('nested transactions that run side by side make the transaction reject', async () => {
-    const nested = () => app.dataSource.transaction((manager) => manager.insert(Order, order()));
-    const transaction = app.outbox.transaction(async () => {
-      await app.orders.insert(order());
-      await Promise.all([nested(), nested()]);
-    });
-    await expect(transaction).rejects.toThrow();
+    await expect(transaction).rejects.toThrow(InvalidEventError);
     await expectNothingLeft();
   });
 

@@ -81,7 +81,7 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     });
     await place();
     await rejectEvents();
-    await expect(place()).rejects.toThrow('nothing was stored');
+    await expect(place()).rejects.toThrow(EventNotStoredError);
     await expectStored(1);
   });
 

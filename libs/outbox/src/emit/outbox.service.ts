@@ -32,7 +32,7 @@ export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
 
   constructor(
-    private readonly context: Pick<TransactionContext, 'run' | 'ticket' | 'enlist' | 'joinable' | 'isActive'>,
+    private readonly context: Pick<TransactionContext, 'run' | 'withTicket' | 'lastTicket' | 'enlist'>,
     private readonly store: EventStore,
     private readonly options: ResolvedOptions,
     /** Told the name of each destination that has new events, after their COMMIT. */
@@ -55,8 +55,7 @@ export class OutboxService {
   emit(...args: unknown[]): Promise<string[]> {
     try {
       const call = readCall(args);
-      // Before anything is awaited: a ticket taken later could be that of another transaction.
-      return this.storeAll(this.context.ticket(call.manager), [call]);
+      return this.context.withTicket(call.manager, 'emit()', (ticket) => this.storeAll(ticket, [call]));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -75,9 +74,11 @@ export class OutboxService {
     const target = cancelTargetOf(args.at(-1));
     // An absent manager must be rejected, and not fall back to the ambient transaction.
     const manager = args.length === 1 ? undefined : Object(args[0]);
-    return this.store.cancel(this.context.ticket(manager, { caller: 'cancel()' }), target).catch((error) => {
-      throw asNotStored(error, 'the cancellation');
-    });
+    return this.context.withTicket(manager, 'cancel()', (ticket) =>
+      this.store.cancel(ticket, target).catch((error) => {
+        throw asNotStored(error, 'the cancellation');
+      }),
+    );
   }
 
   /**
@@ -90,7 +91,7 @@ export class OutboxService {
     work: (manager: EntityManager) => Promise<T>,
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
-    return this.context.run(work, options);
+    return this.context.run(work, { isolation: options.isolation });
   }
 
   /**
@@ -100,18 +101,17 @@ export class OutboxService {
    * @internal
    */
   runEmitting<T>(managers: readonly EntityManager[], work: () => Promise<EmittingResult<T>>): Promise<T> {
-    const joined = managers.find((manager) => this.context.isActive(manager)) ?? this.context.joinable();
     return this.context.run(
-      async (manager) => {
+      async () => {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
+          const ticket = await this.context.lastTicket();
           // The span of a traced emit has to report the outcome of the statement.
-          const isLast = joined === undefined && !isTracing();
-          await this.storeAll(this.context.ticket(manager, { isLast }), emissions);
+          await this.storeAll(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket, emissions);
         }
         return result;
       },
-      { joinable: joined },
+      { managers, joinsPlainTransaction: true },
     );
   }
 

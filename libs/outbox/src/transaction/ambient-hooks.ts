@@ -1,92 +1,150 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../errors/index.js';
-import { ambientRunner, outsideTransaction } from './ambient-frame.js';
-import { enlisted, ownRunners, patchedPrototypes } from './ambient-state.js';
-import { inPlainTransaction } from './plain-transaction.js';
+import { outsideTransaction } from './ambient-context.js';
+import { runNestedTransaction } from './joined-call.js';
+import { readOnlyRunner } from './late-statements.js';
+import { connectTypeormTransactional } from './libraries/typeorm-transactional.js';
+import { dataSourceOf } from './pg-client.js';
+import { PlainTransaction } from './plain-transaction.js';
+import { enlisted, hasHooks, needsHooks } from './process-state.js';
+import { scopeOn } from './runner-hooks.js';
+import { ambientScope, type Scope } from './scope.js';
+import { committedError, rolledBackError } from './transaction-errors.js';
+
+/** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
+const OWN_RUNNER = Symbol.for('nestjs-transactional-outbox/own-runner');
+
+type Manager = EntityManager & { [OWN_RUNNER]?: QueryRunner };
+type Method = (this: Manager, ...args: unknown[]) => unknown;
+type Callback = (manager: EntityManager) => Promise<unknown>;
+
+/** Methods that write with several statements, or that would release a runner if the ambient one changed meanwhile. */
+const OPERATIONS = ['save', 'remove', 'softRemove', 'recover', 'clear'];
+/** Methods that must not see the ambient runner, because they would keep it or release it. */
+const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release'];
 
 /**
  * Makes repositories, managers, query builders, `dataSource.query`, ActiveRecord statics and lazy relations of this
  * DataSource take part in the ambient transaction. Idempotent. Outside a transaction nothing changes.
  *
- * A manager reads its runner through an accessor on the prototype, because many applications build repositories with
- * `dataSource.createEntityManager()` before this library is there. What needs more than the accessor is wrapped there
- * too: a repository must not keep our runner, and `manager.release()` must not release it.
+ * The hooks are on the prototype of EntityManager, because many applications build repositories with
+ * `dataSource.createEntityManager()` before this library is there.
  */
 export function enlistDataSource(dataSource: DataSource): void {
-  if (enlisted.has(dataSource)) return;
+  const prototype = entityManagerPrototype(dataSource.manager);
+  // A released copy of the library in the same process replaces the accessor with its own.
+  const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
+  if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
+  if (needsHooks(prototype)) hookManager(prototype);
+  if (needsHooks(dataSource)) hookDataSource(dataSource);
   enlisted.add(dataSource);
-  patchPrototype(entityManagerPrototype(dataSource.manager));
-  wrapDataSource(dataSource);
+  connectTypeormTransactional(dataSource);
 }
 
-function patchPrototype(prototype: EntityManager): void {
-  if (patchedPrototypes.has(prototype)) return;
-  patchedPrototypes.add(prototype);
-  hideAmbientRunner(prototype, 'getRepository');
-  hideAmbientRunner(prototype, 'getTreeRepository');
-  hideAmbientRunner(prototype, 'release');
-  trackPlainTransactions(prototype);
-  Object.defineProperty(prototype, 'queryRunner', {
-    configurable: true,
-    enumerable: false,
-    get(this: EntityManager): QueryRunner | undefined {
-      const own = ownRunners.get(this);
-      if (own !== undefined) return own;
-      const dataSource = dataSourceOf(this);
-      return dataSource !== undefined && enlisted.has(dataSource) ? ambientRunner(dataSource) : undefined;
-    },
-    set(this: EntityManager, runner: QueryRunner | undefined) {
-      if (runner === undefined) ownRunners.delete(this);
-      else ownRunners.set(this, runner);
-    },
-  });
+function defineRunnerAccessor(prototype: EntityManager, previous: (() => QueryRunner | undefined) | undefined): void {
+  function get(this: Manager): QueryRunner | undefined {
+    return this[OWN_RUNNER] ?? previous?.call(this) ?? runnerFor(dataSourceOf(this), undefined);
+  }
+  function set(this: Manager, runner: QueryRunner | undefined): void {
+    Object.defineProperty(this, OWN_RUNNER, { value: runner, configurable: true, writable: true });
+    // As in TypeORM, the manager then lists the property among its own keys.
+    Object.defineProperty(this, 'queryRunner', { get, set, configurable: true, enumerable: true });
+  }
+  needsHooks(get);
+  Object.defineProperty(prototype, 'queryRunner', { get, set, configurable: true });
 }
 
-function trackPlainTransactions(prototype: EntityManager): void {
-  const { transaction } = prototype;
-  prototype.transaction = function (this: EntityManager, ...args: unknown[]) {
-    const dataSource = dataSourceOf(this);
-    const tracked = args.map((argument) =>
-      typeof argument === 'function' && dataSource !== undefined && enlisted.has(dataSource)
-        ? (manager: EntityManager) => inPlainTransaction(dataSource, manager, () => argument(manager))
-        : argument,
-    );
-    return Reflect.apply(transaction, this, tracked);
-  };
+/** The runner for a statement that starts now, given the one that the caller named, if any. */
+function runnerFor(dataSource: DataSource | undefined, named: QueryRunner | undefined): QueryRunner | undefined {
+  const scope = named ? scopeOn(named) : ambientScope(dataSource);
+  if (scope === undefined) return named;
+  const { transaction } = scope;
+  const standing = scope.standing();
+  if (standing === 'rolled-back') return readOnlyRunner(transaction.dataSource, rolledBackError);
+  if (standing === 'committed') return readOnlyRunner(transaction.dataSource, managerCommittedError);
+  return transaction.runner;
 }
 
-function wrapDataSource(dataSource: DataSource): void {
+function hookDataSource(dataSource: DataSource): void {
   const query = dataSource.query;
   dataSource.query = function (this: DataSource, text: string, parameters?: unknown[], runner?: QueryRunner) {
-    return query.call(this, text, parameters, runner ?? ambientRunner(dataSource));
+    return query.call(this, text, parameters, runnerFor(dataSource, runner));
   } as DataSource['query'];
 
   // Lazy relations of entities that were loaded outside come through here too.
   // The overloads cannot be spelled out once for both major versions; the arguments pass through unchanged.
   const createQueryBuilder = dataSource.createQueryBuilder as unknown as (...args: unknown[]) => unknown;
-  dataSource.createQueryBuilder = function (this: DataSource, first?: unknown, alias?: unknown, runner?: unknown) {
-    const current = ambientRunner(dataSource);
+  dataSource.createQueryBuilder = function (this: DataSource, first?: unknown, alias?: unknown, runner?: QueryRunner) {
     return alias
-      ? createQueryBuilder.call(this, first, alias, runner ?? current)
-      : createQueryBuilder.call(this, first ?? current);
+      ? createQueryBuilder.call(this, first, alias, runnerFor(dataSource, runner))
+      : createQueryBuilder.call(this, runnerFor(dataSource, first as QueryRunner | undefined));
   } as DataSource['createQueryBuilder'];
 }
 
-/** Makes a method see only the runner that its manager was made with. */
-function hideAmbientRunner(prototype: EntityManager, name: 'getRepository' | 'getTreeRepository' | 'release'): void {
-  // The three have nothing in common but this: arguments and result pass through unchanged.
-  const methods = prototype as unknown as Record<string, (...args: unknown[]) => unknown>;
-  const method = methods[name];
-  if (method === undefined) return;
-  methods[name] = function (this: EntityManager, ...args) {
-    return ownRunners.has(this) ? method.apply(this, args) : outsideTransaction(() => method.apply(this, args));
+function hookManager(prototype: EntityManager): void {
+  // The methods have different signatures; arguments and results pass through unchanged.
+  const methods = prototype as unknown as Record<string, Method>;
+  const wrap = (name: string, around: (manager: Manager, method: Method, args: unknown[]) => unknown): void => {
+    const method = methods[name];
+    if (method === undefined) return;
+    methods[name] = function (...args) {
+      return around(this, method, args);
+    };
   };
+  for (const name of WITHOUT_AMBIENT_RUNNER) wrap(name, withoutAmbientRunner);
+  for (const name of OPERATIONS) wrap(name, asOperation);
+  wrap('transaction', asTransaction);
 }
 
-/** TypeORM 1 says `dataSource`, 0.3 says `connection`. */
-export function dataSourceOf(manager: EntityManager): DataSource | undefined {
-  const either = manager as { dataSource?: DataSource; connection?: DataSource };
-  return either.dataSource ?? either.connection;
+function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[]): unknown {
+  return manager[OWN_RUNNER] ? method.apply(manager, args) : outsideTransaction(() => method.apply(manager, args));
+}
+
+function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {
+  const scope = scopeOf(manager);
+  if (scope === undefined) return method.apply(manager, args);
+  return scope.admit({
+    open: (open) => open.runOperation(async () => method.apply(manager, args), scope.part),
+    committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
+  });
+}
+
+function asTransaction(manager: Manager, method: Method, args: unknown[]): unknown {
+  const dataSource = dataSourceOf(manager);
+  const work = args.find((argument): argument is Callback => typeof argument === 'function');
+  if (work === undefined || dataSource === undefined || !enlisted.has(dataSource)) return method.apply(manager, args);
+  connectTypeormTransactional(dataSource);
+  const scope = scopeOf(manager);
+  // A nested transaction that no call of the library encloses stays TypeORM's, even if the library has joined.
+  if (scope === undefined || ambientScope(dataSource)?.transaction !== scope.transaction) {
+    const transact = async (callback: Callback): Promise<unknown> =>
+      method.apply(
+        manager,
+        args.map((argument) => (argument === work ? callback : argument)),
+      );
+    return new PlainTransaction(dataSource).run(transact, work);
+  }
+  // On the manager of a transaction TypeORM ignores the level. Without the library, other managers would apply it.
+  const isolation = manager[OWN_RUNNER] === undefined && typeof args[0] === 'string' ? args[0] : undefined;
+  return scope.admit({
+    open: (open) => runNestedTransaction(open, scope, isolation, work),
+    committed: () => afterCommit(manager, () => asTransaction(manager, method, args)),
+  });
+}
+
+function scopeOf(manager: Manager): Scope | undefined {
+  const own = manager[OWN_RUNNER];
+  return own ? scopeOn(own) : ambientScope(dataSourceOf(manager));
+}
+
+/** The manager of a transaction is of no use after it. Any other manager goes on without that transaction. */
+async function afterCommit(manager: Manager, retry: () => unknown): Promise<unknown> {
+  if (manager[OWN_RUNNER]) throw managerCommittedError();
+  return retry();
+}
+
+function managerCommittedError(): Error {
+  return committedError('the EntityManager');
 }
 
 function entityManagerPrototype(manager: EntityManager): EntityManager {

@@ -1,10 +1,11 @@
-export { outsideTransaction } from './ambient-frame.js';
-export { dataSourceOf } from './ambient-hooks.js';
+export { outsideTransaction } from './ambient-context.js';
 export { isLostToOutage } from './connection-state.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
+export { connectNestjsCls } from './libraries/nestjs-cls.js';
 export { asNotStored } from './not-stored.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
-export type { PgResult } from './pg-client.js';
-export { endedError, type TransactionTicket, ticketOf } from './transaction-bound-query.js';
+export { dataSourceOf, type PgResult } from './pg-client.js';
+export { type TransactionTicket, ticketOf } from './transaction-bound-query.js';
 export { type BoundTicket, type CurrentManager, TransactionContext } from './transaction-context.js';
+export { endedError, rolledBackError } from './transaction-errors.js';
 export { withConnection } from './with-connection.js';

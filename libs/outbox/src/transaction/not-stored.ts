@@ -1,4 +1,6 @@
 import { EventNotStoredError, OutboxError } from '../errors/index.js';
+import { hasState, IN_FAILED_TRANSACTION } from './pg-client.js';
+import { swallowedError } from './transaction-errors.js';
 
 /** Conflicts that PostgreSQL asks to try again: serialization failure, deadlock, lock not available, canceled wait. */
 const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
@@ -6,6 +8,7 @@ const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 /** The error for a failed statement that was to store events. */
 export function asNotStored(error: unknown, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
+  if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
   const sqlState = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : 'unknown';
   return new EventNotStoredError(
     `PostgreSQL rejected ${what} (${sqlState}), and the transaction can only be rolled back. See the cause.`,

@@ -1,13 +1,13 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConnectionError } from '../errors/index.js';
-import { openFrame, runInFrame } from './ambient-frame.js';
 import { checkOut } from './check-out.js';
-import { closeAfterTransaction, commitRolledBack, nestedStillOpen } from './client-gate.js';
-import { CommitWatch } from './commit-watch.js';
 import { ConnectionState } from './connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
 import { inExclusiveTurn } from './exclusive-turn.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './pg-client.js';
+import { trackTransaction } from './runner-hooks.js';
+import { runInScope } from './scope.js';
+import { unfinishedWorkError } from './transaction-errors.js';
 
 /** A PostgreSQL transaction isolation level. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
@@ -29,37 +29,27 @@ async function runOnOwnRunner<T>(
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  const watch = CommitWatch.of(dataSource);
   const runner = await checkOut(dataSource, (fresh) => orRollBack(fresh, () => fresh.startTransaction(isolation)));
-  const frame = openFrame(dataSource, runner);
-  const client = clientOf(runner);
-  const openGate = client && closeAfterTransaction(client);
+  const root = trackTransaction(dataSource, runner, { isOwned: true });
+  const { transaction } = root;
   const workAndCommit = async (): Promise<T> => {
-    const result = await runInFrame(frame, () => work(runner.manager));
-    await commit(runner, watch);
-    return result;
+    try {
+      const result = await runInScope(root, () => work(runner.manager));
+      await root.close('closing');
+      if (depthOf(runner) > 1) throw unfinishedWorkError();
+      await runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
+      return result;
+    } catch (error) {
+      transaction.abandon(error);
+      throw error;
+    }
   };
   try {
     return await withWatchdog(runner, () => orRollBack(runner, workAndCommit), NO_LIMIT);
   } finally {
-    // Not before COMMIT or ROLLBACK was answered: what was not awaited must still meet the gate, not auto-commit.
-    frame.ended = true;
-    openGate?.();
-    watch.forget(runner);
-    await giveBack(runner);
+    transaction.holdsRunner = false;
+    if (!runner.isReleased) await runner.release();
   }
-}
-
-async function commit(runner: QueryRunner, watch: CommitWatch): Promise<void> {
-  if (depthOf(runner) > 1) throw nestedStillOpen();
-  try {
-    await runner.commitTransaction();
-  } catch (error) {
-    throw libraryErrorBehind(error);
-  }
-  const answer = watch.answerOf(runner);
-  if (answer === 'COMMIT' || !isPostgres(runner)) return;
-  throw commitRolledBack(answer);
 }
 
 async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
@@ -83,12 +73,4 @@ async function rollBack(runner: QueryRunner): Promise<void> {
       return;
     }
   }
-}
-
-async function giveBack(runner: QueryRunner): Promise<void> {
-  if (!runner.isReleased) await runner.release();
-}
-
-function isPostgres(runner: QueryRunner): boolean {
-  return (runner.manager.dataSource ?? runner.manager.connection).options.type === 'postgres';
 }

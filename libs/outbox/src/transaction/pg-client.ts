@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import type { DataSource, QueryRunner } from 'typeorm';
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { OutboxError } from '../errors/index.js';
 
 /** What this room uses of node-postgres. `connection` and its events are not documented, hence the checks below. */
@@ -65,6 +65,16 @@ export async function destroyConnection(runner: QueryRunner, reason: Error): Pro
 /** Number of open transaction levels, which TypeORM keeps in a protected field. */
 export function depthOf(runner: QueryRunner): number {
   return (runner as unknown as { transactionDepth?: number }).transactionDepth ?? 0;
+}
+
+export function setDepth(runner: QueryRunner, transactionDepth: number): void {
+  Object.assign(runner, { transactionDepth });
+}
+
+/** TypeORM 1 says `dataSource`, 0.3 says `connection`. */
+export function dataSourceOf(manager: EntityManager): DataSource | undefined {
+  const either = manager as { dataSource?: DataSource; connection?: DataSource };
+  return either.dataSource ?? either.connection;
 }
 
 export interface PgPool extends EventEmitter {

@@ -1,39 +1,69 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DataSource, EntityManager } from 'typeorm';
+import { currentContext, runWith } from './ambient-context.js';
 
-/** A running callback of TypeORM's `transaction()`. Unlike an ambient frame, it does not affect repositories. */
-interface PlainTransaction {
-  readonly dataSource: DataSource;
-  readonly manager: EntityManager;
-  readonly parent: PlainTransaction | undefined;
-  ended: boolean;
-}
+/**
+ * A call of TypeORM's `transaction()` outside every scope. It does not affect repositories. It only lets a call of the
+ * library find the transaction or, later, its outcome.
+ *
+ * open: the callback is running. ending: it has resolved, and the commit is in progress.
+ */
+export class PlainTransaction {
+  state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
+  /** Weak, because a timer that the callback creates keeps this object. */
+  private managerRef: WeakRef<EntityManager> | undefined;
+  private readonly waiting: (() => void)[] = [];
 
-/** Shared by all copies of the library, as in ambient-state.ts. */
-const KEY = Symbol.for('nestjs-transactional-outbox/plain/1');
-const everyCopy: typeof globalThis & { [KEY]?: AsyncLocalStorage<PlainTransaction | undefined> } = globalThis;
-const transactions = everyCopy[KEY] ?? new AsyncLocalStorage<PlainTransaction | undefined>();
-everyCopy[KEY] = transactions;
+  constructor(readonly dataSource: DataSource) {}
 
-/** Runs a callback of `transaction()` so that calls of the library inside it can find its manager. */
-export async function inPlainTransaction<T>(dataSource: DataSource, manager: EntityManager, work: () => T): Promise<T> {
-  const transaction: PlainTransaction = { dataSource, manager, parent: transactions.getStore(), ended: false };
-  try {
-    return await transactions.run(transaction, work);
-  } finally {
-    transaction.ended = true;
+  get manager(): EntityManager | undefined {
+    return this.managerRef?.deref();
+  }
+
+  /** @param transact calls TypeORM's `transaction()` with the given callback. */
+  async run<T>(
+    transact: (callback: (manager: EntityManager) => Promise<T>) => Promise<T>,
+    work: (manager: EntityManager) => Promise<T>,
+  ): Promise<T> {
+    try {
+      const result = await transact((manager) => this.runCallback(manager, work));
+      this.state = 'committed';
+      return result;
+    } catch (error) {
+      this.state = 'rolled-back';
+      throw error;
+    } finally {
+      for (const resume of this.waiting.splice(0)) resume();
+    }
+  }
+
+  /** Waits for the outcome. */
+  async commits(): Promise<boolean> {
+    if (this.state === 'open' || this.state === 'ending')
+      await new Promise<void>((resolve) => this.waiting.push(resolve));
+    return this.state === 'committed';
+  }
+
+  private async runCallback<T>(manager: EntityManager, work: (manager: EntityManager) => Promise<T>): Promise<T> {
+    this.managerRef = new WeakRef(manager);
+    const enclosing = plainTransactions().filter(
+      ({ dataSource, state }) => state !== 'committed' && (state !== 'rolled-back' || dataSource !== this.dataSource),
+    );
+    try {
+      const result = await runWith({ plain: [this, ...enclosing] }, () => work(manager));
+      this.state = 'ending';
+      return result;
+    } catch (error) {
+      this.state = 'rolled-back';
+      throw error;
+    }
   }
 }
 
-/** The manager of the innermost `transaction()` callback that is still running around the caller. */
-export function plainManager(dataSource: DataSource): EntityManager | undefined {
-  for (let found = transactions.getStore(); found !== undefined; found = found.parent) {
-    const isOpen = !found.ended && found.manager.queryRunner?.isTransactionActive;
-    if (isOpen && found.dataSource === dataSource) return found.manager;
-  }
-  return undefined;
+/** The innermost plain transaction of this DataSource around the running code that has not committed. */
+export function enclosingPlainTransaction(dataSource: DataSource): PlainTransaction | undefined {
+  return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
 }
 
-export function outsidePlainTransaction<T>(work: () => T): T {
-  return transactions.getStore() === undefined ? work() : transactions.run(undefined, work);
+function plainTransactions(): readonly PlainTransaction[] {
+  return currentContext().plain as readonly PlainTransaction[]; // only this file adds entries
 }

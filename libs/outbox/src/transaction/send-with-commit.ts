@@ -1,10 +1,17 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { holdUntilCommit } from './client-gate.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES } from './default-types.js';
-import { JoinedTransaction } from './joined-transaction.js';
 import { asNotStored } from './not-stored.js';
-import type { PgClient, PgQuery, PgQueryClass, PgQueryConfig, PgResult } from './pg-client.js';
+import {
+  clientOf,
+  type PgClient,
+  type PgQuery,
+  type PgQueryClass,
+  type PgQueryConfig,
+  type PgResult,
+} from './pg-client.js';
+import { commandsIn } from './transaction-commands.js';
+import { swallowedError } from './transaction-errors.js';
 
 interface Session {
   readonly runner: QueryRunner;
@@ -12,30 +19,46 @@ interface Session {
   readonly Query: PgQueryClass;
 }
 
+/** A statement that stores events and is sent in the same round trip as COMMIT. */
+export interface LastStatement {
+  readonly session: Session;
+  readonly statement: PgQueryConfig;
+  readonly onResult: (result: PgResult) => void;
+}
+
 /** Messages of the extended query protocol, as a node-postgres connection sends them. */
 type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush' | 'sync', (message?: object) => void>;
 
-/** See TransactionTicket. Unless this returns false, the transaction cannot commit without the statement. */
-export function sendWithCommit(
-  session: Session,
-  statement: PgQueryConfig,
-  onResult: (result: PgResult) => void,
-): boolean {
-  if (!canPostpone(session)) return false;
-  JoinedTransaction.noteStatement(session.runner);
-  const config = { ...statement, types: DEFAULT_TYPES };
-  return holdUntilCommit(session.client, {
-    async sendWithCommit(send) {
-      const [result, commit] = await runAndCommit(session, config, send);
-      onResult(result);
-      return commit;
-    },
-    // An error aborts the transaction, so the next statement reports it.
-    sendAlone: (send) => send(new session.Query(config, undefined, (error, result) => error ?? onResult(result))),
-  });
+/**
+ * Lets TypeORM send COMMIT, with `last` in front of it. After a failed statement PostgreSQL responds to COMMIT with
+ * ROLLBACK. TypeORM does not pass that on, so the response is read at the client.
+ *
+ * @throws TransactionNotCommittedError if PostgreSQL rolled back.
+ */
+export async function sendCommit<T>(runner: QueryRunner, send: () => Promise<T>, last?: LastStatement): Promise<T> {
+  const client = runner.isReleased ? undefined : clientOf(runner);
+  if (client === undefined) return send();
+  const original = Object.getOwnPropertyDescriptor(client, 'query');
+  const query = client.query.bind(client);
+  let response: unknown;
+  client.query = (...args) => {
+    const [sql] = args;
+    if (typeof sql !== 'string' || !commandsIn(sql).some(({ kind }) => kind === 'commit')) return query(...args);
+    response = last === undefined ? query(...args) : commitAfter(last, args, query);
+    return response;
+  };
+  try {
+    const result = await send();
+    if (wasRolledBack(await response)) throw swallowedError();
+    return result;
+  } finally {
+    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
+    if (original === undefined) delete (client as Partial<PgClient>).query;
+    else Object.defineProperty(client, 'query', original);
+  }
 }
 
-function canPostpone({ runner, client, Query }: Session): boolean {
+export function canSendWithCommit({ runner, client, Query }: Session): boolean {
   const { subscribers }: DataSource = runner.manager.dataSource ?? runner.manager.connection;
   return (
     '_getRows' in Query.prototype &&
@@ -46,6 +69,26 @@ function canPostpone({ runner, client, Query }: Session): boolean {
     // The hook must not run for a transaction whose events are rejected.
     subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
   );
+}
+
+/** A text of several statements has one result for each. */
+function wasRolledBack(response: unknown): boolean {
+  const result: unknown = Array.isArray(response) ? response.at(-1) : response;
+  return typeof result === 'object' && result !== null && 'command' in result && result.command === 'ROLLBACK';
+}
+
+async function commitAfter(last: LastStatement, commit: unknown[], query: PgClient['query']): Promise<unknown> {
+  const { session, onResult } = last;
+  const config = { ...last.statement, types: DEFAULT_TYPES };
+  if (commit[0] === 'COMMIT') {
+    const [result, committed] = await runAndCommit(session, config, query);
+    onResult(result);
+    return committed;
+  }
+  // Instrumentation has changed the text of COMMIT, which is then sent as it is.
+  const stored = withWatchdog(session.runner, async () => (await query(config)) as PgResult);
+  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error))));
+  return query(...commit);
 }
 
 function runAndCommit(

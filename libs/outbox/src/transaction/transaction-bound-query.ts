@@ -1,9 +1,8 @@
 import type { EventEmitter } from 'node:events';
-import type { EntityManager, QueryRunner } from 'typeorm';
-import { NoActiveTransactionError, TransactionEndedError, TransactionNotCommittedError } from '../errors/index.js';
+import type { EntityManager } from 'typeorm';
+import { NoActiveTransactionError, TransactionNotCommittedError } from '../errors/index.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES } from './default-types.js';
-import { JoinedTransaction } from './joined-transaction.js';
 import {
   clientOf,
   hasState,
@@ -15,7 +14,11 @@ import {
   queryClassOf,
 } from './pg-client.js';
 import { PreparedSession } from './prepared-session.js';
-import { sendWithCommit } from './send-with-commit.js';
+import { scopeOn } from './runner-hooks.js';
+import type { Scope } from './scope.js';
+import { canSendWithCommit } from './send-with-commit.js';
+import type { TrackedTransaction } from './tracked-transaction.js';
+import { endedError, rolledBackError } from './transaction-errors.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
 interface Epoch {
@@ -42,33 +45,41 @@ export interface TransactionTicket {
   sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
 }
 
-/** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
+/** The ticket for a manager that a call of the library was given. @throws NoActiveTransactionError for any other. */
 export function ticketOf(manager: EntityManager, lockLimitMs?: number): TransactionTicket {
-  if (manager.queryRunner === undefined) throw new NoActiveTransactionError('this manager has no transaction.');
-  return takeTicket(manager.queryRunner, lockLimitMs);
+  const scope = manager.queryRunner && scopeOn(manager.queryRunner);
+  if (scope === undefined) throw new NoActiveTransactionError('this manager has no transaction.');
+  if (scope.standing() === 'rolled-back') throw rolledBackError();
+  return takeTicket(scope, lockLimitMs);
 }
 
 /**
- * Takes the ticket of the runner's open transaction. It must be taken synchronously in the call that is meant for it:
- * a flag looked at later is still set while the ROLLBACK is on its way, and the row would land behind it.
+ * Takes the ticket of the scope's transaction. The scope admits each statement. The ticket also checks at the connection,
+ * because a transaction can end in ways that the scope does not see, such as a ROLLBACK that was already in progress.
  *
  * @param lockLimitMs see withWatchdog.
  * @throws NoActiveTransactionError when no transaction is open on the runner.
  */
-export function takeTicket(runner: QueryRunner, lockLimitMs?: number): TransactionTicket {
+export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicket {
+  const { transaction, part } = scope;
+  const { runner } = transaction;
   const client = runner.isReleased ? undefined : clientOf(runner);
   if (client === undefined || !runner.isTransactionActive) {
     throw new NoActiveTransactionError(
       'no transaction is active on this query runner. Call startTransaction() and await it first.',
     );
   }
-  const ticket = ticketBySubmit(runner, client) ?? ticketByTransactionId(client);
+  const ticket = ticketBySubmit(transaction, client) ?? ticketByTransactionId(client);
   return {
     sendWithCommit: ticket.sendWithCommit,
-    query: async (build) => {
-      JoinedTransaction.noteStatement(runner);
-      return withWatchdog(runner, () => ticket.query(build), lockLimitMs);
-    },
+    query: (build) =>
+      scope.admitStatement({
+        open: () =>
+          part.undone === undefined
+            ? transaction.send(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs))
+            : Promise.reject(rolledBackError()),
+        committed: () => Promise.reject(endedError()),
+      }),
   };
 }
 
@@ -76,8 +87,9 @@ export function takeTicket(runner: QueryRunner, lockLimitMs?: number): Transacti
  * Checks status and epoch in `submit()`, which node-postgres calls when it is this query's turn, after the answer to
  * the previous one: there the status is exact. Undefined where the client cannot do it (pg-native, pipelining, old pg).
  */
-function ticketBySubmit(runner: QueryRunner, client: PgClient): TransactionTicket | undefined {
-  const Query = queryClassOf(runner.manager.dataSource ?? runner.manager.connection);
+function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): TransactionTicket | undefined {
+  const { runner, dataSource } = transaction;
+  const Query = queryClassOf(dataSource);
   if (Query === undefined || client.pipeline || !client.connection || !client.getTransactionStatus) return undefined;
   const epoch = epochOf(client, client.connection);
   const session = PreparedSession.of(client, client.connection);
@@ -104,10 +116,12 @@ function ticketBySubmit(runner: QueryRunner, client: PgClient): TransactionTicke
         query.submit = submit;
         client.query(query);
       }),
-    sendWithCommit: (statement, onResult) =>
-      epoch.value === ticket &&
-      session.keepsStatements &&
-      sendWithCommit({ runner, client, Query }, statement, onResult),
+    sendWithCommit(statement, onResult) {
+      const isPossible =
+        epoch.value === ticket && session.keepsStatements && canSendWithCommit({ runner, client, Query });
+      if (isPossible) transaction.lastStatement = { session: { runner, client, Query }, statement, onResult };
+      return isPossible;
+    },
   };
 }
 
@@ -151,13 +165,6 @@ function epochOf(client: PgClient, connection: EventEmitter): Epoch {
   });
   epochs.set(client, epoch);
   return epoch;
-}
-
-/** What is thrown for a statement whose transaction is over, also by a caller whose statement found that out itself. */
-export function endedError(): TransactionEndedError {
-  return new TransactionEndedError(
-    'the transaction that this event belongs to has ended, so the event was not stored. Await emit() inside the transaction.',
-  );
 }
 
 function failedError(): TransactionNotCommittedError {

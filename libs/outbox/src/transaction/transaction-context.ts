@@ -1,20 +1,16 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import {
-  ConfigurationError,
-  ForeignDataSourceError,
-  NoActiveTransactionError,
-  TransactionEndedError,
-} from '../errors/index.js';
-import { ambientRunner, findFrame, openFrame, runInFrame } from './ambient-frame.js';
-import { dataSourceOf, enlistDataSource } from './ambient-hooks.js';
-import { CommitWatch } from './commit-watch.js';
+import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../errors/index.js';
+import { enlistDataSource } from './ambient-hooks.js';
 import { setDatabaseTimeout } from './database-timeout.js';
 import { hasSingleConnection } from './exclusive-turn.js';
-import { JoinedTransaction } from './joined-transaction.js';
+import { runJoinedCall } from './joined-call.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
-import { plainManager } from './plain-transaction.js';
-import { runInSavepoint } from './savepoint.js';
+import { dataSourceOf } from './pg-client.js';
+import { enclosingPlainTransaction, type PlainTransaction } from './plain-transaction.js';
+import { joinRunner } from './runner-hooks.js';
+import { ambientScope, currentScopes, runInScope, type Scope } from './scope.js';
 import { type TransactionTicket, takeTicket } from './transaction-bound-query.js';
+import { committedError, rolledBackError } from './transaction-errors.js';
 
 /**
  * Returns the current EntityManager of another library (nestjs-cls, typeorm-transactional). It is called when this
@@ -25,11 +21,22 @@ export type CurrentManager = (dataSource: DataSource) => EntityManager | undefin
 /** A ticket with the runner whose transaction it is for. */
 export interface BoundTicket extends TransactionTicket {
   readonly runner: QueryRunner;
-  /** Calls back once the transaction has really committed; see CommitWatch. */
+  /** Calls back on a later turn of the event loop, once per transaction, and only if the work really committed. */
   onCommit(callback: () => void): void;
 }
 
-/** Who is the current EntityManager of one DataSource, and how to open or join its transaction. */
+export interface RunOptions {
+  /** Required of the transaction, so it is an error to join one. */
+  readonly isolation?: IsolationLevel;
+  /** Applies only if a new transaction is opened. */
+  readonly isolationIfOpened?: IsolationLevel;
+  /** The first of these that has an active transaction is joined, in preference to the ambient transaction. */
+  readonly managers?: readonly EntityManager[];
+  /** Also joins an enclosing `dataSource.transaction()`. */
+  readonly joinsPlainTransaction?: boolean;
+}
+
+/** Finds, opens and joins the transactions of one DataSource. */
 export class TransactionContext {
   readonly dataSource: DataSource;
 
@@ -46,101 +53,112 @@ export class TransactionContext {
     enlistDataSource(this.dataSource);
   }
 
-  /** The manager of the transaction that the running code takes part in, whoever opened it. */
+  /** The manager of the open transaction that the running code takes part in, whoever opened it. */
   current(): EntityManager | undefined {
-    const frame = findFrame(this.dataSource);
-    if (frame !== undefined && !frame.ended) return frame.runner.manager;
+    const scope = ambientScope(this.dataSource);
+    if (scope !== undefined) return scope.standing() === 'rolled-back' ? undefined : scope.transaction.runner.manager;
     // No second transaction can be opened on a single connection.
-    const plain = hasSingleConnection(this.dataSource) ? plainManager(this.dataSource) : undefined;
-    const foreign = plain ?? this.foreignManager?.(this.dataSource);
-    return foreign?.queryRunner?.isTransactionActive ? foreign : undefined;
-  }
-
-  /**
-   * The manager that `@EmitsEvent` joins: the current one, or that of an enclosing `dataSource.transaction()`. The latter does not
-   * apply with another transaction library, which opens its transactions that way and may have suspended them.
-   */
-  joinable(): EntityManager | undefined {
-    return this.current() ?? (this.foreignManager === undefined ? plainManager(this.dataSource) : undefined);
-  }
-
-  /**
-   * Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves.
-   *
-   * @param joinable a manager with an active transaction, which is more to the point than the ambient one.
-   */
-  async run<T>(
-    work: (manager: EntityManager) => Promise<T>,
-    options: { isolation?: IsolationLevel; joinable?: EntityManager } = {},
-  ): Promise<T> {
-    const existing = options.joinable ?? this.current();
-    if (existing?.queryRunner === undefined) {
-      return runOwnTransaction(this.dataSource, options.isolation, work);
-    }
-    if (options.isolation !== undefined) {
-      throw new ConfigurationError(
-        `isolation ${options.isolation} was requested inside a transaction that is already open. Set it on the outermost transaction.`,
-      );
-    }
-    const runner = existing.queryRunner;
-    return this.enlist(runner, () => runInSavepoint(this.dataSource, runner, () => work(existing)));
-  }
-
-  /** Makes the runner's transaction the ambient one during `work`. */
-  async enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
-    // The frame that is there ends with its transaction; one of our own would end with this call, and what the call
-    // did not await would then auto-commit while the transaction is still open.
-    if (runner === ambientRunner(this.dataSource)) return work();
-    const frame = openFrame(this.dataSource, runner);
-    try {
-      const result = await runInFrame(frame, work);
-      frame.ended = true;
-      return result;
-    } catch (error) {
-      // Work that the failed call left running must be rejected; outside the frame it would auto-commit.
-      JoinedTransaction.of(this.dataSource, runner).atEnd(() => {
-        frame.ended = true;
-      });
-      throw error;
-    }
+    const plain = hasSingleConnection(this.dataSource) ? enclosingPlainTransaction(this.dataSource) : undefined;
+    const manager = plain?.manager ?? this.foreignManager?.(this.dataSource);
+    return manager?.queryRunner?.isTransactionActive ? manager : undefined;
   }
 
   /** True for a manager of this DataSource with an active transaction. */
   isActive(manager: EntityManager): boolean {
-    return dataSourceOf(manager) === this.dataSource && manager.queryRunner?.isTransactionActive === true;
+    const runner = dataSourceOf(manager) === this.dataSource ? manager.queryRunner : undefined;
+    return runner?.isTransactionActive === true && !runner.isReleased;
+  }
+
+  /** @throws TransactionEndedError if the running code was started in a transaction that has been rolled back. */
+  rejectIfRolledBack(): void {
+    const standing = ambientScope(this.dataSource)?.standing() ?? enclosingPlainTransaction(this.dataSource)?.state;
+    if (standing === 'rolled-back') throw rolledBackError();
+  }
+
+  /** Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves. */
+  async run<T>(work: (manager: EntityManager) => Promise<T>, options: RunOptions = {}): Promise<T> {
+    enlistDataSource(this.dataSource);
+    const given = options.managers?.find((manager) => this.isActive(manager));
+    const plain = this.plainTransactionFor(given, options);
+    if (plain !== undefined && plain.state !== 'open') {
+      if (!(await plain.commits())) throw rolledBackError();
+      return this.run(work, options);
+    }
+    // Another transaction library opens plain transactions too, and only it knows whether they are suspended.
+    const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
+    if (scope === undefined) {
+      return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work);
+    }
+    return scope.admit({
+      open: async (open) => {
+        if (options.isolation !== undefined) throw isolationError(options.isolation);
+        return runJoinedCall(open, scope, () => work(given ?? open.transaction.runner.manager));
+      },
+      // TypeORM clears the runner's flag a moment after the commit.
+      committed: () => new Promise(setImmediate).then(() => this.run(work, options)),
+    });
+  }
+
+  /** Makes the runner's transaction the ambient one for `work`, without a savepoint. */
+  async enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+    return runInScope(joinRunner(this.dataSource, runner), work);
   }
 
   /**
-   * Proof of the transaction of `manager`, or of the ambient one. Synchronous on purpose: see TransactionTicket.
+   * Lets `store` write events in the transaction of `manager`, or in the ambient one. The transaction is chosen
+   * synchronously, and its commit waits for `store`.
    *
-   * @param options.isLast the caller commits next, so the ticket may offer `sendWithCommit`.
    * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError
    */
-  ticket(manager?: EntityManager, { isLast = false, caller = 'emit()' } = {}): BoundTicket {
-    const runner = (manager === undefined ? this.requireAmbient(caller) : this.requireOwn(manager, caller)).queryRunner;
-    if (runner === undefined) throw this.noTransaction(caller);
-    const watch = CommitWatch.of(this.dataSource);
-    const ticket = takeTicket(runner);
-    return {
-      runner,
-      query: ticket.query,
-      sendWithCommit: isLast ? ticket.sendWithCommit : undefined,
-      onCommit: (callback) => watch.afterCommit(runner, callback),
-    };
+  withTicket<T>(
+    manager: EntityManager | undefined,
+    caller: string,
+    store: (ticket: BoundTicket) => Promise<T>,
+  ): Promise<T> {
+    const scope = this.requireScope(manager, caller);
+    return scope.admit({
+      open: (open) => open.trackEmit(store({ ...bindTicket(scope), sendWithCommit: undefined }), scope.part),
+      committed: () => Promise.reject(committedError(caller)),
+    });
   }
 
-  private requireAmbient(caller: string): EntityManager {
-    const current = this.current();
-    if (current !== undefined) return current;
-    if (findFrame(this.dataSource)?.ended) {
-      throw new TransactionEndedError(
-        `${caller} was called after the transaction of this call had ended, and nothing was stored. Await it inside the decorated method or transaction.`,
-      );
-    }
-    throw this.noTransaction(caller);
+  /**
+   * The ticket for the last statements of the function that `run()` called, once its other work has finished. It offers
+   * `sendWithCommit` if the commit comes next.
+   */
+  async lastTicket(): Promise<BoundTicket> {
+    const scope = this.requireScope(undefined, '@EmitsEvent');
+    await scope.close('closing');
+    const ticket = bindTicket(scope);
+    return scope === scope.root ? ticket : { ...ticket, sendWithCommit: undefined };
   }
 
-  private requireOwn(manager: EntityManager, caller: string): EntityManager {
+  /** The enclosing `dataSource.transaction()`, if the call is part of it. */
+  private plainTransactionFor(given: EntityManager | undefined, options: RunOptions): PlainTransaction | undefined {
+    const plain = enclosingPlainTransaction(this.dataSource);
+    if (plain === undefined || ambientScope(this.dataSource) !== undefined) return undefined;
+    if (given !== undefined) return given.queryRunner === plain.manager?.queryRunner ? plain : undefined;
+    const joins = options.joinsPlainTransaction || this.foreignManager || hasSingleConnection(this.dataSource);
+    return joins ? plain : undefined;
+  }
+
+  private scopeOf(manager: EntityManager | undefined): Scope | undefined {
+    const runner = manager?.queryRunner;
+    return runner?.isTransactionActive ? joinRunner(this.dataSource, runner) : ambientScope(this.dataSource);
+  }
+
+  private requireScope(manager: EntityManager | undefined, caller: string): Scope {
+    if (manager !== undefined) this.requireSameDataSource(manager, caller);
+    const usable = manager === undefined ? this.current() : [manager].find((given) => this.isActive(given));
+    const scope = usable && this.scopeOf(usable);
+    if (usable !== undefined && this.plainTransactionFor(usable, {})?.state === 'rolled-back') throw rolledBackError();
+    if (scope !== undefined) return scope;
+    this.rejectIfRolledBack();
+    const hasCommitted = currentScopes().some(({ dataSource }) => dataSource === this.dataSource);
+    throw manager === undefined && hasCommitted ? committedError(caller) : this.noTransaction(caller);
+  }
+
+  private requireSameDataSource(manager: EntityManager, caller: string): void {
     const owner = dataSourceOf(manager);
     if (owner === undefined) {
       throw new NoActiveTransactionError(
@@ -152,9 +170,6 @@ export class TransactionContext {
         `${caller} was given a manager of ${nameOf(owner)}, but this outbox is in ${this.name} (${nameOf(this.dataSource)}). Use an outbox and a manager of the same DataSource.`,
       );
     }
-    if (manager.queryRunner?.isTransactionActive !== true || manager.queryRunner.isReleased)
-      throw this.noTransaction(caller);
-    return manager;
   }
 
   private noTransaction(caller: string): NoActiveTransactionError {
@@ -167,4 +182,19 @@ export class TransactionContext {
 function nameOf(dataSource: DataSource): string {
   // Of the driver, not of the options: those may hold a URL instead.
   return `database "${dataSource.driver.database ?? 'unnamed'}"`;
+}
+
+function bindTicket(scope: Scope): BoundTicket {
+  const { transaction, part } = scope;
+  return {
+    ...takeTicket(scope),
+    runner: transaction.runner,
+    onCommit: (onCommit) => transaction.onOutcome(part, { onCommit }),
+  };
+}
+
+function isolationError(isolation: IsolationLevel): ConfigurationError {
+  return new ConfigurationError(
+    `isolation ${isolation} was requested inside a transaction that is already open. Set it on the outermost transaction.`,
+  );
 }

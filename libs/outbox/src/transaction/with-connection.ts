@@ -1,10 +1,11 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { ambientRunner, outsideTransaction } from './ambient-frame.js';
+import { outsideTransaction } from './ambient-context.js';
 import { checkOut } from './check-out.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { withDefaultTypes } from './default-types.js';
 import { inExclusiveTurn } from './exclusive-turn.js';
-import { plainManager } from './plain-transaction.js';
+import { enclosingPlainTransaction } from './plain-transaction.js';
+import { ambientScope } from './scope.js';
 
 /** Lends `work` a connection of the application's pool that is outside any transaction, with deadlines. */
 export function withConnection<T>(
@@ -22,6 +23,7 @@ export function withConnection<T>(
       }
     });
   // SQLite has no second connection: a caller inside a transaction would wait for itself.
-  const isInTransaction = ambientRunner(dataSource) !== undefined || plainManager(dataSource) !== undefined;
+  const isInTransaction =
+    ambientScope(dataSource)?.transaction.holdsRunner || enclosingPlainTransaction(dataSource)?.state === 'open';
   return isInTransaction ? lend() : inExclusiveTurn(dataSource, lend);
 }

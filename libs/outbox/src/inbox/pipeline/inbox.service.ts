@@ -32,7 +32,7 @@ export class InboxService {
   private readonly inFlight = new InFlight();
 
   constructor(
-    private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive'>,
+    private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,
     private readonly store: InboxStore,
     private readonly limits: Limits,
     private readonly telemetry: InboxTelemetry,
@@ -82,7 +82,7 @@ export class InboxService {
           opened = manager;
           return apply(manager, deadlineMs - monotonicMs());
         },
-        { isolation: this.limits.isolation },
+        { isolationIfOpened: this.limits.isolation },
       );
     } catch (error) {
       // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
@@ -101,7 +101,10 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const runner = outer.queryRunner;
     try {
-      return await this.context.run((manager) => apply(manager, this.limits.waitMs), { joinable: outer });
+      return await this.context.run((manager) => apply(manager, this.limits.waitMs), {
+        managers: [outer],
+        isolationIfOpened: this.limits.isolation,
+      });
     } catch (error) {
       throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
     }
@@ -152,6 +155,7 @@ export class InboxService {
     const current = this.context.current();
     if (given === undefined) return current;
     if (!this.context.isActive(given)) {
+      this.context.rejectIfRolledBack();
       throw new NoActiveTransactionError(
         "process() was given a manager without an active transaction of this inbox's DataSource, so the event was not processed. Pass the manager of dataSource.transaction(), or none.",
       );

@@ -1,12 +1,15 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { EntityManager, type QueryRunner } from 'typeorm';
 import { ConfigurationError, TransactionEndedError } from '../../errors/index.js';
-import type { BoundTicket } from '../../transaction/index.js';
+import { type BoundTicket, rolledBackError } from '../../transaction/index.js';
 
 interface Frame {
   readonly effects: (() => void)[];
   readonly undos: (() => void)[];
-  isEnded: boolean;
+  readonly parent: Frame | undefined;
+  /** Calls and emits that the frame waits for before it ends. */
+  readonly pending: Promise<unknown>[];
+  state: 'open' | 'succeeded' | 'failed';
 }
 
 /** Replaces TransactionContext in unit tests. Effects apply when the outermost call resolves, or at once outside a call. */
@@ -19,23 +22,20 @@ export class MemoryTransactions {
   }
 
   async run<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
-    const parent = this.openFrame();
-    const frame: Frame = { effects: [], undos: [], isEnded: false };
-    try {
-      const result = await this.frames.run(frame, work, this.manager);
-      for (const effect of frame.effects) applyIn(parent, effect);
-      parent?.undos.push(...frame.undos);
-      return result;
-    } catch (error) {
-      for (const undo of frame.undos.toReversed()) undo();
-      throw error;
-    } finally {
-      frame.isEnded = true;
-    }
+    this.rejectIfRolledBack();
+    return this.awaitedByFrame(this.runInFrame(work));
   }
 
   onCommit(effect: () => void): void {
-    applyIn(this.frames.getStore(), effect);
+    this.rejectIfRolledBack();
+    const frame = this.openFrame();
+    if (frame !== undefined) frame.effects.push(effect);
+    else if (this.frames.getStore() === undefined) effect();
+    else {
+      throw new TransactionEndedError(
+        'The transaction has ended, and nothing was recorded. Await the call inside the decorated method or transaction.',
+      );
+    }
   }
 
   /** Sets or deletes an entry immediately, so that the transaction sees it, and restores it after a rollback. */
@@ -46,9 +46,14 @@ export class MemoryTransactions {
     set(value);
   }
 
-  ticket(): BoundTicket {
-    // The recording store runs no SQL, so it needs neither a runner nor `query`.
-    return { onCommit: (effect) => this.onCommit(effect) } as BoundTicket;
+  withTicket<T>(_manager: unknown, _caller: string, store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
+    this.rejectIfRolledBack();
+    return this.awaitedByFrame(store(this.ticket()));
+  }
+
+  async lastTicket(): Promise<BoundTicket> {
+    await finishPending(this.openFrame());
+    return this.ticket();
   }
 
   enlist<T>(_runner: QueryRunner, work: () => Promise<T>): Promise<T> {
@@ -59,8 +64,10 @@ export class MemoryTransactions {
     return this.openFrame() && this.manager;
   }
 
-  joinable(): EntityManager | undefined {
-    return this.current();
+  rejectIfRolledBack(): void {
+    for (let frame = this.frames.getStore(); frame !== undefined; frame = frame.parent) {
+      if (frame.state === 'failed') throw rolledBackError();
+    }
   }
 
   /** Any manager that a test passes counts as having a transaction. */
@@ -68,20 +75,44 @@ export class MemoryTransactions {
     return true;
   }
 
+  private async runInFrame<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
+    const parent = this.openFrame();
+    const frame: Frame = { effects: [], undos: [], parent, pending: [], state: 'open' };
+    try {
+      const result = await this.frames.run(frame, work, this.manager);
+      while (frame.pending.length > 0) await finishPending(frame);
+      this.rejectIfRolledBack();
+      frame.state = 'succeeded';
+      if (parent === undefined) for (const effect of frame.effects) effect();
+      parent?.effects.push(...frame.effects);
+      parent?.undos.push(...frame.undos);
+      return result;
+    } catch (error) {
+      frame.state = 'failed';
+      for (const undo of frame.undos.toReversed()) undo();
+      throw error;
+    }
+  }
+
+  private awaitedByFrame<T>(work: Promise<T>): Promise<T> {
+    this.openFrame()?.pending.push(Promise.allSettled([work]));
+    return work.then();
+  }
+
+  private ticket(): BoundTicket {
+    // The recording store runs no SQL, so it needs neither a runner nor `query`.
+    return { onCommit: (effect) => this.onCommit(effect) } as BoundTicket;
+  }
+
   private openFrame(): Frame | undefined {
-    const frame = this.frames.getStore();
-    return frame?.isEnded ? undefined : frame;
+    let frame = this.frames.getStore();
+    while (frame?.state === 'succeeded') frame = frame.parent;
+    return frame?.state === 'open' ? frame : undefined;
   }
 }
 
-function applyIn(frame: Frame | undefined, effect: () => void): void {
-  if (frame?.isEnded) {
-    throw new TransactionEndedError(
-      'The transaction has ended, and nothing was recorded. Await the call inside the decorated method or transaction.',
-    );
-  }
-  if (frame === undefined) effect();
-  else frame.effects.push(effect);
+async function finishPending(frame: Frame | undefined): Promise<void> {
+  await Promise.all(frame?.pending.splice(0) ?? []);
 }
 
 function missingManager(): object {

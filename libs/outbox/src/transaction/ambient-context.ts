@@ -1,0 +1,50 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { DataSource } from 'typeorm';
+import { processWide } from './process-state.js';
+
+interface Entry {
+  readonly dataSource: DataSource;
+}
+
+/**
+ * What the running code was started in. Timers and promises keep it after the transaction has ended, and then learn the
+ * outcome from it. Committed entries are dropped when a new context is derived, so a chain of timers does not grow.
+ */
+export interface AmbientContext {
+  /** Instances of Scope: innermost first, at most one per transaction. */
+  scopes: readonly Entry[];
+  /** Instances of PlainTransaction, innermost first. */
+  plain: readonly Entry[];
+  /** The enclosing operation, such as `save()`, that a scope waits for. */
+  readonly operation?: { readonly isRunning: boolean };
+  /** Set by a StatementOrder for its commands, and so for the subscribers that TypeORM calls around them. */
+  readonly commandOf?: object;
+}
+
+const EMPTY: AmbientContext = { scopes: [], plain: [] };
+
+export const ambient = processWide('ambient', () => new AsyncLocalStorage<AmbientContext | undefined>());
+
+export function currentContext(): AmbientContext {
+  return ambient.getStore() ?? EMPTY;
+}
+
+/** Runs `work` in the current context with some of its fields replaced. */
+export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
+  return ambient.run({ ...currentContext(), ...fields }, work);
+}
+
+/**
+ * Runs `work` as if no transaction were open around it. Its writes are stored whether the enclosing transaction commits
+ * or rolls back, and so are those of the timers and queues that it creates.
+ */
+export function outsideTransaction<T>(work: () => T): T {
+  return ambient.getStore() === undefined ? work() : ambient.run(undefined, work);
+}
+
+/** The current context without the transactions of one DataSource. */
+export function contextOutside(dataSource: DataSource): AmbientContext {
+  const { scopes, plain } = currentContext();
+  const isOfAnother = (entry: Entry): boolean => entry.dataSource !== dataSource;
+  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother) };
+}

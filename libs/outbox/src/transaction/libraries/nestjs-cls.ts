@@ -1,0 +1,72 @@
+import type { ModulesContainer } from '@nestjs/core';
+import type { DataSource, EntityManager } from 'typeorm';
+import { ConfigurationError } from '../../errors/index.js';
+import { ambient, contextOutside } from '../ambient-context.js';
+import { dataSourceOf } from '../pg-client.js';
+import { enclosingPlainTransaction } from '../plain-transaction.js';
+import { enlisted, needsHooks } from '../process-state.js';
+import { ambientScope } from '../scope.js';
+
+/** The public members of `TransactionHost` from `@nestjs-cls/transactional` that are used here. */
+interface TransactionHost {
+  readonly tx: unknown;
+  isTransactionActive(): boolean;
+  withTransaction(...args: unknown[]): unknown;
+  withoutTransaction(work: () => unknown): unknown;
+}
+
+/**
+ * Makes the propagation modes of nestjs-cls apply to the ambient transaction, of which it knows nothing. `Required` and
+ * `Nested` need no help: they call `dataSource.transaction()`, which joins.
+ */
+export function connectNestjsCls(modules: ModulesContainer): void {
+  for (const { providers } of modules.values()) {
+    for (const { metatype } of providers.values()) {
+      const prototype: Partial<TransactionHost> | undefined =
+        metatype?.name === 'TransactionHost' ? metatype.prototype : undefined;
+      if (isHost(prototype) && needsHooks(prototype)) hookHost(prototype);
+    }
+  }
+}
+
+function isHost(prototype: Partial<TransactionHost> | undefined): prototype is TransactionHost {
+  return typeof prototype?.withTransaction === 'function' && typeof prototype.withoutTransaction === 'function';
+}
+
+function hookHost(prototype: TransactionHost): void {
+  const { withTransaction, withoutTransaction } = prototype;
+  prototype.withoutTransaction = function (this: TransactionHost, work) {
+    return suspending(dataSourceOfHost(this), () => withoutTransaction.call(this, work));
+  };
+  prototype.withTransaction = function (this: TransactionHost, ...args) {
+    const proceed = (): unknown => withTransaction.apply(this, args);
+    const dataSource = dataSourceOfHost(this);
+    const [propagation] = args;
+    if (propagation === 'REQUIRES_NEW') return suspending(dataSource, proceed);
+    if (dataSource === undefined || this.isTransactionActive()) return proceed();
+    const work = args.find((argument) => typeof argument === 'function');
+    const isInScope = ambientScope(dataSource) !== undefined;
+    if (propagation === 'NEVER' && isInScope) throw neverError(work?.name);
+    // Inside these, `host.tx` is the manager of the DataSource, which takes part in the ambient transaction.
+    if (propagation === 'MANDATORY' && isInScope) return work?.();
+    if (propagation === 'SUPPORTS' && (isInScope || enclosingPlainTransaction(dataSource))) return work?.();
+    return proceed();
+  };
+}
+
+/** Undefined outside every transaction, and for the host of another adapter or DataSource. */
+function dataSourceOfHost(host: TransactionHost): DataSource | undefined {
+  if (ambient.getStore() === undefined) return undefined;
+  const dataSource = dataSourceOf(Object(host.tx) as EntityManager); // another adapter's client has no DataSource
+  return dataSource !== undefined && enlisted.has(dataSource) ? dataSource : undefined;
+}
+
+function suspending<T>(dataSource: DataSource | undefined, work: () => T): T {
+  return dataSource === undefined ? work() : ambient.run(contextOutside(dataSource), work);
+}
+
+function neverError(method: string | undefined): ConfigurationError {
+  return new ConfigurationError(
+    `${method || 'a function'} has the propagation NEVER, but was called inside a transaction. Call it in outsideTransaction().`,
+  );
+}

@@ -1,0 +1,26 @@
+/**
+ * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
+ * hooks does too: if the library is installed twice or loaded again by a test runner, all copies share one set of hooks
+ * and one ambient transaction. Increase the version when the members of a shared object change.
+ */
+export function processWide<T>(name: string, create: () => T): T {
+  const key = Symbol.for(`nestjs-transactional-outbox/${name}/2`);
+  if (!Reflect.has(globalThis, key)) Reflect.set(globalThis, key, create());
+  return Reflect.get(globalThis, key);
+}
+
+/** The DataSources that a module was given. All others behave as TypeORM made them. */
+export const enlisted = processWide('enlisted', () => new WeakSet<object>());
+
+const hooked = processWide('hooked', () => new WeakSet<object>());
+
+export function hasHooks(target: object): boolean {
+  return hooked.has(target);
+}
+
+/** True once per object, for the caller that has to install its hooks. */
+export function needsHooks(target: object): boolean {
+  if (hooked.has(target)) return false;
+  hooked.add(target);
+  return true;
+}

@@ -1,0 +1,167 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { hasSingleConnection } from './exclusive-turn.js';
+import { queryOnItsOwn, readOnItsOwn } from './late-statements.js';
+import { depthOf, setDepth } from './pg-client.js';
+import { needsHooks, processWide } from './process-state.js';
+import { currentScopes, Scope } from './scope.js';
+import { TrackedTransaction } from './tracked-transaction.js';
+import { commandsIn, type TransactionCommand } from './transaction-commands.js';
+import { committedError, rolledBackError } from './transaction-errors.js';
+
+type Send = () => Promise<unknown>;
+
+/** The outermost scope of the latest transaction that the library has used on each runner. */
+const roots = processWide('roots', () => new WeakMap<QueryRunner, Scope>());
+
+/** Starts to track the transaction that is open on the runner. @returns its outermost scope. */
+export function trackTransaction(
+  dataSource: DataSource,
+  runner: QueryRunner,
+  { isOwned }: { readonly isOwned: boolean },
+): Scope {
+  if (needsHooks(runner)) hookRunner(runner);
+  const transaction = new TrackedTransaction(dataSource, runner, isOwned);
+  const root = new Scope(transaction, transaction.stack.root);
+  roots.set(runner, root);
+  return root;
+}
+
+/**
+ * The scope that the running code's statements on this runner belong to: that of its async context, or else the
+ * outermost one. Undefined if the library has nothing to do with them.
+ */
+export function scopeOn(runner: QueryRunner): Scope | undefined {
+  const root = roots.get(runner);
+  if (root === undefined || root.transaction.order.isInCommand) return undefined;
+  const own = currentScopes().find((scope) => scope.transaction.runner === runner && scope.standing() !== 'committed');
+  return own ?? (root.transaction.holdsRunner || runner.isReleased ? root : undefined);
+}
+
+/** Like scopeOn, for a runner with an active transaction, which is tracked from now on. */
+export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
+  return scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
+}
+
+function unfinishedRoot(runner: QueryRunner): Scope | undefined {
+  const root = roots.get(runner);
+  return root?.transaction.isOver === false ? root : undefined;
+}
+
+/** Passes everything that the runner sends through the scope that it comes from. */
+function hookRunner(runner: QueryRunner): void {
+  const { query, startTransaction, commitTransaction, rollbackTransaction } = runner;
+  runner.query = (...args: [sql: string, ...rest: unknown[]]) =>
+    // biome-ignore lint/suspicious/noExplicitAny: TypeORM declares the result of query() as any.
+    routeQuery(runner, args, () => Reflect.apply(query, runner, args)) as Promise<any>;
+  runner.startTransaction = (isolation) => start(runner, () => startTransaction.call(runner, isolation));
+  runner.commitTransaction = () => commit(runner, () => commitTransaction.call(runner));
+  runner.rollbackTransaction = () => rollBack(runner, () => rollbackTransaction.call(runner));
+}
+
+function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
+  const commands = commandsIn(args[0]);
+  const scope = scopeOn(runner);
+  if (scope === undefined) {
+    const root = commands.some(({ kind }) => kind === 'commit') ? unfinishedRoot(runner) : undefined;
+    return root === undefined ? send() : sendCommitOf(root, send);
+  }
+  if (commands.length > 0) return routeCommands(scope, commands, send);
+  const { transaction } = scope;
+  const { dataSource } = transaction;
+  return scope.admitStatement({
+    open: () => transaction.send(scope.part, send),
+    committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
+    rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
+  });
+}
+
+/** Commands that the application sent as SQL, and the savepoints of TypeORM's nested transactions. */
+async function routeCommands(scope: Scope, commands: readonly TransactionCommand[], send: Send): Promise<unknown> {
+  const { transaction } = scope;
+  if (commands.some(({ kind }) => kind === 'rollback') && mayRollBack(scope)) return transaction.rollBack(send);
+  if (commands.some(({ kind }) => kind === 'commit')) {
+    requireOpen(scope);
+    const result = await sendCommitOf(scope.root, send);
+    transaction.holdsRunner = false;
+    return result;
+  }
+  return scope.admitStatement({
+    open: () => transaction.savepoints.follow(commands, scope.savepoint, send),
+    committed: () => Promise.reject(committedError('a savepoint')),
+  });
+}
+
+async function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
+  try {
+    await root.close('ending');
+    return await root.transaction.commit(send);
+  } catch (error) {
+    // TypeORM still regards the transaction as active, so its owner rolls back as usual.
+    root.transaction.abandon(error);
+    throw error;
+  }
+}
+
+async function start(runner: QueryRunner, startTransaction: () => Promise<void>): Promise<void> {
+  const previous = unfinishedRoot(runner)?.transaction;
+  if (previous !== undefined && !runner.isTransactionActive) {
+    // It was already ending when the library joined it, so the hooks did not see its end.
+    previous.abandon(undefined);
+    previous.holdsRunner = false;
+  }
+  const scope = scopeOn(runner);
+  if (scope !== undefined) requireOpen(scope);
+  await startTransaction();
+}
+
+async function commit(runner: QueryRunner, commitTransaction: () => Promise<void>): Promise<void> {
+  const scope = scopeOn(runner);
+  if (scope === undefined) return commitTransaction();
+  const { transaction, part } = scope;
+  const open = requireOpen(scope);
+  if (depthFor(scope) > 1) {
+    await open.waitForWorkIn(part);
+    return commitTransaction();
+  }
+  try {
+    await scope.root.close('closing');
+    await transaction.order.asCommand(commitTransaction);
+  } catch (error) {
+    transaction.abandon(error);
+    throw error;
+  } finally {
+    transaction.holdsRunner = runner.isTransactionActive && transaction.outcome !== 'committed';
+  }
+}
+
+async function rollBack(runner: QueryRunner, rollbackTransaction: () => Promise<void>): Promise<void> {
+  const scope = scopeOn(runner);
+  if (scope === undefined) return rollbackTransaction();
+  if (!mayRollBack(scope)) requireOpen(scope);
+  const depth = depthFor(scope);
+  if (depth > 1 && !scope.transaction.isOver) {
+    setDepth(runner, depth);
+    return rollbackTransaction();
+  }
+  return scope.transaction.rollBack(() => {
+    if (runner.isTransactionActive) setDepth(runner, 1);
+    return rollbackTransaction();
+  });
+}
+
+/** TypeORM's transaction depth for this scope, without the nested transactions that a concurrent call has open. */
+function depthFor({ transaction, part }: Scope): number {
+  return transaction.stack.typeormDepthAt(part) ?? depthOf(transaction.runner);
+}
+
+/** What is left of a failed call must not end the transaction of its caller. */
+function mayRollBack(scope: Scope): boolean {
+  return scope === scope.root ? scope.transaction.holdsRunner : typeof scope.standing() !== 'string';
+}
+
+function requireOpen(scope: Scope): Scope {
+  const standing = scope.standing();
+  if (standing === 'rolled-back') throw rolledBackError();
+  if (standing === 'committed') throw committedError('a query runner');
+  return standing;
+}

@@ -1,0 +1,200 @@
+import type { DataSource } from 'typeorm';
+import { ambient, currentContext, runWith } from './ambient-context.js';
+import { resolvesWithin } from './database-timeout.js';
+import type { Savepoint } from './savepoint-stack.js';
+import type { TrackedTransaction } from './tracked-transaction.js';
+import { rolledBackError, unfinishedWorkError } from './transaction-errors.js';
+
+/** After this time the next call starts anyway, because the running one may be waiting for it. */
+const LONGEST_TURN_MS = 5000;
+
+/** What to do with a piece of work, depending on the standing of the scope that it comes from. */
+export interface Routes<T> {
+  open(scope: Scope): Promise<T>;
+  committed(): Promise<T>;
+  /** Default: reject. */
+  rolledBack?(): Promise<T>;
+}
+
+/**
+ * A transaction, or one call inside it, together with all the work that its async context starts. That work shares the
+ * outcome of the scope, however late it runs.
+ *
+ *   open       The function of the scope is running. Statements, operations and calls are admitted.
+ *   closing    The function has returned. The scope waits for the operations and calls that were not awaited.
+ *              Statements are admitted. New operations and calls wait for the outcome.
+ *   ending     RELEASE or COMMIT is in progress. Everything waits for the outcome.
+ *   succeeded  Later work belongs to the enclosing scope. If there is none, it runs on its own.
+ *
+ * A rollback, of this scope or of one around it, can come in any state. After it, only reads are admitted.
+ */
+export class Scope {
+  private state: 'open' | 'closing' | 'ending' | 'succeeded' = 'open';
+  /** Unfinished operations and calls, each with the part of the transaction that it was started in. */
+  private readonly pending = new Map<Promise<unknown>, Savepoint>();
+  /** The error of an emit that nobody awaited. */
+  private failure: { readonly error: unknown } | undefined;
+  /** Resolves when the next call inside this scope may set its savepoint. */
+  private nextTurn: Promise<unknown> = Promise.resolve();
+  private resolveEnded: () => void = () => undefined;
+  private readonly ended: Promise<void>;
+
+  constructor(
+    readonly transaction: TrackedTransaction,
+    readonly savepoint: Savepoint,
+    readonly parent?: Scope,
+  ) {
+    this.ended =
+      parent === undefined
+        ? transaction.ended
+        : new Promise((resolve) => {
+            this.resolveEnded = resolve;
+          });
+  }
+
+  get dataSource(): DataSource {
+    return this.transaction.dataSource;
+  }
+
+  /** The scope of the whole transaction. */
+  get root(): Scope {
+    return this.parent?.root ?? this;
+  }
+
+  /** The part of the transaction that this scope's work belongs to now. */
+  get part(): Savepoint {
+    return this.transaction.stack.currentPartOf(this.savepoint);
+  }
+
+  /** The unfinished scope that takes this scope's work, or the final outcome. */
+  standing(): Scope | 'committed' | 'rolled-back' {
+    if (this.savepoint.undone !== undefined) return 'rolled-back';
+    if (this.transaction.outcome === 'committed') return 'committed';
+    return this.state === 'succeeded' && this.parent !== undefined ? this.parent.standing() : this;
+  }
+
+  /**
+   * Starts an operation or a call.
+   *
+   * @param awaitedBy a scope that is already waiting for this work.
+   */
+  admit<T>(routes: Routes<T>, awaitedBy?: Scope): Promise<T> {
+    const scope = this.standing();
+    if (typeof scope === 'string' || scope.state === 'open') return this.route(routes);
+    // Work that the scope waits for must not wait for the scope.
+    const isAwaited =
+      scope === awaitedBy || currentContext().operation?.isRunning || this.transaction.order.isInCommand;
+    if (scope.state === 'closing' && isAwaited) return routes.open(scope);
+    const open = awaitedBy ?? scope.openAncestor();
+    const result = scope.ended.then(() => this.admit(routes, open));
+    return open === awaitedBy ? result : (open?.track(result, this.part) ?? result);
+  }
+
+  /** Starts one statement. */
+  admitStatement<T>(routes: Routes<T>): Promise<T> {
+    const scope = this.standing();
+    if (typeof scope === 'string' || scope.state !== 'ending') return this.route(routes);
+    return scope.ended.then(() => this.admitStatement(routes));
+  }
+
+  /** Runs work of several statements that must not be divided by the commit. It has no savepoint of its own. */
+  async runOperation<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const operation = { isRunning: true };
+    try {
+      return await this.track(runWith({ operation }, work), part);
+    } finally {
+      operation.isRunning = false;
+    }
+  }
+
+  /** Makes the scope wait for an emit. If the emit fails after the function has returned, the scope fails with it. */
+  trackEmit<T>(emit: Promise<T>, part: Savepoint): Promise<T> {
+    const observed = emit.catch((error: unknown) => {
+      if (this.state === 'closing' && part.undone === undefined) this.failure ??= { error };
+      throw error;
+    });
+    return this.track(observed, part);
+  }
+
+  /** Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. */
+  runCall<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const call = new Scope(this.transaction, this.transaction.savepoints.create(part), this);
+    const turn = this.nextTurn;
+    this.nextTurn = turn.then(() => resolvesWithin(Math.min(LONGEST_TURN_MS, this.transaction.timeoutMs), call.ended));
+    const result = turn.then(() => call.runInSavepoint(work)).finally(call.resolveEnded);
+    return this.track(result, part);
+  }
+
+  /**
+   * Waits for the work that was not awaited, and moves on to the given state.
+   *
+   * @throws if the scope can no longer succeed.
+   */
+  async close(next: 'closing' | 'ending'): Promise<void> {
+    this.state = 'closing';
+    while (this.pending.size > 0) await this.waitForWorkIn(this.savepoint);
+    if (this.savepoint.undone !== undefined) throw rolledBackError();
+    if (this.failure !== undefined) throw this.failure.error;
+    this.state = next;
+  }
+
+  /** Waits for the unfinished operations and calls that were started in this part of the transaction. */
+  async waitForWorkIn(part: Savepoint): Promise<void> {
+    for (const [ended, startedIn] of this.pending) {
+      if (startedIn.undone !== undefined) this.pending.delete(ended);
+      else if (part.contains(startedIn) && !(await resolvesWithin(this.transaction.timeoutMs, ended))) {
+        throw unfinishedWorkError();
+      }
+    }
+  }
+
+  private openAncestor(): Scope | undefined {
+    return this.parent?.state === 'open' ? this.parent : this.parent?.openAncestor();
+  }
+
+  private route<T>(routes: Routes<T>): Promise<T> {
+    const scope = this.standing();
+    if (scope === 'rolled-back') return routes.rolledBack?.() ?? Promise.reject(rolledBackError());
+    return scope === 'committed' ? routes.committed() : routes.open(scope);
+  }
+
+  /** @returns a new promise, so that a rejection which the application ignores is still reported as unhandled. */
+  private track<T>(work: Promise<T>, part: Savepoint): Promise<T> {
+    const forget = (): void => void this.pending.delete(ended);
+    const ended: Promise<void> = work.then(forget, forget);
+    this.pending.set(ended, part);
+    return work.then();
+  }
+
+  private async runInSavepoint<T>(work: () => Promise<T>): Promise<T> {
+    const { savepoints } = this.transaction;
+    await savepoints.set(this.savepoint);
+    try {
+      const result = await runInScope(this, work);
+      await this.close('ending');
+      await savepoints.release(this.savepoint);
+      if (this.savepoint.undone !== undefined) throw rolledBackError();
+      this.state = 'succeeded';
+      return result;
+    } catch (error) {
+      await savepoints.undo(this.savepoint, error);
+      throw error;
+    }
+  }
+}
+
+/** The scopes around the running code, innermost first. */
+export function currentScopes(): readonly Scope[] {
+  return currentContext().scopes as readonly Scope[]; // only runInScope() adds entries
+}
+
+/** The innermost scope of this DataSource that is open or was rolled back. */
+export function ambientScope(dataSource: DataSource | undefined): Scope | undefined {
+  return currentScopes().find((scope) => scope.dataSource === dataSource && scope.standing() !== 'committed');
+}
+
+export function runInScope<T>(scope: Scope, work: () => T): T {
+  const stillApplies = (outer: Scope): boolean =>
+    outer.transaction !== scope.transaction && outer.standing() !== 'committed';
+  return ambient.run({ scopes: [scope, ...currentScopes().filter(stillApplies)], plain: currentContext().plain }, work);
+}

@@ -1,0 +1,118 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { outsideTransaction } from './ambient-context.js';
+import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
+import { databaseTimeoutMs } from './database-timeout.js';
+import { SavepointCommands } from './savepoint-commands.js';
+import { type Savepoint, SavepointStack } from './savepoint-stack.js';
+import { type LastStatement, sendCommit } from './send-with-commit.js';
+import { StatementOrder } from './statement-order.js';
+import { lostWorkError, rolledBackError } from './transaction-errors.js';
+
+/** Callbacks for the final outcome of a piece of work. They run on a later turn of the event loop. */
+export interface OutcomeListener {
+  /** Called once per transaction, however often the same function is registered. */
+  readonly onCommit: () => void;
+  readonly onRollback?: (cause: unknown) => void;
+}
+
+/**
+ * One database transaction that the library has opened or joined. It commits only if no rollback to a savepoint has
+ * removed other work, and it reports success only if the database really committed.
+ */
+export class TrackedTransaction {
+  readonly stack = new SavepointStack();
+  readonly order = new StatementOrder();
+  readonly savepoints: SavepointCommands;
+  outcome: 'committed' | 'rolled-back' | undefined;
+  /** False once the query runner is free for other transactions. */
+  holdsRunner = true;
+  /** A statement to send together with COMMIT. */
+  lastStatement: LastStatement | undefined;
+  private resolveEnded: () => void = () => undefined;
+  /** Resolves when the outcome is known. */
+  readonly ended = new Promise<void>((resolve) => {
+    this.resolveEnded = resolve;
+  });
+  private readonly listeners: { readonly part: Savepoint; readonly listener: OutcomeListener }[] = [];
+
+  constructor(
+    readonly dataSource: DataSource,
+    readonly runner: QueryRunner,
+    /** The library opened the transaction and will end it. */
+    readonly isOwned: boolean,
+  ) {
+    this.savepoints = new SavepointCommands(runner, this.stack, this.order);
+  }
+
+  get isOver(): boolean {
+    return this.outcome !== undefined;
+  }
+
+  get timeoutMs(): number {
+    return databaseTimeoutMs(this.dataSource);
+  }
+
+  onOutcome(part: Savepoint, listener: OutcomeListener): void {
+    this.listeners.push({ part, listener });
+    if (this.isOver) this.notifyListeners();
+  }
+
+  /** Sends a statement that a scope has admitted. */
+  send<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
+    this.stack.noteStatement(part);
+    return this.order.sendStatement(send);
+  }
+
+  commit<T>(send: () => Promise<T>): Promise<T> {
+    return this.sendEnd(() => this.commitNow(send));
+  }
+
+  /** Calls that are still running are not waited for: from now on their writes are rejected. */
+  async rollBack<T>(send: () => Promise<T>): Promise<T> {
+    this.abandon(undefined);
+    try {
+      return await this.sendEnd(send);
+    } finally {
+      this.holdsRunner = false;
+    }
+  }
+
+  /** Records that the transaction will not commit. Does nothing if it already has. */
+  abandon(cause: unknown): void {
+    if (this.isOver) return;
+    this.stack.root.markUndone(cause);
+    this.end('rolled-back');
+  }
+
+  private async commitNow<T>(send: () => Promise<T>): Promise<T> {
+    if (this.isOver) throw rolledBackError();
+    const lost = this.stack.lostWork;
+    if (lost !== undefined) throw lostWorkError(lost.cause);
+    const result = await sendCommit(this.runner, send, this.lastStatement);
+    this.end('committed');
+    return result;
+  }
+
+  private sendEnd<T>(send: () => Promise<T>): Promise<T> {
+    const step = (): Promise<T> => this.order.step(() => this.order.sendCommand(send));
+    // An owned transaction has a watchdog throughout. One that no call has joined remains its owner's concern.
+    return this.isOwned || this.savepoints.count === 0 ? step() : withWatchdog(this.runner, step, NO_LIMIT);
+  }
+
+  private end(outcome: 'committed' | 'rolled-back'): void {
+    this.outcome = outcome;
+    this.resolveEnded();
+    this.lastStatement = undefined;
+    this.notifyListeners();
+  }
+
+  private notifyListeners(): void {
+    const callbacks = new Set<() => void>();
+    for (const { part, listener } of this.listeners.splice(0)) {
+      const { undone } = part;
+      if (undone === undefined) callbacks.add(listener.onCommit);
+      else if (listener.onRollback !== undefined) callbacks.add(() => listener.onRollback?.(undone.cause));
+    }
+    for (const callback of callbacks) outsideTransaction(() => setImmediate(callback));
+  }
+}

@@ -1,0 +1,25 @@
+/** An SQL command that ends a transaction or works with a savepoint. */
+export type TransactionCommand =
+  | { readonly kind: 'commit' | 'rollback' }
+  | { readonly kind: 'savepoint' | 'release' | 'rollback-to'; readonly name: string };
+
+const STARTS_WITH_COMMAND = /^\s*(commit|end|rollback|abort|savepoint|release)\b/i;
+const SAVEPOINT_COMMAND =
+  /^\s*(savepoint|release|rollback(?:\s+(?:work|transaction))?\s+to)\s+(?:savepoint\s+)?(?:"((?:[^"]|"")+)"|([^\s;]+))/i;
+
+/** The transaction commands in a text that starts with one. Any other text has none. */
+export function commandsIn(sql: string): TransactionCommand[] {
+  return STARTS_WITH_COMMAND.test(sql) ? sql.split(';').flatMap(parseCommand) : [];
+}
+
+function parseCommand(statement: string): TransactionCommand[] {
+  const [, verb, quoted, bare = ''] = SAVEPOINT_COMMAND.exec(statement) ?? [];
+  if (verb !== undefined) {
+    const kind = verb.toLowerCase();
+    return [
+      { kind: kind === 'savepoint' || kind === 'release' ? kind : 'rollback-to', name: quoted ?? bare.toLowerCase() },
+    ];
+  }
+  if (/^\s*(commit|end)\b/i.test(statement)) return [{ kind: 'commit' }];
+  return /^\s*(rollback|abort)\b/i.test(statement) ? [{ kind: 'rollback' }] : [];
+}
