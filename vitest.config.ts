@@ -18,7 +18,7 @@ const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
 const TESTS = ['test/**/*.spec.ts', 'libs/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
 const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/compat/template/**'];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
-const PATCHES_TYPEORM = 'test/transaction/emit-beside-other-libraries.spec.ts';
+const PATCHES_TYPEORM = 'test/transaction/*-other-libraries.spec.ts';
 
 const ours = {
   resolve: {
@@ -56,6 +56,16 @@ export default defineConfig({
         },
       },
       { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM] } },
+      {
+        ...ours,
+        test: {
+          ...PATIENCE,
+          // typeorm-transactional has two storage drivers, and a process can choose only once.
+          name: 'isolated, second driver',
+          include: ['test/transaction/propagation-of-other-libraries.spec.ts'],
+          env: { TRANSACTIONAL_STORAGE: 'ASYNC_LOCAL_STORAGE' },
+        },
+      },
     ],
   },
 });
