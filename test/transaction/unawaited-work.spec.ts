@@ -169,11 +169,17 @@ describe('work that outlives a commit', () => {
     await eventually(() => expectStored(20, 20));
   });
 
-  it('a save() that is in progress commits together with the event of its subscriber', async () => {
-    subscribe({ afterInsert: ({ manager }) => app.outbox.emit(manager, noted(randomUUID())) });
-    await app.outbox.transaction(async () => void save());
-    await expectStored(1, 1);
-  });
+  it.each(['save', 'insert'] as const)(
+    '%s() in progress commits together with the event of its subscriber',
+    async (method) => {
+      subscribe({
+        afterInsert: ({ manager }) =>
+          manager.query('select 1').then(() => app.outbox.emit(manager, noted(randomUUID()))),
+      });
+      await app.outbox.transaction(async () => void app.orders[method](order()));
+      await expectStored(1, 1);
+    },
+  );
 
   it('an endless chain of writes does not hold up the commit', async () => {
     let isOver = false;

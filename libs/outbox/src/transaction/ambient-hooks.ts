@@ -18,8 +18,24 @@ type Manager = EntityManager & { [OWN_RUNNER]?: QueryRunner };
 type Method = (this: Manager, ...args: unknown[]) => unknown;
 type Callback = (manager: EntityManager) => Promise<unknown>;
 
-/** Methods that write with several statements, or that would release a runner if the ambient one changed meanwhile. */
-const OPERATIONS = ['save', 'remove', 'softRemove', 'recover', 'clear'];
+/** Methods that write. With their cascades and subscribers they can take several statements, which a commit must not divide. */
+const OPERATIONS = [
+  'save',
+  'remove',
+  'softRemove',
+  'recover',
+  'insert',
+  'upsert',
+  'update',
+  'updateAll',
+  'increment',
+  'decrement',
+  'delete',
+  'deleteAll',
+  'softDelete',
+  'restore',
+  'clear',
+];
 /** Methods that must not see the ambient runner, because they would keep it or release it. */
 const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release'];
 

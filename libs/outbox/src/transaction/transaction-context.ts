@@ -60,13 +60,12 @@ export class TransactionContext {
     // No second transaction can be opened on a single connection.
     const plain = hasSingleConnection(this.dataSource) ? enclosingPlainTransaction(this.dataSource) : undefined;
     const manager = plain?.manager ?? this.foreignManager?.(this.dataSource);
-    return manager?.queryRunner?.isTransactionActive ? manager : undefined;
+    return hasTransaction(manager?.queryRunner) ? manager : undefined;
   }
 
   /** True for a manager of this DataSource with an active transaction. */
   isActive(manager: EntityManager): boolean {
-    const runner = dataSourceOf(manager) === this.dataSource ? manager.queryRunner : undefined;
-    return runner?.isTransactionActive === true && !runner.isReleased;
+    return dataSourceOf(manager) === this.dataSource && hasTransaction(manager.queryRunner);
   }
 
   /** @throws TransactionEndedError if the running code was started in a transaction that has been rolled back. */
@@ -144,15 +143,18 @@ export class TransactionContext {
 
   private scopeOf(manager: EntityManager | undefined): Scope | undefined {
     const runner = manager?.queryRunner;
-    return runner?.isTransactionActive ? joinRunner(this.dataSource, runner) : ambientScope(this.dataSource);
+    return runner !== undefined && hasTransaction(runner)
+      ? joinRunner(this.dataSource, runner)
+      : ambientScope(this.dataSource);
   }
 
   private requireScope(manager: EntityManager | undefined, caller: string): Scope {
     if (manager !== undefined) this.requireSameDataSource(manager, caller);
-    const usable = manager === undefined ? this.current() : [manager].find((given) => this.isActive(given));
-    const scope = usable && this.scopeOf(usable);
-    if (usable !== undefined && this.plainTransactionFor(usable, {})?.state === 'rolled-back') throw rolledBackError();
-    if (scope !== undefined) return scope;
+    const chosen = manager ?? this.current();
+    if (chosen?.queryRunner !== undefined && hasTransaction(chosen.queryRunner)) {
+      if (this.plainTransactionFor(chosen, {})?.state === 'rolled-back') throw rolledBackError();
+      return joinRunner(this.dataSource, chosen.queryRunner);
+    }
     this.rejectIfRolledBack();
     const hasCommitted = currentScopes().some(({ dataSource }) => dataSource === this.dataSource);
     throw manager === undefined && hasCommitted ? committedError(caller) : this.noTransaction(caller);
@@ -182,6 +184,10 @@ export class TransactionContext {
 function nameOf(dataSource: DataSource): string {
   // Of the driver, not of the options: those may hold a URL instead.
   return `database "${dataSource.driver.database ?? 'unnamed'}"`;
+}
+
+function hasTransaction(runner: QueryRunner | undefined): boolean {
+  return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
 function bindTicket(scope: Scope): BoundTicket {
