@@ -40,7 +40,7 @@ import { DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
 import { applicationPoolSize } from './store/db/index.js';
 import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
-import { TransactionContext } from './transaction/index.js';
+import { connectNestjsCls, TransactionContext } from './transaction/index.js';
 
 /** The interface of a class passed as `useClass` or `useExisting`. */
 export interface InboxOptionsFactory {
@@ -99,14 +99,13 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         { store }: InboxDatabase,
         options: ResolvedInboxOptions,
         telemetry: InboxTelemetry,
-      ) =>
-        new InboxService(
-          new TransactionContext(source, label, options.currentManager, options.databaseTimeoutMs),
-          store,
-          options,
-          telemetry,
-        ),
-      inject: [DATA_SOURCE, DATABASE, OPTIONS, InboxTelemetry],
+        modules: ModulesContainer,
+      ) => {
+        connectNestjsCls(modules);
+        const context = new TransactionContext(source, label, options.currentManager, options.databaseTimeoutMs);
+        return new InboxService(context, store, options, telemetry);
+      },
+      inject: [DATA_SOURCE, DATABASE, OPTIONS, InboxTelemetry, ModulesContainer],
     },
     {
       provide: outboxToken(InboxRetentionService, dataSource),

@@ -35,7 +35,7 @@ import { logLine, Signal } from './runtime/index.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
 import { PostgresEventStore } from './store/event-log/index.js';
 import { OutboxTelemetry } from './telemetry/index.js';
-import { TransactionContext } from './transaction/index.js';
+import { connectNestjsCls, TransactionContext } from './transaction/index.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');
@@ -119,9 +119,15 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     },
     {
       provide: CONTEXT,
-      useFactory: (source: DataSource, { currentManager, databaseTimeoutMs }: ResolvedOptions) =>
-        new TransactionContext(source, label, currentManager, databaseTimeoutMs),
-      inject: [dataSource, OPTIONS],
+      useFactory: (
+        source: DataSource,
+        { currentManager, databaseTimeoutMs }: ResolvedOptions,
+        modules: ModulesContainer,
+      ) => {
+        connectNestjsCls(modules);
+        return new TransactionContext(source, label, currentManager, databaseTimeoutMs);
+      },
+      inject: [dataSource, OPTIONS, ModulesContainer],
     },
     {
       provide: OutboxStarter,
