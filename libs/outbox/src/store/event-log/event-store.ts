@@ -51,6 +51,10 @@ export interface StoredEvents {
  */
 export interface EventStore {
   insert(ticket: TransactionTicket, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
-  /** @returns whether a matching event was still scheduled. */
+  /**
+   * Waits for any other transaction that has canceled with the same cancel key, and sees the events that it scheduled.
+   *
+   * @returns whether a matching event was still scheduled.
+   */
   cancel(ticket: TransactionTicket, target: CancelTarget): Promise<boolean>;
 }

@@ -1,8 +1,9 @@
-import { endedError, type TransactionTicket } from '../../transaction/index.js';
+import { endedError, type PgResult, type TransactionTicket } from '../../transaction/index.js';
 import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import type { OutboxNames } from '../table-names.js';
+import { cancelEventsSql, lockCancelKeySql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import { toEventRows } from './event-rows.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
@@ -12,7 +13,7 @@ import {
   insertOrderedEventsSql,
   insertUnorderedEventsSql,
 } from './insert-events.sql.js';
-import { cancelEventsSql, scheduleEventsSql } from './schedule-events.sql.js';
+import { scheduleEventsSql } from './schedule-events.sql.js';
 import { sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 
 type Statements = Readonly<Record<'unordered' | 'ordered' | 'sent' | 'sentToIdleSlot' | 'withoutSlot', Statement>>;
@@ -22,6 +23,7 @@ export class PostgresEventStore implements EventStore {
   private readonly deduplicating: Statements;
   private readonly atCommit: Statement;
   private readonly scheduling: Statement;
+  private readonly lockCancelKeySql: string;
   private readonly cancelSql: string;
   /** The relay mode that was last seen. Each statement checks the current one itself. */
   private mode: unknown;
@@ -40,6 +42,7 @@ export class PostgresEventStore implements EventStore {
     this.deduplicating = statements(unlessDuplicate(names));
     this.atCommit = statement(insertEventsAtCommitSql(names));
     this.scheduling = statement(scheduleEventsSql(names));
+    this.lockCancelKeySql = lockCancelKeySql(names);
     this.cancelSql = cancelEventsSql(names);
   }
 
@@ -75,10 +78,10 @@ export class PostgresEventStore implements EventStore {
   }
 
   async cancel(ticket: TransactionTicket, { id, key }: CancelTarget): Promise<boolean> {
-    const { rows } = await ticket.query((transactionId) => ({
-      text: this.cancelSql,
-      values: [id, key, transactionId],
-    }));
+    const execute = (text: string): Promise<PgResult> =>
+      ticket.query((transactionId) => ({ text, values: [id, key, transactionId] }));
+    // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
+    const [, { rows }] = await Promise.all([execute(this.lockCancelKeySql), execute(this.cancelSql)]);
     return (rows[0] ?? throwEnded()).is_canceled === true;
   }
 

@@ -26,20 +26,3 @@ export function scheduleEventsSql(names: OutboxNames): string {
 )
 select count(*)::int as stored, pg_backend_pid() as backend_pid${emitted.columns} from input`;
 }
-
-/**
- * Deletes the scheduled events with id $1 or cancel key $2, by their indexes, and frees their dedupe keys. The row lock
- * decides a race with a dispatcher. Returns no row in a transaction other than $3.
- */
-export function cancelEventsSql(names: OutboxNames): string {
-  return `with bound as materialized (
-  select where $3::xid8 is null or pg_current_xact_id_if_assigned() = $3::xid8
-), canceled as (
-  delete from ${names.scheduled} where (id = $1::uuid or cancel_key = $2::text) and exists (select from bound)
-  returning id, dedupe_digest
-), freed as (
-  delete from ${names.dedupe}
-  where digest = any (array(select dedupe_digest from canceled)) and event_ids <@ array(select id from canceled)
-)
-select exists (select from canceled) as is_canceled from bound`;
-}
