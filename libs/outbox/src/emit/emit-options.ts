@@ -12,6 +12,6 @@ export interface EmitOptions {
   readonly cancelKey?: string;
   /** A later emit of the same event types with this key stores nothing and returns the first ids. At most 255 characters. */
   readonly dedupeKey?: string;
-  /** How long `dedupeKey` stays in use after the emit that stored the events; default 24 hours. */
+  /** How long `dedupeKey` stays in use after the emit that stored the events; default 24 hours. It also stays in use while they are scheduled. */
   readonly dedupeWindowMs?: number;
 }

@@ -3,8 +3,8 @@ import { wholeNumber } from '../config/index.js';
 import { type OutboxChoice, outboxOf } from './test-outbox.js';
 
 /**
- * Moves the due time of every scheduled event `byMs` closer; `drain()` then delivers those that are due. Fake timers
- * cannot do this, because the database's clock decides.
+ * Moves the due time of every scheduled event, and the end of every dedupe window, `byMs` closer; `drain()` then
+ * delivers the events that are due. Fake timers cannot do this, because the database's clock decides.
  *
  * @returns how many scheduled events are due now.
  */

@@ -1,4 +1,5 @@
 import type { OutboxNames } from '../table-names.js';
+import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
 const IN_TRANSACTION = '($3::xid8 is null or pg_current_xact_id_if_assigned() = $3::xid8)';
 
@@ -29,10 +30,7 @@ export function cancelEventsSql(names: OutboxNames): string {
   select where ${IN_TRANSACTION}
 ), canceled as (
   delete from ${names.scheduled} where (id = $1::uuid or cancel_key = $2::text) and exists (select from bound)
-  returning id, dedupe_digest
-), freed as (
-  delete from ${names.dedupe}
-  where digest = any (array(select dedupe_digest from canceled)) and event_ids <@ array(select id from canceled)
-)
+  returning id, due_at, dedupe_digest
+), ${releaseDedupeKeys(names, 'canceled')}
 select exists (select from canceled) as is_canceled from bound`;
 }

@@ -31,9 +31,14 @@ export const ALL_EMITTED: EmittedInput = {
  * Claims the dedupe key with digest $3, unless that is null, for $4 ms. If the key is in use, `input` is empty and
  * `first_ids` has the ids that were stored with it. Waits on the primary key for an uncommitted claim; the upsert then
  * returns the row that the snapshot cannot see. One statement writes the key and the events, so neither commits alone.
+ *
+ * A key is in use until it expires, and after that for as long as one of its events is still scheduled.
+ *
+ * @param dueAt the due time of scheduled events. Their key does not expire earlier.
  */
-export function unlessDuplicate(names: OutboxNames): EmittedInput {
-  const isLive = 'd.expires_at > statement_timestamp()';
+export function unlessDuplicate(names: OutboxNames, dueAt = 'null'): EmittedInput {
+  const isLive = `(d.expires_at > statement_timestamp()
+    or exists (select from ${names.scheduled} s where s.id = any (d.event_ids)))`;
   return {
     where: (condition) => `offered as materialized (
   ${EMITTED} and ${condition}
@@ -41,7 +46,7 @@ export function unlessDuplicate(names: OutboxNames): EmittedInput {
   select d.event_ids from ${names.dedupe} d where d.digest = $3::bytea and ${isLive} and exists (select from offered)
 ), claimed as (
   insert into ${names.dedupe} as d (digest, event_ids, expires_at)
-  select $3, array_agg(id order by place), statement_timestamp() + $4::float8 * interval '1 millisecond'
+  select $3, array_agg(id order by place), greatest(statement_timestamp() + $4::float8 * interval '1 millisecond', ${dueAt})
   from offered having count(*) > 0 and $3 is not null and not exists (select from known)
   on conflict (digest) do update set
     event_ids = case when ${isLive} then d.event_ids else excluded.event_ids end,

@@ -9,7 +9,8 @@ import { unlessDuplicate } from './emitted-input.js';
  * Returns one row; `stored` is 0 for a duplicate or in another transaction.
  */
 export function scheduleEventsSql(names: OutboxNames): string {
-  const emitted = unlessDuplicate(names);
+  const dueAt = `coalesce($5::timestamptz, statement_timestamp() + $6::float8 * interval '1 millisecond')`;
+  const emitted = unlessDuplicate(names, dueAt);
   return `with ${emitted.where('true')}, counters as (
   insert into ${names.aggregate} (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, 0 from input i
@@ -20,7 +21,7 @@ export function scheduleEventsSql(names: OutboxNames): string {
 ), stored as (
   insert into ${names.scheduled} (id, due_at, cancel_key, dedupe_digest, aggregatetype, aggregateid, type, payload,
     payload_bytes, headers, version, ordering_key, destinations)
-  select i.id, coalesce($5::timestamptz, statement_timestamp() + $6::float8 * interval '1 millisecond'), $7::text, $3,
+  select i.id, ${dueAt}, $7::text, $3,
     i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version, i.ordering_key, i.destinations
   from input i order by i.place
 )

@@ -58,7 +58,7 @@ export class PostgresScheduledStore {
     });
   }
 
-  /** Deletes one batch of expired dedupe keys, and returns their number. */
+  /** Deletes one batch of expired dedupe keys, or extends those of scheduled events, and returns their number. */
   async pruneKeys(): Promise<number> {
     return Number((await this.pool.query(pruneDedupeKeysSql(this.names), [BATCH_KEYS])).rows[0]?.pruned);
   }

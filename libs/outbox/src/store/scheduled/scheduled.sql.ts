@@ -42,12 +42,21 @@ select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId",
 from taken order by due_at, place`;
 }
 
-/** Deletes up to $1 expired keys, using the index on their expiry. Skips those that an emit is claiming again. */
+/**
+ * Deletes up to $1 expired keys, using the index on their expiry. Skips those that an emit is claiming again. Extends a
+ * key whose events are still scheduled to their due time instead, so that later calls do not read it again. The lock on
+ * one of those events keeps a concurrent cancellation from leaving the key extended. Returns one row with the number of both.
+ */
 export function pruneDedupeKeysSql(names: OutboxNames): string {
-  return `with pruned as (
-  delete from ${names.dedupe} where digest = any (array(
-    select digest from ${names.dedupe} where expires_at < now() order by expires_at limit $1 for update skip locked))
-  returning 1
+  const dueTimes = `select s.due_at from ${names.scheduled} s where s.id = any (d.event_ids)`;
+  return `with expired as materialized (
+  select d.digest, exists (${dueTimes}) as has_events from ${names.dedupe} d
+  where d.expires_at < now() order by d.expires_at limit $1 for update skip locked
+), extended as (
+  update ${names.dedupe} d set expires_at = greatest(now(), (${dueTimes} limit 1 for key share skip locked))
+  where d.digest = any (array(select digest from expired where has_events))
+), deleted as (
+  delete from ${names.dedupe} where digest = any (array(select digest from expired where not has_events))
 )
-select count(*)::int as pruned from pruned`;
+select count(*)::int as pruned from expired`;
 }

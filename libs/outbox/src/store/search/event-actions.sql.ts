@@ -1,6 +1,7 @@
 import { operationId, recordOperation } from '../audit/record-operation.js';
 import { DEAD, PENDING } from '../db/delivery-state.js';
 import { causeOf, hasCause, patternOf } from '../db/failure-cause.js';
+import { releaseDedupeKeys } from '../scheduled/index.js';
 import type { OutboxNames } from '../table-names.js';
 import { queueState } from './expressions.js';
 
@@ -42,10 +43,8 @@ select destination, count(*)::int as count from changed group by destination`;
 export function cancelScheduledSql(names: OutboxNames): string {
   const details = `($3::jsonb || (select jsonb_build_object('type', c.type, 'aggregateType', c.aggregatetype, 'aggregateId', c.aggregateid) from changed c))`;
   return `with ${operationId(names)}, changed as (
-  delete from ${names.scheduled} where id = $4 returning id, dedupe_digest, type, aggregatetype, aggregateid
-), freed as (
-  delete from ${names.dedupe} where digest = (select dedupe_digest from changed) and event_ids <@ array[$4::uuid]
-), ${recordOperation(names, 'cancel', { ...OPERATION, details })}
+  delete from ${names.scheduled} where id = $4 returning id, due_at, dedupe_digest, type, aggregatetype, aggregateid
+), ${releaseDedupeKeys(names, 'changed')}, ${recordOperation(names, 'cancel', { ...OPERATION, details })}
 select id from changed`;
 }
 

@@ -10,10 +10,15 @@ from ${names.scheduled} where $1::text is null or type = $1
 order by due_at, place`;
 }
 
-/** Moves all due times $1 ms closer, which keeps their order. Returns one row with the number that are `due`. */
+/**
+ * Moves all due times and the expiry of all dedupe keys $1 ms closer, which keeps their order. Leaves the locks of cancel
+ * keys alone. Returns one row with the number of events that are `due`.
+ */
 export function advanceScheduleSql(names: OutboxNames): string {
   return `with moved as (
   update ${names.scheduled} set due_at = due_at - $1::float8 * interval '1 millisecond' returning due_at
+), aged as (
+  update ${names.dedupe} set expires_at = expires_at - $1::float8 * interval '1 millisecond' where event_ids <> '{}'
 )
 select count(*)::int as due from moved where due_at <= statement_timestamp()`;
 }

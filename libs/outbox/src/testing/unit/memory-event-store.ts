@@ -3,12 +3,22 @@ import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../.
 import type { EmittedEvent } from '../../store/testing/index.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
+interface ScheduledEntry {
+  readonly cancelKey: string | undefined;
+  readonly dueAtMs: number;
+}
+
+interface DedupeEntry {
+  readonly ids: readonly string[];
+  readonly expiresAtMs: number;
+}
+
 /** The event log of a unit test. */
 export class MemoryEventStore implements EventStore {
   events: EmittedEvent[] = [];
-  /** The cancel key of each scheduled event, by id. */
-  private readonly scheduled = new Map<string, { readonly key: string | undefined }>();
-  private readonly dedupeKeys = new Map<string, { readonly ids: readonly string[]; readonly expiresAtMs: number }>();
+  /** By event id. */
+  private readonly scheduled = new Map<string, ScheduledEntry>();
+  private readonly dedupeKeys = new Map<string, DedupeEntry>();
 
   constructor(private readonly transactions: MemoryTransactions) {}
 
@@ -20,11 +30,12 @@ export class MemoryEventStore implements EventStore {
     const nowMs = wallClockMs();
     const digest = dedupe?.digest.toString('hex') ?? '';
     const first = this.dedupeKeys.get(digest);
-    if (first !== undefined && first.expiresAtMs > nowMs) return { areQueued: false, firstIds: first.ids };
+    if (first !== undefined && this.isInUse(first, nowMs)) return { areQueued: false, firstIds: first.ids };
     const deliverAt = schedule && (schedule.deliverAt ?? new Date(nowMs + (schedule.delayMs ?? 0)));
+    const entry = deliverAt && { cancelKey: schedule?.cancelKey, dueAtMs: deliverAt.getTime() };
     for (const event of events) {
       this.transactions.onCommit(() => this.append(event, deliverAt));
-      if (schedule !== undefined) this.transactions.write(this.scheduled, event.id, { key: schedule.cancelKey });
+      if (entry !== undefined) this.transactions.write(this.scheduled, event.id, entry);
     }
     if (dedupe !== undefined) {
       const ids = events.map(({ id }) => id);
@@ -35,15 +46,15 @@ export class MemoryEventStore implements EventStore {
 
   async cancel(_ticket: unknown, target: CancelTarget): Promise<boolean> {
     const canceled = [...this.scheduled]
-      .filter(([id, { key }]) => (target.id === undefined ? key === target.key : id === target.id.toLowerCase()))
+      .filter(([id, { cancelKey }]) =>
+        target.id === undefined ? cancelKey === target.key : id === target.id.toLowerCase(),
+      )
       .map(([id]) => id);
     this.transactions.onCommit(() => {
       this.events = this.events.filter(({ id }) => !canceled.includes(id));
     });
+    this.releaseDedupeKeys(canceled);
     for (const id of canceled) this.transactions.write(this.scheduled, id, undefined);
-    for (const [digest, { ids }] of this.dedupeKeys) {
-      if (ids.every((id) => canceled.includes(id))) this.transactions.write(this.dedupeKeys, digest, undefined);
-    }
     return canceled.length > 0;
   }
 
@@ -51,6 +62,27 @@ export class MemoryEventStore implements EventStore {
     this.events = [];
     this.scheduled.clear();
     this.dedupeKeys.clear();
+  }
+
+  /** Without a dispatcher, an event counts as delivered at its due time. */
+  private isInUse({ ids, expiresAtMs }: DedupeEntry, nowMs: number): boolean {
+    return expiresAtMs > nowMs || ids.some((id) => this.isDueAfter(id, nowMs));
+  }
+
+  /** A key whose window ends before its events are due is kept in use only by those that remain. */
+  private releaseDedupeKeys(canceled: readonly string[]): void {
+    for (const [digest, { ids, expiresAtMs }] of this.dedupeKeys) {
+      const own = ids.filter((id) => canceled.includes(id));
+      if (own.length === ids.length) {
+        this.transactions.write(this.dedupeKeys, digest, undefined);
+      } else if (own.some((id) => this.isDueAfter(id, expiresAtMs))) {
+        this.transactions.write(this.dedupeKeys, digest, { ids, expiresAtMs: 0 });
+      }
+    }
+  }
+
+  private isDueAfter(id: string, timeMs: number): boolean {
+    return (this.scheduled.get(id)?.dueAtMs ?? 0) > timeMs;
   }
 
   private append({ orderingKey, payloadBytes: _bytes, ...event }: StorableEvent, deliverAt: Date | undefined): void {
