@@ -1,7 +1,8 @@
 import type { Logger } from '@nestjs/common';
 import { ConfigurationError, describeError } from '../../errors/index.js';
 import { logLine, rememberContext, type Signal } from '../../runtime/index.js';
-import type { PostgresScheduledStore } from '../../store/scheduled/index.js';
+import type { BusyAggregate, PostgresScheduledStore, Promotion } from '../../store/scheduled/index.js';
+import { BusyAggregates } from './busy-aggregates.js';
 
 const LOCKED_RETRY_MS = 50;
 const FAILED_RETRY_MS = 1000;
@@ -17,6 +18,7 @@ interface Pass {
 /** Promotes scheduled events to the log when they are due, and deletes expired dedupe keys. Logs failures and never rejects. */
 export class ScheduledEvents {
   private readonly detached = rememberContext();
+  private readonly busy = new BusyAggregates((...wait) => this.promoteAggregate(...wait));
   private lastPass: Promise<unknown> = Promise.resolve();
   private timer: NodeJS.Timeout | undefined;
   private isWoken = false;
@@ -46,19 +48,33 @@ export class ScheduledEvents {
     return this.inTurn(() => this.pass());
   }
 
-  /** @returns the number of events that were promoted. */
+  /**
+   * A call that finds a busy aggregate starts to wait for it and returns, so that the other events can be delivered.
+   * The next call gives that wait a moment to end.
+   *
+   * @returns the number of events that were promoted, including those of waits that have ended since the last call.
+   */
   async promoteAll(): Promise<number> {
-    for (let total = 0; ; ) {
-      const { promoted, waitMs } = await this.promoteBatch();
-      total += promoted;
-      if (waitMs > 0) return total;
-    }
+    const wasWaiting = this.busy.isWaiting;
+    const promoted = await this.promoteBatches();
+    if (wasWaiting && promoted === 0) await this.busy.settle();
+    return promoted + this.busy.takePromoted();
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
     await this.lastPass;
     clearTimeout(this.timer);
+    await this.busy.stop();
+    await this.store.close();
+  }
+
+  private async promoteBatches(): Promise<number> {
+    for (let total = 0; ; ) {
+      const { promoted, waitMs } = await this.promoteBatch();
+      total += promoted;
+      if (waitMs > 0) return total;
+    }
   }
 
   /** Passes run one at a time: a concurrent one would skip locked events and report that nothing is due. */
@@ -93,7 +109,21 @@ export class ScheduledEvents {
   }
 
   private async promote(): Promise<number> {
-    const { promoted, queuedFor } = await this.store.promote();
+    const { skipped, ...promotion } = await this.store.promote();
+    this.busy.queueFor(skipped);
+    return this.announce(promotion);
+  }
+
+  private async promoteAggregate(aggregate: BusyAggregate, waitMs: number, signal: AbortSignal): Promise<number> {
+    try {
+      return this.announce(await this.store.promoteAggregate(aggregate, waitMs, signal));
+    } catch (error) {
+      this.report(error);
+      return 0;
+    }
+  }
+
+  private announce({ promoted, queuedFor }: Promotion): number {
     for (const destination of queuedFor) this.emitted.announce(destination);
     return promoted;
   }

@@ -11,6 +11,7 @@ interface PooledClient extends PostgresConnection, StepClient {
     config: string | StepQuery | Parameters<PgPool['query']>[0],
   ): Promise<StepAnswer & { readonly rows: readonly SqlRow[] }>;
   release(destroy?: boolean): void;
+  end(): Promise<void>;
   on(event: 'error', listener: () => void): unknown;
 }
 
@@ -29,6 +30,18 @@ interface PgPoolOptions {
   readonly application_name?: string;
   readonly onConnect?: (client: PooledClient) => unknown;
   readonly [option: string]: unknown;
+}
+
+interface DispatcherPoolOptions {
+  readonly size: number;
+  /** The shortest lease of any destination. */
+  readonly leaseMs?: number;
+  /** Whether a connection that reaches PostgreSQL itself is taken for a session that keeps what was prepared. */
+  readonly preparesStatements: boolean;
+  /** Whether statements are sent without waiting for the previous result, where the client can; default true. */
+  readonly pipelines?: boolean;
+  /** Told when an idle connection is lost; without a listener the process would end. */
+  readonly onIdleError: (error: Error) => void;
 }
 
 /** No statement of the dispatcher takes longer than this unless something is wrong; then the connection is given up. */
@@ -50,8 +63,10 @@ const SESSION_DEADLINES = `set tcp_keepalives_idle = 5; set tcp_keepalives_inter
 set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
 select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
 
-/** The lock timeout is below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
-const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = 500;
+/** Below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
+export const SHORT_LOCK_TIMEOUT_MS = 500;
+
+const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = ${SHORT_LOCK_TIMEOUT_MS};
 set local idle_in_transaction_session_timeout = 10000`;
 
 /**
@@ -60,34 +75,20 @@ set local idle_in_transaction_session_timeout = 10000`;
  */
 export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly pool: PgPool;
-  private readonly leaseMs: number | undefined;
   /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
   private readonly direct = new WeakSet<PooledClient>();
 
   constructor(
-    dataSource: DataSource,
-    {
-      size,
-      leaseMs,
-      preparesStatements,
-      onIdleError,
-    }: {
-      readonly size: number;
-      /** The shortest lease of any destination. */
-      readonly leaseMs?: number;
-      /** Whether a connection that reaches PostgreSQL itself is taken for a session that keeps what was prepared. */
-      readonly preparesStatements: boolean;
-      /** Told when an idle connection is lost; without a listener the process would end. */
-      readonly onIdleError: (error: Error) => void;
-    },
+    private readonly dataSource: DataSource,
+    private readonly options: DispatcherPoolOptions,
   ) {
+    const { size, preparesStatements, pipelines = true, onIdleError } = options;
     const master = (dataSource.driver as { master?: PgPool }).master;
     if (master === undefined) {
       throw new ConfigurationError(
         'the DataSource of the outbox is not initialized or not PostgreSQL. Give it an initialized PostgreSQL DataSource.',
       );
     }
-    this.leaseMs = leaseMs;
     const source = master.options;
     const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;
     this.pool = new Pool({
@@ -101,7 +102,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       statement_timeout: STATEMENT_TIMEOUT_MS,
       query_timeout: STATEMENT_TIMEOUT_MS + 5000,
       connectionTimeoutMillis: STATEMENT_TIMEOUT_MS,
-      pipeline: true,
+      pipeline: pipelines,
       keepAlive: true,
       // An older pg-pool does not call it; everything works without, only slower.
       onConnect: async (client) => {
@@ -122,12 +123,24 @@ export class DispatcherPool implements SqlClient, SqlSteps {
   async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {
     if (steps.length === 0) return [];
     return this.withClient((client) =>
-      runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.leaseMs }),
+      runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.options.leaseMs }),
     );
   }
 
-  /** A short transaction whose statements depend on each other's results. It is rolled back if `work` rejects. */
-  transaction<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+  /**
+   * A separate pool, for transactions that wait for a lock and must not take a connection from the claims. The caller
+   * closes it. It does not pipeline, because such a client cannot be closed during a statement.
+   */
+  forLockWaits(size: number): DispatcherPool {
+    return new DispatcherPool(this.dataSource, { ...this.options, size, pipelines: false });
+  }
+
+  /**
+   * A short transaction whose statements depend on each other's results. It is rolled back if `work` rejects.
+   *
+   * @param signal closes the connection, which fails the statement in progress.
+   */
+  transaction<T>(work: (client: SqlClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
     return this.withClient(async (client) => {
       await client.query(BEGIN_SHORT_TRANSACTION);
       const result = await work({
@@ -135,17 +148,21 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       });
       await client.query('commit');
       return result;
-    });
+    }, signal);
   }
 
-  private async withClient<T>(work: (client: PooledClient) => Promise<T>): Promise<T> {
+  private async withClient<T>(work: (client: PooledClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
     const client = await this.pool.connect();
+    const close = (): void => void client.end();
+    signal?.addEventListener('abort', close);
     let hasFailed = true;
     try {
+      signal?.throwIfAborted();
       const results = await work(client);
       hasFailed = false;
       return results;
     } finally {
+      signal?.removeEventListener('abort', close);
       // After a failure nobody knows what state the connection is in; a new one costs little.
       client.release(hasFailed);
     }

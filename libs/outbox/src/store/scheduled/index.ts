@@ -1,3 +1,8 @@
 export { SCHEDULED_WAKE_UP } from '../event-log/event-store.js';
 export { releaseDedupeKeys } from '../event-log/release-dedupe-keys.js';
-export { PostgresScheduledStore } from './postgres-scheduled-store.js';
+export {
+  type BusyAggregate,
+  CONCURRENT_WAITS,
+  PostgresScheduledStore,
+  type Promotion,
+} from './postgres-scheduled-store.js';

@@ -1,23 +1,45 @@
 import { ConfigurationError } from '../../errors/index.js';
 import type { TransactionTicket } from '../../transaction/index.js';
-import type { DispatcherPool } from '../db/dispatcher-pool.js';
+import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../db/dispatcher-pool.js';
+import type { SqlClient, SqlRow } from '../db/sql-client.js';
+import { isCanceled, isLockTimeout } from '../db/sql-state.js';
 import type { StorableEvent } from '../event-log/event-store.js';
 import { PostgresEventStore } from '../event-log/postgres-event-store.js';
 import type { OutboxNames } from '../table-names.js';
+import { lockAggregateSql, readBusyAggregatesSql, SET_LOCK_TIMEOUT_SQL } from './busy-aggregates.sql.js';
 import { readAccess } from './read-access.js';
-import { pruneDedupeKeysSql, readNextDueSql, takeDueEventsSql } from './scheduled.sql.js';
+import { pruneDedupeKeysSql, readNextDueSql, takeDueEventsOfAggregateSql, takeDueEventsSql } from './scheduled.sql.js';
 
 const BATCH_EVENTS = 200;
 const BATCH_BYTES = 4 * 1_048_576;
 const BATCH_KEYS = 1000;
 
+/** How many calls of `promoteAggregate` can wait at once. Each has a connection outside the dispatcher's pool. */
+export const CONCURRENT_WAITS = 2;
+
+export interface Promotion {
+  readonly promoted: number;
+  /** The destinations that have new deliveries. */
+  readonly queuedFor: ReadonlySet<string>;
+}
+
+/** An ordered aggregate whose due events could not be taken. */
+export interface BusyAggregate {
+  readonly type: string;
+  readonly id: string;
+  readonly orderingKey: string;
+  /** Identifies the transaction that locked the aggregate last. */
+  readonly holder: string;
+}
+
 /** The dispatcher's access to scheduled events and dedupe keys. Any number of processes may use it concurrently. */
 export class PostgresScheduledStore {
   private readonly log: PostgresEventStore;
+  private waitingPool: DispatcherPool | undefined;
   private isGranted = false;
 
   constructor(
-    private readonly pool: Pick<DispatcherPool, 'query' | 'transaction'>,
+    private readonly pool: Pick<DispatcherPool, 'query' | 'transaction' | 'forLockWaits'>,
     private readonly names: OutboxNames,
   ) {
     this.log = new PostgresEventStore(names, { preparesStatements: false });
@@ -38,29 +60,64 @@ export class PostgresScheduledStore {
     };
   }
 
-  /** Moves one batch of due events to the log in one transaction, by the path of any other emit. */
-  promote(): Promise<{ promoted: number; queuedFor: ReadonlySet<string> }> {
+  /** Moves one batch of due events to the log in one transaction, and reports the aggregates that it had to skip. */
+  promote(): Promise<Promotion & { readonly skipped: readonly BusyAggregate[] }> {
     return this.pool.transaction(async (client) => {
       const { rows } = await client.query(takeDueEventsSql(this.names), [BATCH_EVENTS, BATCH_BYTES]);
-      // The statement names its columns after the fields.
-      const events = rows.map((row) => ({ ...row, orderingKey: row.orderingKey ?? undefined }) as StorableEvent);
-      const ticket: TransactionTicket = {
-        query(build) {
-          const { text, values } = build(null);
-          return client.query(text, values);
-        },
-      };
-      const { areQueued } = await this.log.insert(ticket, events);
-      return {
-        promoted: events.length,
-        queuedFor: new Set(areQueued ? events.flatMap((event) => event.destinations) : []),
-      };
+      const last = rows.at(-1);
+      const busy = await client.query(readBusyAggregatesSql(this.names), [last?.dueAt, last?.place]);
+      return { ...(await this.append(client, rows)), skipped: busy.rows.map(toBusyAggregate) };
     });
+  }
+
+  /**
+   * Waits for the aggregate, and then moves one batch of its due events. It holds no other lock while it waits, so it
+   * cannot deadlock with a writer that cancels. Moves nothing if the time runs out or `signal` aborts.
+   */
+  async promoteAggregate(aggregate: BusyAggregate, waitMs: number, signal: AbortSignal): Promise<Promotion> {
+    const promote = async (client: SqlClient): Promise<Promotion> => {
+      await client.query(SET_LOCK_TIMEOUT_SQL, [waitMs]);
+      await client.query(lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
+      await client.query(SET_LOCK_TIMEOUT_SQL, [SHORT_LOCK_TIMEOUT_MS]);
+      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.orderingKey];
+      return this.append(client, (await client.query(takeDueEventsOfAggregateSql(this.names), values)).rows);
+    };
+    try {
+      this.waitingPool ??= this.pool.forLockWaits(CONCURRENT_WAITS);
+      return await this.waitingPool.transaction(promote, signal);
+    } catch (error) {
+      if (signal.aborted || isLockTimeout(error) || isCanceled(error)) return { promoted: 0, queuedFor: new Set() };
+      throw error;
+    }
   }
 
   /** Deletes one batch of expired dedupe keys, or extends those of scheduled events, and returns their number. */
   async pruneKeys(): Promise<number> {
     return Number((await this.pool.query(pruneDedupeKeysSql(this.names), [BATCH_KEYS])).rows[0]?.pruned);
+  }
+
+  /** Closes the connections that `promoteAggregate` opened. */
+  async close(): Promise<void> {
+    const { waitingPool } = this;
+    this.waitingPool = undefined;
+    await waitingPool?.close();
+  }
+
+  /** Stores taken events by the path of any other emit. */
+  private async append(client: SqlClient, rows: readonly SqlRow[]): Promise<Promotion> {
+    // The statement names its columns after the fields.
+    const events = rows.map((row) => ({ ...row, orderingKey: row.orderingKey ?? undefined }) as StorableEvent);
+    const ticket: TransactionTicket = {
+      query(build) {
+        const { text, values } = build(null);
+        return client.query(text, values);
+      },
+    };
+    const { areQueued } = await this.log.insert(ticket, events);
+    return {
+      promoted: events.length,
+      queuedFor: new Set(areQueued ? events.flatMap((event) => event.destinations) : []),
+    };
   }
 
   private async hasAccess(): Promise<boolean> {
@@ -70,4 +127,13 @@ export class PostgresScheduledStore {
       `The dispatcher's database role cannot use ${this.names.scheduled} and ${this.names.dedupe}. Grant it select, insert, update and delete on both.`,
     );
   }
+}
+
+function toBusyAggregate(row: SqlRow): BusyAggregate {
+  return {
+    type: String(row.aggregatetype),
+    id: String(row.aggregateid),
+    orderingKey: String(row.ordering_key),
+    holder: String(row.holder),
+  };
 }

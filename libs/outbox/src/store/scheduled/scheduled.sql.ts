@@ -18,14 +18,29 @@ export function readNextDueSql(names: OutboxNames): string {
 /**
  * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
  * counters of their aggregates. Never waits for a business transaction, which may hold a counter and then cancel: it
- * skips locked events and counters, and later events of those aggregates. No rows: nothing can be taken now.
+ * skips locked events and counters, and later events of those aggregates. An aggregate whose first event is locked uses
+ * none of the batch. No rows: nothing can be taken now.
  */
 export function takeDueEventsSql(names: OutboxNames): string {
+  const first = `select f.id from ${names.scheduled} f where f.ordering_key = s.ordering_key order by f.due_at, f.place limit 1`;
   const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
+  return takeDueEvents(
+    names,
+    `case when s.ordering_key is null then true
+    when exists (${counter} for update skip locked) or not exists (${counter} offset 0)
+    then exists (select from ${names.scheduled} where id = (${first}) for update skip locked) end`,
+  );
+}
+
+/** As takeDueEventsSql, for the ordering key $3, using its index. The caller has locked the counter. */
+export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
+  return takeDueEvents(names, 's.ordering_key = $3::bigint');
+}
+
+function takeDueEvents(names: OutboxNames, condition: string): string {
   return `with locked as materialized (
   select s.id, s.due_at, s.place, s.ordering_key, s.payload_bytes from ${names.scheduled} s
-  where s.due_at <= now()
-    and (s.ordering_key is null or exists (${counter} for update skip locked) or not exists (${counter} offset 0))
+  where s.due_at <= now() and ${condition}
   order by s.due_at, s.place limit $1 for update skip locked
 ), ready as (
   select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before
@@ -38,8 +53,8 @@ export function takeDueEventsSql(names: OutboxNames): string {
   returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations
 )
 select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
-  headers::text, version, ordering_key::text as "orderingKey", destinations
-from taken order by due_at, place`;
+  headers::text, version, ordering_key::text as "orderingKey", destinations, to_json(due_at) #>> '{}' as "dueAt", place::text
+from taken order by taken.due_at, taken.place`;
 }
 
 /**
