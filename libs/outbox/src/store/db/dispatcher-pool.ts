@@ -2,7 +2,8 @@ import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
 import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
-import { PLANNER_OFF, runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
+import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
+import { AS_TEXT, PLANNER_OFF, runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client.js';
 
 /** The parts of node-postgres that are used here. */
@@ -17,8 +18,9 @@ interface PooledClient extends PostgresConnection, StepClient {
 
 interface PgPool {
   readonly options: PgPoolOptions;
+  readonly Client: new () => object;
   connect(): Promise<PooledClient>;
-  query(config: { text: string; values: unknown[]; types: object }): Promise<{ rows: SqlRow[] }>;
+  query(config: { text: string; values: unknown[]; types: object }): Promise<FieldsAndRows>;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'connect', listener: (client: PooledClient) => void): unknown;
   end(): Promise<void>;
@@ -75,6 +77,7 @@ set local idle_in_transaction_session_timeout = 10000`;
  */
 export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly pool: PgPool;
+  private readonly isNative: boolean;
   /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
   private readonly direct = new WeakSet<PooledClient>();
 
@@ -89,6 +92,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
         'the DataSource of the outbox is not initialized or not PostgreSQL. Give it an initialized PostgreSQL DataSource.',
       );
     }
+    this.isNative = isNativeClient(master.Client);
     const source = master.options;
     const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;
     this.pool = new Pool({
@@ -102,12 +106,15 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       statement_timeout: STATEMENT_TIMEOUT_MS,
       query_timeout: STATEMENT_TIMEOUT_MS + 5000,
       connectionTimeoutMillis: STATEMENT_TIMEOUT_MS,
-      pipeline: pipelines,
+      // In a pipeline, libpq rejects a query with several commands.
+      pipeline: pipelines && !this.isNative,
+      ...(this.isNative && { types: AS_TEXT }),
       keepAlive: true,
       // An older pg-pool does not call it; everything works without, only slower.
       onConnect: async (client) => {
         await source.onConnect?.(client);
-        if (preparesStatements) await this.settle(client);
+        // With pg-native a pooler cannot be detected, and session settings would reach its other clients.
+        if (preparesStatements && !this.isNative) await this.settle(client);
       },
     });
     this.pool.on('error', onIdleError);
@@ -116,8 +123,8 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     this.pool.on('connect', (client) => client.on('error', () => undefined));
   }
 
-  query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    return this.pool.query({ text, values: [...values], types: DEFAULT_TYPES });
+  query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return this.queryOn(this.pool, text, values);
   }
 
   async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {
@@ -144,11 +151,16 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     return this.withClient(async (client) => {
       await client.query(BEGIN_SHORT_TRANSACTION);
       const result = await work({
-        query: (text, values) => client.query({ text, values: [...values], types: DEFAULT_TYPES }),
+        query: (text, values) => this.queryOn(client, text, values),
       });
       await client.query('commit');
       return result;
     }, signal);
+  }
+
+  private queryOn(client: Pick<PgPool, 'query'>, text: string, values: readonly unknown[]): Promise<FieldsAndRows> {
+    if (!this.isNative) return client.query({ text, values: [...values], types: DEFAULT_TYPES });
+    return client.query({ text, values: [...values], types: AS_TEXT }).then(parseTextRows);
   }
 
   private async withClient<T>(work: (client: PooledClient) => Promise<T>, signal?: AbortSignal): Promise<T> {

@@ -29,7 +29,7 @@ export const PLANNER_OFF = ['enable_seqscan', 'enable_bitmapscan', 'enable_hashj
 const LOCAL_SETTINGS = PLANNER_OFF.map((name) => `; set local ${name} = off`).join('');
 
 const asText = (text: string): string => text;
-const AS_TEXT = { getTypeParser: () => asText };
+export const AS_TEXT = { getTypeParser: () => asText };
 
 /**
  * Runs the steps on one connection: a single one as it is, several in a transaction, all sent at once if the client can.

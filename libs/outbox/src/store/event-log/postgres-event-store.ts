@@ -1,4 +1,5 @@
 import { endedError, type PgResult, type TransactionTicket } from '../../transaction/index.js';
+import { byteaText } from '../db/pg-native.js';
 import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';
@@ -95,7 +96,7 @@ export class PostgresEventStore implements EventStore {
 
 /** The parameters from $3 on. */
 function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
-  const key = [dedupe?.digest, dedupe?.windowMs];
+  const key = [dedupe && byteaText(dedupe.digest), dedupe?.windowMs];
   if (schedule !== undefined) return [...key, schedule.deliverAt?.toISOString(), schedule.delayMs, schedule.cancelKey];
   return dedupe === undefined ? [] : key;
 }

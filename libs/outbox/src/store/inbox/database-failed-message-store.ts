@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { classify } from '../db/failure-cause.js';
+import { byteaText } from '../db/pg-native.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { InboxNames } from '../table-names.js';
 import type {
@@ -41,6 +42,7 @@ interface Dialect {
   readonly remove: (names: InboxNames) => string;
   readonly prune: (names: InboxNames) => string;
   readonly bindIds: (ids: readonly string[]) => unknown;
+  readonly bindBytes: (bytes: Buffer) => unknown;
   readonly bindAge: (olderThanMs: number) => unknown;
 }
 
@@ -55,6 +57,7 @@ const POSTGRES: Dialect = {
   remove: removeParkedSql,
   prune: pruneFailuresSql,
   bindIds: (ids) => ids,
+  bindBytes: byteaText,
   bindAge: (olderThanMs) => olderThanMs,
 };
 
@@ -69,6 +72,7 @@ const SQLITE: Dialect = {
   remove: removeParkedOnSqliteSql,
   prune: pruneFailuresOnSqliteSql,
   bindIds: (ids) => JSON.stringify(ids),
+  bindBytes: (bytes) => bytes,
   bindAge: (olderThanMs) => `-${olderThanMs / 1000} seconds`,
 };
 
@@ -109,7 +113,13 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   }
 
   async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {
-    const values = [...failureValues(failure), source, contentType, JSON.stringify(headers), body];
+    const values = [
+      ...failureValues(failure),
+      source,
+      contentType,
+      JSON.stringify(headers),
+      this.dialect.bindBytes(body),
+    ];
     return (await this.query(this.dialect.park(this.names), values)).length > 0;
   }
 

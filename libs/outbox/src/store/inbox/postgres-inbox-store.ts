@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { ticketOf } from '../../transaction/index.js';
+import { byteaText } from '../db/pg-native.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import { isTransientError } from '../db/transient-error.js';
 import type { InboxNames } from '../table-names.js';
@@ -41,7 +42,7 @@ export class PostgresInboxStore implements InboxStore {
 
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
     const { consumer, eventId, eventType, contentDigest } = entry;
-    const values = [consumer, eventId, eventType, contentDigest, String(Math.max(1, Math.ceil(waitMs)))];
+    const values = [consumer, eventId, eventType, byteaText(contentDigest), String(Math.max(1, Math.ceil(waitMs)))];
     const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
@@ -59,7 +60,7 @@ export class PostgresInboxStore implements InboxStore {
   }
 
   async advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
-    const values = [consumer, aggregateDigest, String(sequence)];
+    const values = [consumer, byteaText(aggregateDigest), String(sequence)];
     const { rows } = await ticketOf(manager).query(() => ({ text: this.advanceSql, values }));
     return rows.length === 1;
   }
