@@ -11,16 +11,28 @@ const RELAY = process.env.OUTBOX_TEST_RELAY === 'wal-only' ? 'wal-only' : 'wal';
 const READS = { RELAY, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
 const AGGREGATES = ['a', 'b', 'c'];
 
+/** Records which session advanced or released a reading, or queued an event, and who owned the reading at that time. */
+const RECORD_WRITES = `create table relay_writes (writer text, owner text);
+create function record_write() returns trigger language plpgsql as $$ begin
+  insert into relay_writes select current_setting('application_name'), owner from outbox_delivery_relay;
+  return new;
+end $$;
+create trigger record_write before update on outbox_delivery_relay
+  for each row when (old.epoch = new.epoch) execute function record_write();
+create trigger record_write after insert on outbox_delivery for each row execute function record_write()`;
+
 describe('a process that reads the WAL', () => {
   let app: OutboxApp;
   let receiver: RecordingServer;
   /** Events that were committed; the log of `wal-only` may be behind. */
   let emitted = 0;
   let processes: ChildProgram[];
+  /** The `application_name` of each process's sessions. */
+  const sessionNames = new Map<ChildProgram, string>();
   beforeAll(async () => {
     app = await startOutboxApp();
     receiver = await startRecordingServer();
-    processes = await Promise.all([1, 2, 3].map(() => startDispatcherProcess(app.database, receiver, READS)));
+    processes = await Promise.all(['reader-1', 'reader-2', 'reader-3'].map(startReader));
     const relay = app.module.get(RelayService);
     const isRead = { relay: RELAY, slotState: 'active' };
     await eventually(async () => expect(await relay.status()).toMatchObject(isRead), { timeoutMs: 45_000 });
@@ -30,6 +42,23 @@ describe('a process that reads the WAL', () => {
     await receiver.close();
     await closeWalApp(app);
   });
+
+  async function startReader(name: string): Promise<ChildProgram> {
+    const url = new URL(app.database.url);
+    url.searchParams.set('application_name', name);
+    const reader = await startDispatcherProcess({ ...app.database, url: url.href }, receiver, READS);
+    sessionNames.set(reader, name);
+    return reader;
+  }
+
+  /** The distinct owners of the reading at the times when this process wrote. */
+  async function ownersDuringWritesOf(reader: ChildProgram): Promise<(string | null)[]> {
+    const rows = await app.database.query<{ owner: string | null }>(
+      'select distinct owner from relay_writes where writer = $1',
+      [sessionNames.get(reader)],
+    );
+    return rows.map(({ owner }) => owner);
+  }
 
   /** The one of the processes that reads. */
   async function theReader(): Promise<ChildProgram> {
@@ -87,7 +116,8 @@ describe('a process that reads the WAL', () => {
     await expectArrived();
   });
 
-  it('that hangs loses its turn when the lease ends, and changes nothing when it goes on', async () => {
+  it('that hangs loses its turn when the lease ends, and writes nothing under its old epoch when it resumes', async () => {
+    await app.database.query(RECORD_WRITES);
     const hung = await theReader();
     const before = receivedIds(receiver).length;
     const emitters = emitAllTheTime();
@@ -95,9 +125,10 @@ describe('a process that reads the WAL', () => {
     process.kill(hung.pid, 'SIGSTOP');
     await eventually(async () => expect(await theReader()).not.toBe(hung), { timeoutMs: 25_000 });
     process.kill(hung.pid, 'SIGCONT');
-    const { epoch } = await relayRow(app);
     await emitters.stop();
     await expectArrived();
-    expect((await relayRow(app)).epoch).toBe(epoch);
+    // It may take over again under a new epoch. Once it has exited, it has also tried to release the old one.
+    await hung.kill('SIGTERM');
+    expect(await ownersDuringWritesOf(hung)).toEqual([expect.stringMatching(`:${hung.pid}$`)]);
   });
 });
