@@ -1,11 +1,13 @@
 import { randomUUID } from 'node:crypto';
+import { EventEmitter } from 'node:events';
 import { InboxModule, InboxService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { DataSourceClient } from '../../libs/outbox/src/store/db/index.js';
 import { DatabaseFailedMessageStore } from '../../libs/outbox/src/store/inbox/database-failed-message-store.js';
 import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
+import { WakeUpConnection } from '../../libs/outbox/src/store/wake-up/wake-up-connection.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, Order, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
@@ -98,4 +100,22 @@ describe('with the client of pg-native', () => {
     await store.park(failure, { source: 'queue', contentType: 'application/octet-stream', headers: {}, body });
     expect(await store.list({}, 1)).toMatchObject([{ body }]);
   });
+});
+
+it('a lost listening connection is ended if its client has no socket to destroy, like that of pg-native', async () => {
+  const end = vi.fn(async () => undefined);
+  class LostClientStandIn extends EventEmitter {
+    readonly end = end;
+
+    constructor() {
+      super();
+      queueMicrotask(() => this.emit('error', new Error('server closed the connection')));
+    }
+  }
+  // The connection reads only the pool's options and client class.
+  const dataSource = { driver: { master: { options: {}, Client: LostClientStandIn } } } as unknown as DataSource;
+  const connection = new WakeUpConnection(dataSource, 'channel', () => undefined);
+  await expect(connection.lost).rejects.toThrow('server closed');
+  await connection.close();
+  expect(end).toHaveBeenCalledOnce();
 });

@@ -83,7 +83,10 @@ export class WakeUpConnection {
     const answered = new AbortController();
     await Promise.race([this.sayGoodbye(), waitFor(FAREWELL_MS, answered.signal)]);
     answered.abort();
-    this.client.connection?.stream?.destroy();
+    const stream = this.client.connection?.stream;
+    // pg-native has no stream. Unless it is ended, it keeps polling a closed socket, which crashes the process.
+    if (stream === undefined) await this.client.end();
+    else stream.destroy();
   }
 
   private async sayGoodbye(): Promise<void> {
