@@ -1,5 +1,7 @@
 import type { ModuleRef } from '@nestjs/core';
 import type { ResolvedOptions } from '../config/index.js';
+import { runIsolated } from '../runtime/index.js';
+import type { TransportHost } from '../transports/index.js';
 
 /**
  * Shows the application to the transports that want to see it.
@@ -12,11 +14,12 @@ export function attachTransports(
 ): void {
   for (const { name, transport } of destinations.values()) {
     if (remoteDestinations.has(name)) continue;
-    transport.attach?.({
+    const host: TransportHost = {
       destination: name,
       types: routes.typesTo(name),
       findAll: <T>(token: symbol) => findAll<T>(modules, token),
-    });
+    };
+    runIsolated(() => transport.attach?.(host));
   }
 }
 

@@ -1,3 +1,4 @@
+import { runIsolated } from '../runtime/index.js';
 import { ClaimPlanner } from './claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { DispatchRun, type RunParts } from './dispatch-run.js';
@@ -41,6 +42,6 @@ export class DestinationDispatch {
   }
 
   async close(): Promise<void> {
-    await this.parts.destination.transport.close?.();
+    await runIsolated(() => this.parts.destination.transport.close?.());
   }
 }

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { runIsolated } from '../runtime/index.js';
 import type { Claim, ClaimAnswer } from '../store/queue/index.js';
 import { Alarm } from './alarm.js';
 import { ClaimCompetition } from './claim-competition.js';
@@ -230,7 +231,7 @@ export class DispatchRun {
       this.step();
     };
     this.tasks += 1;
-    task().then(done, (error: unknown) => {
+    runIsolated(task).then(done, (error: unknown) => {
       const { onFault } = this.options;
       if (onFault === undefined) this.hasStoppedClaiming = this.faults.push(error) > 0;
       else this.backOff.within(LONGEST_WAIT_MS);

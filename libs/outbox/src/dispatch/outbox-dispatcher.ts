@@ -3,7 +3,7 @@ import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
-import { rememberContext, type Signal } from '../runtime/index.js';
+import { runDetached, type Signal } from '../runtime/index.js';
 import type { OutboxNames } from '../store/db/index.js';
 import { PostgresScheduledStore, SCHEDULED_WAKE_UP } from '../store/scheduled/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
@@ -33,8 +33,6 @@ export interface OutboxDispatcherParts {
 export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
   private readonly schedule: DispatchSchedule;
-  /** What runs here must not live in the transaction of whoever happened to ask for it. */
-  private readonly detached = rememberContext();
   private engine: DispatcherEngine | undefined;
   private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
@@ -46,7 +44,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
-    await this.detached(async () => {
+    await runDetached(async () => {
       const { dataSource, names, options, emitted, moduleRef, telemetry } = this.parts;
       if (options.dispatcher.enabled) attachTransports(options, moduleRef);
       const engine = options.dispatcher.enabled
@@ -64,7 +62,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
           this.scheduled?.wake();
         });
       } else if (engine !== undefined) {
-        await this.schedule.start(() => void this.drainOnTick(engine));
+        await this.schedule.start(() => void runDetached(() => this.drainOnTick(engine)));
       }
       this.wakeUp = new WakeUp({
         dataSource,
@@ -89,12 +87,14 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   /** Stops claiming, waits up to `shutdownGraceMs` for deliveries in flight, and releases the rest. Called by Nest. */
   async onModuleDestroy(): Promise<void> {
-    const { engine, wakeUp, relay } = this;
-    this.engine = undefined;
-    await this.schedule.stop();
-    await relay?.stop();
-    await Promise.all([wakeUp?.leaveLoop(), this.scheduled?.stop(), engine?.stop()]);
-    if (engine !== undefined) await wakeUp?.tellOthers();
+    await runDetached(async () => {
+      const { engine, wakeUp, relay } = this;
+      this.engine = undefined;
+      await this.schedule.stop();
+      await relay?.stop();
+      await Promise.all([wakeUp?.leaveLoop(), this.scheduled?.stop(), engine?.stop()]);
+      if (engine !== undefined) await wakeUp?.tellOthers();
+    });
   }
 
   /** Stops wake-ups last, because requests in progress can commit events until this point. Called by Nest. */
@@ -108,7 +108,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
    * @throws ConfigurationError if the dispatcher is disabled or not running.
    */
   async dispatchOnce(): Promise<DispatchSummary> {
-    return this.detached(async () => {
+    return runDetached(async () => {
       const engine = this.requireEngine();
       await this.scheduled?.promoteBatch();
       return engine.dispatchOnce();
@@ -121,7 +121,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
    * @throws ConfigurationError if the dispatcher is disabled or not running.
    */
   async drain(): Promise<DispatchSummary> {
-    return this.detached(() => this.drainWithScheduled(this.requireEngine()));
+    return runDetached(() => this.drainWithScheduled(this.requireEngine()));
   }
 
   private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {

@@ -1,4 +1,4 @@
-import { waitFor } from '../runtime/index.js';
+import { runIsolated, waitFor } from '../runtime/index.js';
 import type { ClaimedDelivery } from '../store/queue/index.js';
 import { held, type OutgoingEvent } from '../transports/index.js';
 import type { DispatchParts } from './dispatch-parts.js';
@@ -80,7 +80,7 @@ async function call(
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const release = transport.capabilities.batch
     ? undefined
-    : transport.acquireSlot && (await transport.acquireSlot(name, lease.signal));
+    : transport.acquireSlot && (await runIsolated(() => transport.acquireSlot?.(name, lease.signal)));
   try {
     if (!mayStart()) return [];
     const events = sendables.map(({ event }) => event);

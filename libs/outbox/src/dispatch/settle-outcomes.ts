@@ -1,7 +1,7 @@
 import type { DeliveryReport, FailureReport, ResolvedDestination } from '../config/index.js';
 import { DeliveryError, describeError, storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { fullJitterMs, type Random } from '../runtime/index.js';
+import { fullJitterMs, type Random, runIsolated } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { CallOutcome } from './publish-call.js';
 
@@ -110,7 +110,7 @@ function backOff(
   const { name, backoff, retryBaseMs, retryCapMs } = destination;
   const delayMs = fullJitterMs(attemptsSpent(result.delivery), retryBaseMs, retryCapMs, random);
   try {
-    const chosen = backoff?.(failureReport(name, result, error)) ?? delayMs;
+    const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
     if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) return { delayMs: chosen, error };
     // An async function can also reject.
     Promise.resolve(chosen).catch(() => undefined);

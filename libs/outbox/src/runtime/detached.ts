@@ -1,10 +1,47 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { AsyncResource } from 'node:async_hooks';
+
+const RESOURCE_TYPE = 'OutboxBackgroundWork';
+/** The symbols under which an AsyncResource keeps its AsyncLocalStorage values: until Node 22, and from Node 24. */
+const CONTEXT_SYMBOLS: readonly unknown[] = ['kResourceStore', 'context_frame'];
+
+const EMPTY_CONTEXT: AsyncResource = createEmptyContext();
 
 /**
- * Remembers the asynchronous context of now, and runs work in it later. A loop or timer that is started on behalf of a
- * request would else carry that request's user, tenant and transaction for ever.
+ * Runs `work` without the value of any AsyncLocalStorage. Background work starts here: it would otherwise keep the tenant,
+ * user and transaction of whichever request started or woke it.
  */
-export function rememberContext(): <T>(work: () => T) => T {
-  const run = AsyncLocalStorage.snapshot();
-  return (work) => run(work);
+export function runDetached<T>(work: () => T): T {
+  return EMPTY_CONTEXT.runInAsyncScope(() => runIsolated(work));
+}
+
+/**
+ * Runs `work` in a copy of the current context, so that `enterWith()` inside it does not affect the caller. Background work
+ * calls the application's code through this, because the caller goes on to other events.
+ */
+export function runIsolated<T>(work: () => T): T {
+  return new AsyncResource(RESOURCE_TYPE).runInAsyncScope(work);
+}
+
+/** Returns a function that calls `callback` through `runIsolated`. */
+export function isolated<Args extends unknown[], Result>(
+  callback: (...args: Args) => Result,
+): (...args: Args) => Result {
+  return (...args) => runIsolated(() => callback(...args));
+}
+
+/** Another name for `runDetached`, which dispatch/scheduled still uses. */
+export function rememberContext(): typeof runDetached {
+  return runDetached;
+}
+
+/**
+ * Node has no API for an empty context. That of this module's import is empty unless the import happens inside a request,
+ * so its values are removed. If Node renames the symbols, only that case is affected.
+ */
+function createEmptyContext(): AsyncResource {
+  const resource = new AsyncResource(RESOURCE_TYPE);
+  for (const symbol of Object.getOwnPropertySymbols(resource)) {
+    if (CONTEXT_SYMBOLS.includes(symbol.description)) Reflect.set(resource, symbol, undefined);
+  }
+  return resource;
 }

@@ -1,12 +1,13 @@
 import { describeError } from '../errors/index.js';
 import { monotonicMs } from './clock.js';
+import { runDetached } from './detached.js';
 import { logLine } from './log-line.js';
 
 /** Calls of a hook are dropped while this many of them are unfinished, which bounds the memory that a hung hook holds. */
 const MOST_UNFINISHED = 10_000;
 const WARN_EVERY_MS = 60_000;
 
-/** Wraps each hook so that it runs later, is not awaited and cannot throw. */
+/** Wraps each hook so that it runs later and in an empty async context, is not awaited and cannot throw. */
 export function detachHooks<Hooks extends object>(hooks: Hooks, warn: (line: string) => void): Hooks {
   const entries = Object.entries(hooks).map(([name, hook]) => [name, detach(name, hook, warn)]);
   return Object.fromEntries(entries);
@@ -26,7 +27,7 @@ function detach(name: string, hook: (info: unknown) => unknown, warn: (line: str
     unfinished += 1;
     setImmediate(async () => {
       try {
-        await hook(info);
+        await runDetached(() => hook(info));
       } catch (error) {
         complain(describeError(error));
       }

@@ -1,4 +1,4 @@
-import { rememberContext } from './detached.js';
+import { runDetached } from './detached.js';
 import type { Random } from './random.js';
 import { waitFor } from './wait.js';
 
@@ -19,7 +19,6 @@ export interface RecurrenceEvents {
  */
 export class Recurrence {
   private readonly stopping = new AbortController();
-  private readonly detached = rememberContext();
   private running: Promise<void> | undefined;
   private isFailing = false;
 
@@ -31,7 +30,7 @@ export class Recurrence {
   ) {}
 
   start(): void {
-    this.running ??= this.detached(() => this.repeat());
+    this.running ??= runDetached(() => this.repeat());
   }
 
   /** Resolves when the work that is being done has ended. Never rejects. */

@@ -1,4 +1,9 @@
-/** Tells listeners in this process that something happened. A hint only: nothing may depend on its arrival. */
+import { runDetached } from './detached.js';
+
+/**
+ * Tells listeners in this process that something happened. A hint only: nothing may depend on its arrival. Listeners do not
+ * see the async context of the caller.
+ */
 export class Signal<T> {
   private readonly listeners = new Set<(value: T) => void>();
 
@@ -15,7 +20,7 @@ export class Signal<T> {
   announce(value: T): void {
     for (const listener of this.listeners) {
       try {
-        listener(value);
+        runDetached(() => listener(value));
       } catch (error) {
         this.onFault(error);
       }

@@ -1,4 +1,5 @@
 import { ConfigurationError } from '../errors/index.js';
+import { runIsolated } from '../runtime/index.js';
 import { isDead } from './cloud-event-message.js';
 import { encodeBatch } from './encode-batch.js';
 import { type Dead, held, type PublishOutcome } from './publish-outcome.js';
@@ -30,7 +31,7 @@ export function resolveEncoding<M extends object>(
     const errors = new Map<OutgoingEvent, unknown>();
     const running = batch.map(async (event) => {
       try {
-        results.set(event, await encode(event));
+        results.set(event, await runIsolated(() => encode(event)));
       } catch (error) {
         errors.set(event, error);
       }

@@ -1,4 +1,5 @@
 import { describeError } from '../errors/index.js';
+import { runIsolated } from '../runtime/index.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';
 import { type Dead, held, type PublishOutcome, withCause } from './publish-outcome.js';
@@ -41,7 +42,7 @@ function tryEncoding<M>(
   encode: (event: OutgoingEvent) => M | Dead,
 ): EncodedEvent<M> | PublishOutcome {
   try {
-    const message = encode(event);
+    const message = runIsolated(() => encode(event));
     return isDead(message) ? message : { event, message };
   } catch (error) {
     return withCause(

@@ -1,5 +1,5 @@
 import { ConnectionError, describeError } from '../errors/index.js';
-import { waitFor } from '../runtime/index.js';
+import { runDetached, waitFor } from '../runtime/index.js';
 import { held, type PublishOutcome, withCause } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 import { untilAborted } from './until-aborted.js';
@@ -91,7 +91,8 @@ export class Link<T> {
 
   private async open(): Promise<T> {
     if (this.isClosed) throw new ConnectionError('the transport was closed.');
-    const attempt = this.actions.open();
+    // The connection outlives the call that needed it first.
+    const attempt = runDetached(() => this.actions.open());
     try {
       this.opened = await withDeadline('The broker', OPEN_TIMEOUT_MS, attempt);
       return this.opened;

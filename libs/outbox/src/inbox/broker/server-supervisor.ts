@@ -4,6 +4,7 @@ import type { InboxHandlers } from '../discovery/inbox-handlers.js';
 import { keepOrder } from '../order/ordered-server.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { ConsumerHealth, ServerState } from './consumer-health.js';
+import { detachServer, type ListeningServer } from './detach-server.js';
 import { isKafkaServer } from './kafka-server.js';
 import { superviseKafka } from './kafka-supervision.js';
 import type { MessageHold } from './message-hold.js';
@@ -12,9 +13,9 @@ import { microserviceServers } from './microservice-servers.js';
 import { keepPacketTexts, type ParsingServer } from './packet-text.js';
 import { RabbitmqRouting, type RoutingServer } from './rabbitmq-routing.js';
 import { type SubscribingServer, superviseSubscription } from './rabbitmq-subscription.js';
-import { type ReplyingServer, superviseReplies } from './request-replies.js';
+import { superviseReplies } from './request-replies.js';
 
-interface MicroserviceServer extends ReplyingServer, ParsingServer {
+interface MicroserviceServer extends ListeningServer, ParsingServer {
   readonly transportId?: unknown;
   health?(): ServerState;
 }
@@ -39,6 +40,7 @@ export class ServerSupervisor {
         .map((handler) => consumerOf(handler)?.consumer)
         .find((name) => name !== undefined);
       if (consumer === undefined) return;
+      detachServer(server);
       superviseReplies(server);
       if (isKafkaServer(server)) superviseKafka(server, handlers.candidates, this.health);
       else {

@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { peekJson } from '../../event/index.js';
+import { runDetached } from '../../runtime/index.js';
 import type { ManualChange, Operation } from '../../store/audit/index.js';
 import type {
   FailedMessageStore,
@@ -52,7 +53,7 @@ export class ParkedMessageService {
 
   /**
    * Processes parked messages in this process, with the handler's guards and pipes, once for each consumer, in the
-   * order in which they were parked.
+   * order in which they were parked. Handlers do not see the caller's async context or transaction.
    *
    * @param change the operator and reason, for the audit log.
    * @throws ConfigurationError when this application has no handler for one of them; earlier messages stay processed.
@@ -66,7 +67,7 @@ export class ParkedMessageService {
     const messages = await this.list(filter);
     const work = async (): Promise<number> => {
       for (const message of messages) {
-        await this.process(message);
+        await runDetached(() => this.process(message));
         const [still] = await this.store.list({ ids: [message.id] }, 1);
         // Failing again parks it again.
         if (still !== undefined && still.parkedAt.getTime() === message.parkedAt.getTime()) {

@@ -1,6 +1,6 @@
 import { Logger, type OnApplicationShutdown } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
-import { logLine, rememberContext, waitFor, wallClockMs } from '../../runtime/index.js';
+import { logLine, runDetached, waitFor, wallClockMs } from '../../runtime/index.js';
 import type { DashboardFigures, DestinationFigures } from './dashboard-figures.js';
 
 /** A visible page requests samples every five seconds. */
@@ -22,7 +22,6 @@ export interface Sample {
 export class DashboardHistory implements OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDashboard');
   private readonly stopping = new AbortController();
-  private readonly outsideRequests = rememberContext();
   private readonly samples: Sample[] = [];
   private counted = new Map<string, { readonly delivered: number; readonly atMs: number }>();
   private requestedAtMs = 0;
@@ -42,7 +41,7 @@ export class DashboardHistory implements OnApplicationShutdown {
   /** Oldest first, those after a time. Starts or prolongs sampling. */
   since(atMs: number): readonly Sample[] {
     this.requestedAtMs = wallClockMs();
-    this.running ??= this.outsideRequests(() => this.run(this.stopping.signal));
+    this.running ??= runDetached(() => this.run(this.stopping.signal));
     return this.samples.filter((sample) => sample.atMs > atMs);
   }
 

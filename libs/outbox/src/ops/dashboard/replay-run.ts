@@ -1,6 +1,6 @@
 import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
-import { rememberContext } from '../../runtime/index.js';
+import { runDetached } from '../../runtime/index.js';
 import type { ManualChange } from '../../store/audit/index.js';
 import type { ReplayFilter } from '../../store/replay/index.js';
 import type { ReplayService } from '../replay.service.js';
@@ -20,7 +20,6 @@ export interface ReplayProgress {
  * record of the operation says how much that was.
  */
 export class ReplayRun implements OnApplicationShutdown {
-  private readonly outsideRequests = rememberContext();
   private progress: ReplayProgress | undefined;
   private stopping = new AbortController();
   private running: Promise<unknown> | undefined;
@@ -58,9 +57,7 @@ export class ReplayRun implements OnApplicationShutdown {
       note({ queued, total });
       onFirst();
     };
-    const replay = this.outsideRequests(() =>
-      this.replays.replay(filter, change, { ...limits, signal, onProgress }),
-    ).then(
+    const replay = runDetached(() => this.replays.replay(filter, change, { ...limits, signal, onProgress })).then(
       (queued) => note({ queued, state: signal.aborted ? 'stopped' : 'done' }),
       (error: unknown) => {
         // Before the first part it is the answer to the request.

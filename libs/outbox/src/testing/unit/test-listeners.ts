@@ -1,6 +1,7 @@
 import type { EmitOptions } from '../../emit/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import type { InProcessHandlers } from '../../inbox/index.js';
+import { runDetached } from '../../runtime/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 
@@ -30,7 +31,7 @@ export class TestListeners {
     for (const { destinations: _destinations, deliverAt: _deliverAt, ...envelope } of recorded) {
       const received = { ...envelope, id: options.id ?? envelope.id, source: '/nestjs-transactional-outbox' };
       for (const { inbox, consumer } of this.listenersOf(envelope.type))
-        outcomes[consumer] = await inbox.handle(consumer, received);
+        outcomes[consumer] = await runDetached(() => inbox.handle(consumer, received));
     }
     return outcomes;
   }

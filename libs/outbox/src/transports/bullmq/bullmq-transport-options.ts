@@ -1,5 +1,6 @@
 import type { JobsOptions } from 'bullmq';
 import { ConfigurationError } from '../../errors/index.js';
+import { isolated } from '../../runtime/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomValue, invalidEncoding } from '../custom-message.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams/redis-streams-transport-options.js';
@@ -57,7 +58,7 @@ export function resolveBullmqOptions(options: BullmqTransportOptions): ResolvedB
     createClient: clientFactory('BullmqTransport', redis),
     queue,
     prefix,
-    jobName: options.jobName ?? (({ envelope }) => envelope.type),
+    jobName: options.jobName ? isolated(options.jobName) : ({ envelope }) => envelope.type,
     jobOptions: typeof jobOptions === 'function' ? jobOptions : () => jobOptions,
     encoding: resolveEncoding<CustomValue>('BullmqTransport', options.encode, (value) =>
       JSON.stringify(value) === undefined ? invalidEncoding('a JSON value') : { value },

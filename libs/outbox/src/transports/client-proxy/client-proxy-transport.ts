@@ -1,5 +1,6 @@
 import { lastValueFrom, type Observable } from 'rxjs';
 import { ConfigurationError, describeError } from '../../errors/index.js';
+import { runIsolated } from '../../runtime/index.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import type { CustomValue, PreparedEvent } from '../custom-message.js';
@@ -104,7 +105,7 @@ export class ClientProxyTransport implements Transport {
     if (event.custom === undefined && isDead(message)) return message;
     const isKafka = isKafkaClient(this.#client);
     try {
-      const pattern = this.#pattern(event);
+      const pattern = runIsolated(() => this.#pattern(event));
       // Nest converts a numeric pattern to text.
       const invalid = isKafka && typeof pattern !== 'number' ? rejectInvalidTopic(pattern) : undefined;
       if (invalid !== undefined) return invalid;

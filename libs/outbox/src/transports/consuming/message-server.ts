@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
 import { ConfigurationError, describeError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
+import { logLine, runDetached } from '../../runtime/index.js';
 import { untilAborted } from '../until-aborted.js';
 import { withDeadline } from '../with-deadline.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
@@ -66,20 +66,12 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   /** Calls back when the broker is ready for consuming, or with the error that prevents it. */
   async listen(callback: (error?: unknown) => void): Promise<void> {
-    let receivers: readonly Activity[];
     try {
-      receivers = await this.open();
+      await runDetached(() => this.startReceiving());
     } catch (error) {
       callback(error);
       return;
     }
-    this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
-    const renewal: Activity = {
-      name: 'renewing received messages',
-      step: () => this.renew(),
-      intervalMs: () => this.redeliveryTimeoutMs() / RENEWALS_PER_TIMEOUT,
-    };
-    void this.activities.repeat(renewal, this.stopped.signal);
     callback();
   }
 
@@ -148,7 +140,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
       this.noteProgress();
       try {
         if ((await predecessor) === false || this.closing.aborted) await context.deliverAgain(0);
-        else await this.callHandlers(read, context);
+        else await runDetached(() => this.callHandlers(read, context));
       } catch (error) {
         const phrase = context.isSettled ? 'message failed during or after settlement' : 'message not processed';
         this.logger.error(logLine(phrase, { source: message.source, error: describeError(error) }));
@@ -157,6 +149,17 @@ export abstract class MessageServer extends Server implements CustomTransportStr
       this.noteProgress();
       return context.wasAcknowledged();
     }, predecessor);
+  }
+
+  private async startReceiving(): Promise<void> {
+    const receivers = await this.open();
+    this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
+    const renewal: Activity = {
+      name: 'renewing received messages',
+      step: () => this.renew(),
+      intervalMs: () => this.redeliveryTimeoutMs() / RENEWALS_PER_TIMEOUT,
+    };
+    void this.activities.repeat(renewal, this.stopped.signal);
   }
 
   /** Nest calls the other handlers of a pattern along with the first. */

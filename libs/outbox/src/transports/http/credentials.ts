@@ -1,4 +1,5 @@
 import { ConfigurationError } from '../../errors/index.js';
+import { runIsolated } from '../../runtime/index.js';
 import { type Retry, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';
@@ -34,7 +35,8 @@ export async function loadCredentials(
   let running: string | undefined;
   const call = async <T>(name: string, compute: PerEvent<T>): Promise<T> => {
     running = name;
-    const value = await untilAborted(Promise.resolve(compute(event, waiting.signal)), waiting.signal, () =>
+    const computing = runIsolated(() => compute(event, waiting.signal));
+    const value = await untilAborted(Promise.resolve(computing), waiting.signal, () =>
       Promise.reject<T>(waiting.signal.reason),
     );
     running = undefined;

@@ -1,6 +1,7 @@
 import type { LookupFunction } from 'node:net';
 import type { SecureContext } from 'node:tls';
 import { ConfigurationError, describeError } from '../../errors/index.js';
+import { isolated } from '../../runtime/index.js';
 import { isDead } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
@@ -88,17 +89,16 @@ const MAX_TIMER_MS = 2_147_483_647;
 export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpOptions {
   const addressPolicy = resolvePolicy(options);
   const isFixed = typeof options.url !== 'function';
+  const lookup = options.lookup && isolated(options.lookup);
   return {
-    url: typeof options.url === 'function' ? options.url : fixedTarget(options.url, addressPolicy),
+    url: typeof options.url === 'function' ? isolated(options.url) : fixedTarget(options.url, addressPolicy),
     source: requireSource('HttpTransport', options.source),
     signer: resolveSigner(options),
     headers: typeof options.headers === 'function' ? options.headers : requireStaticHeaders(options.headers ?? {}),
     encoding: resolveEncoding('HttpTransport', options.encode, toHttpMessage),
     secureContext: options.tls && requireSecureContext(options.tls),
     proxy:
-      options.proxy === undefined
-        ? undefined
-        : { url: requireProxyUrl(options.proxy), ca: options.tls?.ca, lookup: options.lookup },
+      options.proxy === undefined ? undefined : { url: requireProxyUrl(options.proxy), ca: options.tls?.ca, lookup },
     timeoutMs: wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1),
     maxResponseBytes: wholeOption('maxResponseBytes', options.maxResponseBytes ?? 65_536, 0),
     maxRetryAfterMs: wholeOption('maxRetryAfterMs', options.maxRetryAfterMs ?? 3_600_000, 1),
@@ -106,9 +106,9 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
       ? undefined
       : wholeOption('unreachableDelayMs', options.unreachableDelayMs ?? 30_000, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
-    classify: options.classify ?? (() => undefined),
+    classify: options.classify ? isolated(options.classify) : () => undefined,
     addressPolicy,
-    lookup: addressPolicy === undefined ? options.lookup : guardedLookup(options.lookup ?? systemLookup, addressPolicy),
+    lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),
   };
 }
 

@@ -1,4 +1,4 @@
-import { waitFor } from '../../runtime/index.js';
+import { isolated, waitFor } from '../../runtime/index.js';
 import { orderedKey } from '../ordered-key.js';
 import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
@@ -28,7 +28,7 @@ export class MemoryTransport implements Transport {
   #accepted: OutgoingEvent[] = [];
 
   constructor(options: MemoryTransportOptions = {}) {
-    this.#respond = options.respond;
+    this.#respond = options.respond && isolated(options.respond);
   }
 
   /** Every published event in order, once per attempt, regardless of outcome. Held events are excluded. */

@@ -1,0 +1,26 @@
+import { describe, expect, it } from 'vitest';
+import { callbackOptions } from './callback-options.js';
+import { ContextProbe } from './context-probe.js';
+import { INBOX_CASES } from './inbox-cases.js';
+import { OUTBOX_CASES } from './outbox-cases.js';
+import { TRANSPORT_CASES } from './transport-cases.js';
+
+const CASES = [...OUTBOX_CASES, ...TRANSPORT_CASES, ...INBOX_CASES];
+/** Callbacks that are not properties of an options type. */
+const DECORATED = ['EmitsEvent.map', 'guard', 'handler', 'listener'];
+
+it('every function in an options type has a case', () => {
+  const covered = new Set(CASES.flatMap(({ callbacks }) => callbacks));
+  expect([...covered].sort()).toEqual([...callbackOptions(), ...DECORATED].sort());
+});
+
+describe('with concurrent tenants, a callback sees its own caller or no context', () => {
+  for (const { title, callbacks, mayLack, run } of CASES) {
+    it.skipIf(mayLack)(title, async () => {
+      const probe = new ContextProbe();
+      await run(probe);
+      expect([...probe.violations]).toEqual([]);
+      expect([...probe.called].sort()).toEqual([...callbacks].sort());
+    });
+  }
+});
