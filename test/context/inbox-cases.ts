@@ -1,10 +1,9 @@
 import { connect } from '@nats-io/transport-node';
 import { Controller, Injectable, Post, UseGuards } from '@nestjs/common';
-import { EventPattern, type MicroserviceOptions, Transport as NestTransport } from '@nestjs/microservices';
+import { EventPattern } from '@nestjs/microservices';
 import { Redis } from 'ioredis';
 import {
   type AroundHandler,
-  CloudEventDeserializer,
   Inbox,
   InboxEnvelope,
   InboxEvent,
@@ -15,12 +14,10 @@ import {
   OnOutboxEvent,
   OutboxEvent,
   type ReceivedEvent,
-  type Transport,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
-import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
 import { expect, onTestFinished } from 'vitest';
@@ -29,21 +26,20 @@ import { startInboxApp } from '../inbox/inbox-app.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { eventually } from '../support/eventually.js';
 import { OrderNoted } from '../support/outbox-app.js';
-import { openRabbitmqQueue } from '../support/rabbitmq-queue.js';
+import {
+  type Broker,
+  temporaryNatsStream,
+  temporaryRabbitmqQueue,
+  temporaryRedisName,
+} from '../support/temporary-brokers.js';
 import type { CallbackCase, ContextProbe } from './context-probe.js';
 import { asEachTenant, EVENT_COUNT, requests, serveTenants, startInRequest } from './tenants.js';
-import { temporaryNatsStream, temporaryRedisName } from './transport-cases.js';
 
 /** Uses `enterWith()`, whose effect does not end with the handler. */
 const restoreTenant: AroundHandler = (event, next) => {
   requests.enterWith(event.headers.tenant ?? 'no tenant');
   return next();
 };
-
-interface Broker {
-  readonly transport: Transport;
-  readonly server: MicroserviceOptions;
-}
 
 /** A consumer that starts inside a request parks every message, and the tenants then redrive them. */
 function brokerCase(
@@ -105,21 +101,7 @@ export const INBOX_CASES: readonly CallbackCase[] = [
     },
   },
 
-  brokerCase("Nest's RabbitMQ server", { mayLack: rabbitmq.mayLack, callbacks: [] }, async () => {
-    const queue = await openRabbitmqQueue({ durable: true });
-    onTestFinished(() => queue.close());
-    await queue.channel.bindQueue(queue.name, queue.name, '#');
-    const options = {
-      urls: [rabbitmq.url],
-      queue: queue.name,
-      noAck: false,
-      deserializer: new CloudEventDeserializer(),
-    };
-    return {
-      transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name }),
-      server: { transport: NestTransport.RMQ, options },
-    };
-  }),
+  brokerCase("Nest's RabbitMQ server", { mayLack: rabbitmq.mayLack, callbacks: [] }, temporaryRabbitmqQueue),
 
   brokerCase(
     'RedisStreamsServer',

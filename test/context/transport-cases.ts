@@ -1,6 +1,4 @@
-import { randomUUID } from 'node:crypto';
 import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs';
-import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { Redis } from 'ioredis';
 import type { Transport } from 'nestjs-transactional-outbox';
@@ -20,6 +18,7 @@ import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { openRabbitmqQueue } from '../support/rabbitmq-queue.js';
 import { startRecordingServer } from '../support/recording-server.js';
 import { startLocalFauxqs } from '../support/sqs-emulators.js';
+import { temporaryNatsStream, temporaryRedisName } from '../support/temporary-brokers.js';
 import type { CallbackCase, ContextProbe } from './context-probe.js';
 import { serveTenants } from './tenants.js';
 
@@ -43,30 +42,6 @@ function transportCase(
       await serveTenants({ outbox: { destinations: { memory: { transport } } } });
     },
   };
-}
-
-/** Returns a name, and deletes the Redis keys that contain it after the test. */
-export function temporaryRedisName(): string {
-  const name = `context-${randomUUID()}`;
-  onTestFinished(async () => {
-    const client = new Redis(redis.url);
-    for (const key of await client.keys(`*${name}*`)) await client.del(key);
-    await client.quit();
-  });
-  return name;
-}
-
-/** Returns the name of a new stream, which is also its subject. */
-export async function temporaryNatsStream(): Promise<string> {
-  const name = `context-${randomUUID()}`;
-  const connection = await connect({ servers: nats.url });
-  const { streams } = await jetstreamManager(connection);
-  await streams.add({ name, subjects: [name], storage: 'memory' });
-  onTestFinished(async () => {
-    await streams.delete(name);
-    await connection.close();
-  });
-  return name;
 }
 
 export const TRANSPORT_CASES: readonly CallbackCase[] = [

@@ -8,6 +8,7 @@ import {
   GolevelupProtocol,
   InboxHandlers,
   InboxHealthService,
+  InboxShutdown,
   inProcessSource,
   kafkaSource,
   MessageHold,
@@ -53,7 +54,11 @@ export function brokerProviders(dataSource: InjectionToken): Provider[] {
       useFactory: (health: ConsumerHealth) => new InboxHealthService(health),
       inject: [ConsumerHealth],
     },
-    { provide: MessageHold, useFactory: (health: ConsumerHealth) => new MessageHold(health), inject: [ConsumerHealth] },
+    {
+      provide: MessageHold,
+      useFactory: (health: ConsumerHealth, { signal }: InboxShutdown) => new MessageHold(health, signal),
+      inject: [ConsumerHealth, InboxShutdown],
+    },
     {
       provide: FailedMessages,
       useFactory: (
@@ -61,20 +66,21 @@ export function brokerProviders(dataSource: InjectionToken): Provider[] {
         options: ResolvedInboxOptions,
         telemetry: InboxTelemetry,
         health: ConsumerHealth,
-      ) => new FailedMessages(failed, options, systemRandom, telemetry, health),
-      inject: [DATABASE, OPTIONS, InboxTelemetry, ConsumerHealth],
+        { unfinished }: InboxShutdown,
+      ) => new FailedMessages(failed, options, systemRandom, telemetry, health, unfinished),
+      inject: [DATABASE, OPTIONS, InboxTelemetry, ConsumerHealth, InboxShutdown],
     },
     {
       provide: BrokerProtocol,
-      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold) =>
-        new BrokerProtocol(SOURCES, failures, health, hold),
-      inject: [FailedMessages, ConsumerHealth, MessageHold],
+      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold, shutdown: InboxShutdown) =>
+        new BrokerProtocol(SOURCES, failures, health, hold, shutdown),
+      inject: [FailedMessages, ConsumerHealth, MessageHold, InboxShutdown],
     },
     {
       provide: GolevelupProtocol,
-      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold) =>
-        new GolevelupProtocol(failures, health, hold),
-      inject: [FailedMessages, ConsumerHealth, MessageHold],
+      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold, shutdown: InboxShutdown) =>
+        new GolevelupProtocol(failures, health, hold, shutdown),
+      inject: [FailedMessages, ConsumerHealth, MessageHold, InboxShutdown],
     },
     {
       provide: ServerSupervisor,

@@ -28,6 +28,7 @@ import {
   InboxRetentionLoop,
   InboxRetentionService,
   InboxService,
+  InboxShutdown,
   InProcessHandlers,
   MAX_BODY_BYTES,
   ParkedMessageService,
@@ -37,6 +38,8 @@ import {
 } from './inbox/index.js';
 import { InboxStarter } from './inbox-starter.js';
 import { DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
+import { ShutdownOrder } from './runtime/index.js';
+import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { applicationPoolSize } from './store/db/index.js';
 import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
@@ -56,7 +59,7 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
   .setExtras<InboxModuleExtras>({ isGlobal: true, dataSource: DataSource }, (definition, { isGlobal, dataSource }) => ({
     ...definition,
     global: isGlobal,
-    imports: [...(definition.imports ?? []), DiscoveryModule],
+    imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
     providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
     exports: [InboxService, InboxBacklogService, InboxHealthService, InboxRetentionService, ParkedMessageService].map(
       (service) => outboxToken(service, dataSource),
@@ -115,9 +118,9 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: InboxRetentionLoop,
-      useFactory: (service: InboxRetentionService, { retention }: ResolvedInboxOptions) =>
-        new InboxRetentionLoop(service, retention),
-      inject: [outboxToken(InboxRetentionService, dataSource), OPTIONS],
+      useFactory: (service: InboxRetentionService, { retention }: ResolvedInboxOptions, shutdown: ShutdownOrder) =>
+        new InboxRetentionLoop(service, retention, shutdown),
+      inject: [outboxToken(InboxRetentionService, dataSource), OPTIONS, ShutdownOrder],
     },
     {
       provide: outboxToken(InboxBacklogService, dataSource),
@@ -150,6 +153,15 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         new EnhancerWatch(entrance).install(config, handlers),
       inject: [InboxEntrance, ApplicationConfig, InboxHandlers],
     },
+    {
+      provide: InboxShutdown,
+      useFactory: (options: ResolvedInboxOptions, order: ShutdownOrder) => {
+        const shutdown = new InboxShutdown(options);
+        order.stopFirst(() => shutdown.stop());
+        return shutdown;
+      },
+      inject: [OPTIONS, ShutdownOrder],
+    },
     ...brokerProviders(dataSource),
     {
       provide: InboxEntrance,
@@ -161,15 +173,25 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         broker: BrokerProtocol,
         golevelup: GolevelupProtocol,
         telemetry: InboxTelemetry,
+        shutdown: InboxShutdown,
       ) => {
         const protocols = new Map<string, InboundProtocol>([
-          ['http', new HttpProtocol(host, new WebhookVerifier(options), options)],
+          ['http', new HttpProtocol(host, new WebhookVerifier(options), options, shutdown)],
           ['rpc', broker],
           ['rmq', golevelup],
         ]);
         return new InboxEntrance(handlers, inbox, protocols, telemetry);
       },
-      inject: [InboxHandlers, service, HttpAdapterHost, OPTIONS, BrokerProtocol, GolevelupProtocol, InboxTelemetry],
+      inject: [
+        InboxHandlers,
+        service,
+        HttpAdapterHost,
+        OPTIONS,
+        BrokerProtocol,
+        GolevelupProtocol,
+        InboxTelemetry,
+        InboxShutdown,
+      ],
     },
     {
       provide: HandlerCaller,

@@ -10,7 +10,7 @@ import {
   RetentionLoop,
   RetentionService,
 } from './ops/index.js';
-import type { Signal } from './runtime/index.js';
+import { ShutdownOrder, type Signal } from './runtime/index.js';
 import { PostgresBacklogStore } from './store/backlog/index.js';
 import { DataSourceClient, type OutboxNames } from './store/db/index.js';
 import { PostgresRelayControl } from './store/relay/index.js';
@@ -79,9 +79,12 @@ export function operatingProviders(
       })),
     {
       provide: RetentionLoop,
-      useFactory: (retention: RetentionService, { retention: policy, dispatcher }: ResolvedOptions) =>
-        new RetentionLoop(retention, dispatcher.enabled ? policy : undefined),
-      inject: [outboxToken(RetentionService, dataSource), OPTIONS],
+      useFactory: (
+        retention: RetentionService,
+        { retention: policy, dispatcher }: ResolvedOptions,
+        shutdown: ShutdownOrder,
+      ) => new RetentionLoop(retention, dispatcher.enabled ? policy : undefined, shutdown),
+      inject: [outboxToken(RetentionService, dataSource), OPTIONS, ShutdownOrder],
     },
   ];
 }

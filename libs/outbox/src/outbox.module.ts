@@ -31,7 +31,8 @@ import { describeError } from './errors/index.js';
 import { ListenerExplorer } from './inbox/index.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
-import { logLine, Signal } from './runtime/index.js';
+import { logLine, ShutdownOrder, Signal } from './runtime/index.js';
+import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
 import { PostgresEventStore } from './store/event-log/index.js';
 import { OutboxTelemetry } from './telemetry/index.js';
@@ -64,7 +65,7 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
     (definition, { isGlobal, dataSource }) => ({
       ...definition,
       global: isGlobal ?? true,
-      imports: [...(definition.imports ?? []), DiscoveryModule],
+      imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
       providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource, isGlobal ?? true)],
       exports: EXPORTED.map((service) => outboxToken<unknown>(service, dataSource)),
     }),
@@ -172,8 +173,19 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         emitted: Signal<string>,
         moduleRef: ModuleRef,
         telemetry: OutboxTelemetry,
-      ) => new OutboxDispatcher({ dataSource: source, names, options, emitted, moduleRef, telemetry, scheduleName }),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED, ModuleRef, TELEMETRY],
+        shutdown: ShutdownOrder,
+      ) =>
+        new OutboxDispatcher({
+          dataSource: source,
+          names,
+          options,
+          emitted,
+          moduleRef,
+          telemetry,
+          shutdown,
+          scheduleName,
+        }),
+      inject: [dataSource, NAMES, OPTIONS, EMITTED, ModuleRef, TELEMETRY, ShutdownOrder],
     },
     ...operatingProviders(dataSource, { OPTIONS, NAMES, EMITTED, TELEMETRY }),
   ];

@@ -1,6 +1,6 @@
 import type { ModuleRef } from '@nestjs/core';
 import type { ResolvedOptions } from '../config/index.js';
-import { runIsolated } from '../runtime/index.js';
+import { runIsolated, type UnfinishedWork } from '../runtime/index.js';
 import type { TransportHost } from '../transports/index.js';
 
 /**
@@ -11,6 +11,7 @@ import type { TransportHost } from '../transports/index.js';
 export function attachTransports(
   { destinations, routes, remoteDestinations }: ResolvedOptions,
   modules: ModuleRef,
+  unfinished: UnfinishedWork,
 ): void {
   for (const { name, transport } of destinations.values()) {
     if (remoteDestinations.has(name)) continue;
@@ -18,6 +19,7 @@ export function attachTransports(
       destination: name,
       types: routes.typesTo(name),
       findAll: <T>(token: symbol) => findAll<T>(modules, token),
+      waitAtShutdown: (work) => unfinished.add(work),
     };
     runIsolated(() => transport.attach?.(host));
   }

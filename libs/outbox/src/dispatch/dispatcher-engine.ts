@@ -3,7 +3,7 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { DeliveryError, describeError } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { detachHooks, logLine, systemRandom } from '../runtime/index.js';
+import { detachHooks, logLine, systemRandom, type UnfinishedWork } from '../runtime/index.js';
 import { DispatcherPool, type OutboxNames } from '../store/db/index.js';
 import { PostgresBreakerStore, PostgresDestinationStore } from '../store/destinations/index.js';
 import { PostgresDeliveryStore } from '../store/queue/index.js';
@@ -18,10 +18,10 @@ import { ProgressMeter } from './progress-meter.js';
 /** Longest wait for transports to close at the end; a hung one must not keep the process. */
 const CLOSE_TIMEOUT_MS = 2000;
 
-/** A started dispatcher: its pool, its destinations and what runs. Made by `start`, ended by `stop`. */
+/** A started dispatcher: its pool, its destinations and what runs. Ended by `endRuns` and `close`. */
 export class DispatcherEngine {
-  private readonly draining = new AbortController();
-  private readonly cutOff = new AbortController();
+  private draining = new AbortController();
+  private cutOff = new AbortController();
   private readonly running = new Set<Promise<unknown>>();
   /** Connections of the dispatcher's own. */
   readonly pool: DispatcherPool;
@@ -35,6 +35,7 @@ export class DispatcherEngine {
     private readonly options: ResolvedOptions,
     private readonly logger: Logger,
     telemetry: OutboxTelemetry,
+    unfinished: UnfinishedWork,
   ) {
     this.pool = new DispatcherPool(dataSource, {
       size: options.dispatcher.poolSize,
@@ -47,7 +48,7 @@ export class DispatcherEngine {
     const progress = new PostgresDestinationStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
-    const hooks = detachHooks(options.hooks ?? {}, (line) => logger.warn(line));
+    const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
@@ -68,6 +69,11 @@ export class DispatcherEngine {
         onDelivered: (count) => meter.add(count),
       });
     });
+  }
+
+  /** Aborts when the runs that are in progress now must end. */
+  get ending(): AbortSignal {
+    return this.draining.signal;
   }
 
   startLoops(): void {
@@ -101,26 +107,33 @@ export class DispatcherEngine {
   }
 
   /**
-   * Claims nothing more, finishes what runs within the grace, interrupts the rest, writes every outcome, gives back what
-   * was not tried, then closes transports and pool.
+   * Ends the loops and every call in progress: claims nothing more, finishes what runs within the grace, interrupts the rest,
+   * writes every outcome and releases what was not tried. Afterwards `dispatchOnce` and `drain` work again.
    */
-  async stop(): Promise<void> {
-    this.draining.abort();
+  async endRuns(): Promise<void> {
+    const { draining, cutOff } = this;
+    draining.abort();
     const grace = setTimeout(
-      () => this.cutOff.abort(new DeliveryError('the dispatcher is shutting down')),
+      () => cutOff.abort(new DeliveryError('the dispatcher is shutting down')),
       this.options.dispatcher.shutdownGraceMs,
     );
     await Promise.allSettled(this.running);
     clearTimeout(grace);
+    if (this.draining !== draining) return;
+    this.draining = new AbortController();
+    this.cutOff = new AbortController();
+  }
+
+  /** Closes the transports and the pool. Call it after `endRuns`. */
+  async close(): Promise<void> {
     await this.closeTransports();
     await Promise.all(this.meters.map((meter) => meter.close()));
     await this.pool.close();
   }
 
   private async sum(each: readonly Promise<DispatchSummary>[]): Promise<DispatchSummary> {
-    const all = Promise.all(each);
-    this.track(all);
-    return (await all).reduce(addSummaries, nothingDispatched);
+    for (const run of each) this.track(run);
+    return (await Promise.all(each)).reduce(addSummaries, nothingDispatched);
   }
 
   private track(work: Promise<unknown>): void {

@@ -3,17 +3,27 @@ import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
-import { runDetached, type Signal } from '../runtime/index.js';
+import {
+  logLine,
+  monotonicMs,
+  runDetached,
+  type ShutdownOrder,
+  type Signal,
+  UnfinishedWork,
+} from '../runtime/index.js';
 import type { OutboxNames } from '../store/db/index.js';
 import { PostgresScheduledStore, SCHEDULED_WAKE_UP } from '../store/scheduled/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';
-import { addSummaries, type DispatchSummary } from './dispatch-summary.js';
+import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
 import { WalRelay } from './relay/wal-relay.js';
 import { ScheduledEvents } from './scheduled/scheduled-events.js';
 import { WakeUp } from './wake-up/wake-up.js';
+
+/** Hooks and interrupted listeners get this long, even if publishes have used up the grace period. */
+const SHORTEST_FINAL_WAIT_MS = 1000;
 
 export interface OutboxDispatcherParts {
   readonly dataSource: DataSource;
@@ -22,6 +32,7 @@ export interface OutboxDispatcherParts {
   readonly emitted: Signal<string>;
   readonly moduleRef: ModuleRef;
   readonly telemetry: OutboxTelemetry;
+  readonly shutdown: ShutdownOrder;
   /** Name of the schedule in the SchedulerRegistry. */
   readonly scheduleName: string;
 }
@@ -33,6 +44,8 @@ export interface OutboxDispatcherParts {
 export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
   private readonly schedule: DispatchSchedule;
+  /** Hooks, and listeners that outlived their publish. */
+  private readonly unfinished = new UnfinishedWork();
   private engine: DispatcherEngine | undefined;
   private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
@@ -40,15 +53,16 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   constructor(private readonly parts: OutboxDispatcherParts) {
     this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
+    parts.shutdown.stopFirst(() => this.stopClaiming(this.engine));
   }
 
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
     await runDetached(async () => {
       const { dataSource, names, options, emitted, moduleRef, telemetry } = this.parts;
-      if (options.dispatcher.enabled) attachTransports(options, moduleRef);
+      if (options.dispatcher.enabled) attachTransports(options, moduleRef, this.unfinished);
       const engine = options.dispatcher.enabled
-        ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry)
+        ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
         : undefined;
       this.engine = engine;
       this.scheduled =
@@ -85,15 +99,13 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     });
   }
 
-  /** Stops claiming, waits up to `shutdownGraceMs` for deliveries in flight, and releases the rest. Called by Nest. */
+  /** Ends calls of `dispatchOnce()` and `drain()`, and closes the transports and connections. Called by Nest. */
   async onModuleDestroy(): Promise<void> {
     await runDetached(async () => {
-      const { engine, wakeUp, relay } = this;
+      const { engine } = this;
       this.engine = undefined;
-      await this.schedule.stop();
-      await relay?.stop();
-      await Promise.all([wakeUp?.leaveLoop(), this.scheduled?.stop(), engine?.stop()]);
-      if (engine !== undefined) await wakeUp?.tellOthers();
+      await Promise.all([this.stopClaiming(engine), this.scheduled?.stop()]);
+      await engine?.close();
     });
   }
 
@@ -110,8 +122,9 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   async dispatchOnce(): Promise<DispatchSummary> {
     return runDetached(async () => {
       const engine = this.requireEngine();
+      const { ending } = engine;
       await this.scheduled?.promoteBatch();
-      return engine.dispatchOnce();
+      return ending.aborted ? nothingDispatched : engine.dispatchOnce();
     });
   }
 
@@ -125,10 +138,26 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   }
 
   private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {
+    const { ending } = engine;
+    let total = nothingDispatched;
     await this.scheduled?.promoteAll();
-    let total = await engine.drain();
-    while (await this.scheduled?.promoteAll()) total = addSummaries(total, await engine.drain());
+    while (!ending.aborted) {
+      total = addSummaries(total, await engine.drain());
+      if (!(await this.scheduled?.promoteAll())) break;
+    }
     return total;
+  }
+
+  /**
+   * Runs before any other module is destroyed. It waits up to `shutdownGraceMs` for the deliveries in flight and releases the
+   * rest. Transports stay open, because a module may call `drain()` in its own `onModuleDestroy`.
+   */
+  private async stopClaiming(engine: DispatcherEngine | undefined): Promise<void> {
+    const deadlineMs = monotonicMs() + this.parts.options.dispatcher.shutdownGraceMs;
+    await Promise.all([engine?.endRuns(), this.schedule.stop(), this.relay?.stop(), this.wakeUp?.leaveLoop()]);
+    if (engine !== undefined) await this.wakeUp?.tellOthers();
+    const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
+    if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
   }
 
   private startRelay({ pool }: DispatcherEngine): WalRelay {

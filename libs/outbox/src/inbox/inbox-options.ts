@@ -52,6 +52,8 @@ export interface InboxModuleOptions {
   readonly maxDeferAgeMs?: number;
   /** Milliseconds after which a running broker handler is logged and reported to health checks; default 300,000. */
   readonly stalledAfterMs?: number;
+  /** Time that running broker handlers and hooks have to finish at shutdown; default 10,000 ms. */
+  readonly shutdownGraceMs?: number;
   /** The `Retry-After` value for an event that cannot be processed now; default 5. */
   readonly retryAfterSeconds?: number;
   /**

@@ -33,6 +33,7 @@ export { InboxGuard } from './pipeline/inbox.guard.js';
 export { InboxService } from './pipeline/inbox.service.js';
 export { InboxEntrance } from './pipeline/inbox-entrance.js';
 export type { InboxMessage, InboxResult } from './pipeline/inbox-message.js';
+export { InboxShutdown } from './pipeline/inbox-shutdown.js';
 export { DEFAULT_DEDUPE_WINDOW_MS, type ResolvedInboxOptions, resolveInboxOptions } from './resolve-inbox-options.js';
 export {
   type InboxPrunedRows,

@@ -26,6 +26,7 @@ export interface ResolvedInboxOptions {
   readonly redeliveryCapMs: number;
   readonly maxDeferAgeMs: number;
   readonly stalledAfterMs: number;
+  readonly shutdownGraceMs: number;
   readonly retryAfterSeconds: number;
   readonly dedupeWindowMs: number;
   readonly retention: ResolvedInboxRetention | undefined;
@@ -74,6 +75,7 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
     redeliveryBaseMs: number(options, 'redeliveryBaseMs', 1000, 1, HOUR_SECONDS * 1000),
     redeliveryCapMs: number(options, 'redeliveryCapMs', 60_000, 1, 24 * HOUR_SECONDS * 1000),
     maxDeferAgeMs: number(options, 'maxDeferAgeMs', 24 * HOUR_SECONDS * 1000, 1, 365 * 24 * HOUR_SECONDS * 1000),
+    shutdownGraceMs: number(options, 'shutdownGraceMs', 10_000, 0, HOUR_SECONDS * 1000),
     stalledAfterMs: number(options, 'stalledAfterMs', 300_000, 1, 24 * HOUR_SECONDS * 1000),
     retryAfterSeconds: number(options, 'retryAfterSeconds', 5, 1, 24 * HOUR_SECONDS),
     ...resolveDedupeWindow(options),
@@ -157,6 +159,7 @@ type NumberKey =
   | 'redeliveryCapMs'
   | 'maxDeferAgeMs'
   | 'stalledAfterMs'
+  | 'shutdownGraceMs'
   | 'retryAfterSeconds'
   | 'dedupeWindowMs'
   | 'longestRedeliveryMs';

@@ -1,12 +1,12 @@
-import { Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
+import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ResolvedRetention } from '../config/index.js';
 import { describeError } from '../errors/index.js';
-import { logLine, Recurrence, systemRandom } from '../runtime/index.js';
+import { logLine, Recurrence, type ShutdownOrder, systemRandom } from '../runtime/index.js';
 import type { KeptPartition } from './partition.service.js';
 import type { RetentionService } from './retention.service.js';
 
 /** Enforces the retention by itself, from the start of the application to its end, and tells what is out of order. */
-export class RetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
+export class RetentionLoop implements OnApplicationBootstrap {
   private readonly logger = new Logger('OutboxRetention');
   private readonly recurrence: Recurrence | undefined;
   /** What was told of each partition, so that it is told again only when it changes. */
@@ -16,6 +16,7 @@ export class RetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     private readonly retention: RetentionService,
     private readonly policy: ResolvedRetention | undefined,
+    shutdown: ShutdownOrder,
   ) {
     if (policy === undefined) return;
     const events = {
@@ -24,15 +25,12 @@ export class RetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
       onRecovered: () => this.logger.log('retention recovered'),
     };
     this.recurrence = new Recurrence(policy.everyMs, (signal) => this.enforce(policy, signal), events, systemRandom);
+    shutdown.stopFirst(async () => this.recurrence?.stop());
   }
 
   onApplicationBootstrap(): void {
     for (const warning of this.policy?.warnings ?? []) this.logger.warn(warning);
     this.recurrence?.start();
-  }
-
-  async onModuleDestroy(): Promise<void> {
-    await this.recurrence?.stop();
   }
 
   private async enforce(policy: ResolvedRetention, signal: AbortSignal): Promise<void> {

@@ -1,19 +1,30 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describeError } from '../errors/index.js';
 import { monotonicMs } from './clock.js';
 import { runDetached } from './detached.js';
 import { logLine } from './log-line.js';
+import type { UnfinishedWork } from './unfinished-work.js';
 
 /** Calls of a hook are dropped while this many of them are unfinished, which bounds the memory that a hung hook holds. */
 const MOST_UNFINISHED = 10_000;
 const WARN_EVERY_MS = 60_000;
 
 /** Wraps each hook so that it runs later and in an empty async context, is not awaited and cannot throw. */
-export function detachHooks<Hooks extends object>(hooks: Hooks, warn: (line: string) => void): Hooks {
-  const entries = Object.entries(hooks).map(([name, hook]) => [name, detach(name, hook, warn)]);
+export function detachHooks<Hooks extends object>(
+  hooks: Hooks,
+  calls: UnfinishedWork,
+  warn: (line: string) => void,
+): Hooks {
+  const entries = Object.entries(hooks).map(([name, hook]) => [name, detach(name, hook, calls, warn)]);
   return Object.fromEntries(entries);
 }
 
-function detach(name: string, hook: (info: unknown) => unknown, warn: (line: string) => void): (info: unknown) => void {
+function detach(
+  name: string,
+  hook: (info: unknown) => unknown,
+  calls: UnfinishedWork,
+  warn: (line: string) => void,
+): (info: unknown) => void {
   let unfinished = 0;
   let warnedAt = Number.NEGATIVE_INFINITY;
   const complain = (error: string): void => {
@@ -21,17 +32,19 @@ function detach(name: string, hook: (info: unknown) => unknown, warn: (line: str
     warnedAt = monotonicMs();
     warn(logLine('hook failed', { hook: name, error }));
   };
+  const call = async (info: unknown): Promise<void> => {
+    await nextTurn();
+    try {
+      await runDetached(() => hook(info));
+    } catch (error) {
+      complain(describeError(error));
+    }
+    unfinished -= 1;
+  };
   return (info) => {
     if (unfinished >= MOST_UNFINISHED)
       return complain(`${unfinished} calls are unfinished, so further calls are dropped`);
     unfinished += 1;
-    setImmediate(async () => {
-      try {
-        await runDetached(() => hook(info));
-      } catch (error) {
-        complain(describeError(error));
-      }
-      unfinished -= 1;
-    });
+    calls.add(call(info));
   };
 }

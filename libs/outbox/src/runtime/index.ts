@@ -6,6 +6,8 @@ export { logLine } from './log-line.js';
 export { type Random, systemRandom } from './random.js';
 export { Recurrence } from './recurrence.js';
 export { type PlatformResponse, rewriteStatus } from './rewrite-status.js';
+export { ShutdownOrder } from './shutdown-order.js';
 export { Signal } from './signal.js';
+export { UnfinishedWork } from './unfinished-work.js';
 export { pause, waitFor } from './wait.js';
 export { within } from './within.js';

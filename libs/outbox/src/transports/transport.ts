@@ -37,6 +37,8 @@ export interface TransportHost {
   readonly types: readonly string[];
   /** Everything that the application provides under a token. */
   findAll<T>(token: symbol): readonly T[];
+  /** Makes shutdown wait, within `shutdownGraceMs`, for work that continues after `publish` has returned. */
+  waitAtShutdown?(work: Promise<unknown>): void;
 }
 
 /**

@@ -1,13 +1,15 @@
 import { type ExecutionContext, Logger } from '@nestjs/common';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, describeError, RetryLaterError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
+import { inProcessSource } from '../in-process/in-process-context.js';
 import { turnOf } from '../order/ordered-server.js';
 import { positionOf } from '../order/position.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { Arrival, HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
+import type { InboxShutdown } from '../pipeline/inbox-shutdown.js';
 import { keepsPlace, type Refusal } from '../pipeline/refusal.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readWithSource } from '../sources/read-with-source.js';
@@ -19,6 +21,8 @@ import { closeRequest, noteRequestError } from './request-replies.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
 const HANDOVER_MS = 5000;
+/** For a message that returns to its broker when the channel closes. An earlier return would bring it back here. */
+const UNTIL_CLOSED_MS = 3_600_000;
 
 /** A message that several handlers take is settled when the last of them has decided. */
 interface Settling {
@@ -43,6 +47,7 @@ export class BrokerProtocol implements InboundProtocol {
     private readonly failures: FailedMessages,
     private readonly health: ConsumerHealth,
     private readonly held: MessageHold,
+    private readonly shutdown: InboxShutdown,
   ) {}
 
   read(context: ExecutionContext, format?: InboxSource): ReceivedEvent | Promise<ReceivedEvent> {
@@ -62,12 +67,16 @@ export class BrokerProtocol implements InboundProtocol {
     return { number, signal: this.held.signalOf(source, message) };
   }
 
-  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
-    const position = handler.answersRequests ? undefined : positionOf(arrival?.event);
-    if (arrival === undefined || position === undefined) return this.held.repeat(handler, attempt);
+  repeat(handler: GuardedHandler, callHandler: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
+    if (arrival === undefined || handler.answersRequests) return this.held.repeat(handler, callHandler);
     const message = arrival.context.switchToRpc().getContext<object>();
     const source = this.sourceOf(message);
-    if (!needsQueue(source, message)) return this.held.repeat(handler, attempt);
+    const attempt = (): Promise<unknown> => {
+      if (!source.redelivers || !this.shutdown.signal.aborted) return this.shutdown.track(callHandler());
+      return this.decide(arrival.context, handler, source.revoked?.(message) ? UNTIL_CLOSED_MS : HANDOVER_MS);
+    };
+    const position = positionOf(arrival.event);
+    if (position === undefined || !needsQueue(source, message)) return this.held.repeat(handler, attempt);
     return this.held.repeatInOrder(handler, attempt, {
       position,
       signal: this.held.signalOf(source, message),
@@ -97,15 +106,16 @@ export class BrokerProtocol implements InboundProtocol {
   /** @throws the error itself where somebody waits for an answer: he tries again, if he wants to. */
   async refuse(context: ExecutionContext, refusal: Refusal): Promise<unknown> {
     const { error, handler } = refusal;
+    const rpc = context.switchToRpc();
+    const message = rpc.getContext<object>();
     if (handler.answersRequests) {
-      noteRequestError(context.switchToRpc().getContext(), error);
+      noteRequestError(message, this.replyError(message, refusal));
       await this.decide(context, handler, undefined);
       throw error;
     }
-    const rpc = context.switchToRpc();
-    const message = rpc.getContext<object>();
     const source = this.sourceOf(message);
-    const verdict = await this.failures.decide(refusal, source.raw(message, rpc.getData()), source.redelivers);
+    const failure = source.redelivers ? this.shutdown.excuse(refusal, source.closing?.(message)) : refusal;
+    const verdict = await this.failures.decide(failure, source.raw(message, rpc.getData()), source.redelivers);
     if (verdict.kind === 'parked') return this.decide(context, handler, undefined);
     const { reason, delayMs } = verdict;
     const release = (): Promise<void> => this.decide(context, handler, delayMs);
@@ -116,6 +126,13 @@ export class BrokerProtocol implements InboundProtocol {
     return new TryAgain(this.held.idle(delayMs, source, message), () =>
       this.decide(context, handler, Math.min(delayMs, HANDOVER_MS)),
     );
+  }
+
+  /** The dispatcher decides about the failure of a listener. Any other sender is asked to retry one that shutdown caused. */
+  private replyError(message: object, refusal: Refusal): unknown {
+    if (inProcessSource.isSourceOf(message)) return refusal.error;
+    const { error } = this.shutdown.excuse(refusal);
+    return error === refusal.error ? error : new RetryLaterError(describeError(error), HANDOVER_MS);
   }
 
   /** @param againMs undefined when the handler is through with the message. */

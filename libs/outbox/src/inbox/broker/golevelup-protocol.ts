@@ -7,6 +7,7 @@ import { positionOf } from '../order/position.js';
 import type { FailedMessages } from '../parking/failed-messages.js';
 import type { Arrival, HandlerCall, InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
+import type { InboxShutdown } from '../pipeline/inbox-shutdown.js';
 import { keepsPlace, type Refusal } from '../pipeline/refusal.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readWithSource } from '../sources/read-with-source.js';
@@ -44,6 +45,7 @@ export class GolevelupProtocol implements InboundProtocol {
     private readonly failures: FailedMessages,
     private readonly health: ConsumerHealth,
     private readonly held: MessageHold,
+    private readonly shutdown: InboxShutdown,
   ) {}
 
   read(context: ExecutionContext, format?: InboxSource): ReceivedEvent | Promise<ReceivedEvent> {
@@ -59,13 +61,17 @@ export class GolevelupProtocol implements InboundProtocol {
     if (isNack(answer)) throw new HandedBack(answer);
   }
 
-  repeat(handler: GuardedHandler, attempt: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
-    const position = positionOf(arrival?.event);
-    if (position === undefined) return this.held.repeat(handler, attempt);
+  repeat(handler: GuardedHandler, callHandler: () => Promise<unknown>, arrival?: Arrival): Promise<unknown> {
     const release = async (): Promise<never> => {
+      // Until the consumer is cancelled, a returned message comes back here, and each return counts as a delivery.
+      await this.shutdown.untilModulesAreDestroyed();
       await pause(HOLD_WHILE_STOPPING_MS);
       throw new DeliveryError('The application is closing, so the message returns to its queue.');
     };
+    const attempt = (): Promise<unknown> =>
+      this.shutdown.signal.aborted ? release() : this.shutdown.track(callHandler());
+    const position = positionOf(arrival?.event);
+    if (position === undefined) return this.held.repeat(handler, attempt);
     return this.held.repeatInOrder(handler, attempt, { position, signal: this.held.signal(), release });
   }
 
@@ -85,7 +91,7 @@ export class GolevelupProtocol implements InboundProtocol {
       this.logger.warn(logLine('message rejected by its handler', { consumer: handler.consumer, message: event?.id }));
       return error.nack;
     }
-    const verdict = await this.failures.decide(refusal, toRawMessage(messageOf(context)), true);
+    const verdict = await this.failures.decide(this.shutdown.excuse(refusal), toRawMessage(messageOf(context)), true);
     if (verdict.kind === 'parked') return undefined;
     const release = async (): Promise<never> => {
       // What is given back while the application stops may be delivered to it once more, and must not spin then.

@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import type { OnModuleDestroy } from '@nestjs/common';
 import { waitFor } from '../../runtime/index.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import { AggregateQueues } from '../order/aggregate-queues.js';
@@ -29,18 +28,15 @@ interface Waiting {
  * Retries a message inside this process. Brokers count every redelivery and drop or dead-letter a message at a limit,
  * so a message that is not at fault stays unacknowledged here instead. After a crash the broker delivers it again.
  */
-export class MessageHold implements OnModuleDestroy {
-  private readonly stopping = new AbortController();
+export class MessageHold {
   private readonly queues = new AggregateQueues();
   private readonly combined = new WeakMap<AbortSignal, AbortSignal>();
 
-  constructor(private readonly health: ConsumerHealth) {
-    setMaxListeners(0, this.stopping.signal);
-  }
-
-  onModuleDestroy(): void {
-    this.stopping.abort();
-  }
+  /** @param stopping aborts when the application's shutdown begins. */
+  constructor(
+    private readonly health: ConsumerHealth,
+    private readonly stopping: AbortSignal,
+  ) {}
 
   /** Repeats the attempt until it returns something other than TryAgain. The time between attempts is not a stall. */
   async repeat(handler: GuardedHandler, attempt: () => Promise<unknown>): Promise<unknown> {
@@ -96,8 +92,8 @@ export class MessageHold implements OnModuleDestroy {
 
   /** Aborts with `closing`, or when the application closes. */
   signal(closing?: AbortSignal): AbortSignal {
-    if (closing === undefined) return this.stopping.signal;
-    const signal = this.combined.get(closing) ?? AbortSignal.any([this.stopping.signal, closing]);
+    if (closing === undefined) return this.stopping;
+    const signal = this.combined.get(closing) ?? AbortSignal.any([this.stopping, closing]);
     setMaxListeners(0, signal);
     this.combined.set(closing, signal);
     return signal;

@@ -18,6 +18,7 @@ import { superviseReplies } from './request-replies.js';
 interface MicroserviceServer extends ListeningServer, ParsingServer {
   readonly transportId?: unknown;
   health?(): ServerState;
+  stopReceiving?(): void;
 }
 
 /** Attaches health reporting and loss prevention to each microservice server that delivers to a guarded handler. */
@@ -35,6 +36,7 @@ export class ServerSupervisor {
     let isReplaying = true;
     servers.subscribe((server) => {
       if (!isReplaying) handlers.expectMessages();
+      this.hold.signal().addEventListener('abort', () => server.stopReceiving?.());
       const consumer = handlers.candidates
         .filter(({ subscription }) => [undefined, server.transportId].includes(subscription?.transportId))
         .map((handler) => consumerOf(handler)?.consumer)

@@ -10,6 +10,7 @@ import { requireSingleId } from '../cloud-event/single-id.js';
 import type { GuardedHandler } from '../discovery/guarded-handler.js';
 import type { InboundProtocol } from '../pipeline/inbound-protocol.js';
 import type { InboxResult } from '../pipeline/inbox-message.js';
+import type { InboxShutdown } from '../pipeline/inbox-shutdown.js';
 import type { Refusal } from '../pipeline/refusal.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readWithSource } from '../sources/read-with-source.js';
@@ -39,6 +40,7 @@ export class HttpProtocol implements InboundProtocol {
     private readonly host: HttpAdapterHost,
     private readonly verifier: WebhookVerifier,
     private readonly limits: RawBodyLimits,
+    private readonly shutdown?: InboxShutdown,
   ) {}
 
   /** The signature comes before everything that looks into the body. */
@@ -81,7 +83,8 @@ export class HttpProtocol implements InboundProtocol {
     this.host.httpAdapter.setHeader(response, OUTCOME_HEADER, outcome);
   }
 
-  refuse(context: ExecutionContext, { error }: Refusal): never {
+  refuse(context: ExecutionContext, refusal: Refusal): never {
+    const { error } = this.shutdown?.excuse(refusal) ?? refusal;
     if (error instanceof InboxUnavailableError) {
       const response: unknown = context.switchToHttp().getResponse();
       this.host.httpAdapter.setHeader(response, 'retry-after', String(error.retryAfterSeconds));

@@ -7,7 +7,7 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../errors/index.js';
-import { detachHooks, fullJitterMs, logLine, type Random } from '../../runtime/index.js';
+import { detachHooks, fullJitterMs, logLine, type Random, type UnfinishedWork } from '../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { canBeHeld } from '../broker/amqp-message.js';
@@ -53,8 +53,9 @@ export class FailedMessages {
     private readonly random: Random,
     private readonly telemetry: InboxTelemetry,
     private readonly health: ConsumerHealth,
+    unfinished: UnfinishedWork,
   ) {
-    this.hooks = detachHooks(limits.hooks ?? {}, (line) => this.logger.warn(line));
+    this.hooks = detachHooks(limits.hooks ?? {}, unfinished, (line) => this.logger.warn(line));
   }
 
   /**

@@ -1,11 +1,11 @@
-import { Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
+import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { describeError } from '../../errors/index.js';
-import { logLine, Recurrence, systemRandom } from '../../runtime/index.js';
+import { logLine, Recurrence, type ShutdownOrder, systemRandom } from '../../runtime/index.js';
 import type { ResolvedInboxRetention } from '../resolve-inbox-options.js';
 import type { InboxRetentionService } from './inbox-retention.service.js';
 
 /** Prunes the inbox by itself, from the start of the application to its end. */
-export class InboxRetentionLoop implements OnApplicationBootstrap, OnModuleDestroy {
+export class InboxRetentionLoop implements OnApplicationBootstrap {
   private readonly logger = new Logger('InboxRetention');
   private readonly recurrence: Recurrence | undefined;
 
@@ -13,6 +13,7 @@ export class InboxRetentionLoop implements OnApplicationBootstrap, OnModuleDestr
   constructor(
     private readonly retention: InboxRetentionService,
     options: ResolvedInboxRetention | undefined,
+    shutdown: ShutdownOrder,
   ) {
     if (options === undefined) return;
     const events = {
@@ -21,14 +22,11 @@ export class InboxRetentionLoop implements OnApplicationBootstrap, OnModuleDestr
       onRecovered: () => this.logger.log('retention recovered'),
     };
     this.recurrence = new Recurrence(options.everyMs, (signal) => this.prune(options, signal), events, systemRandom);
+    shutdown.stopFirst(async () => this.recurrence?.stop());
   }
 
   onApplicationBootstrap(): void {
     this.recurrence?.start();
-  }
-
-  async onModuleDestroy(): Promise<void> {
-    await this.recurrence?.stop();
   }
 
   private async prune(options: ResolvedInboxRetention, signal: AbortSignal): Promise<void> {

@@ -75,10 +75,15 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     callback();
   }
 
-  /** Stops receiving, aborts the `signal` of every message, waits up to 30 seconds for running handlers, and disconnects. */
-  async close(): Promise<void> {
+  /** Stops receiving and aborts the `signal` of every message. InboxModule calls it before other modules close. */
+  stopReceiving(): void {
     this.stopping.abort();
     clearTimeout(this.stallTimer);
+  }
+
+  /** Stops receiving, waits up to 30 seconds for running handlers, and disconnects. */
+  async close(): Promise<void> {
+    this.stopReceiving();
     await this.receiving;
     await withDeadline('A handler', CLOSE_TIMEOUT_MS, this.workload.untilEmpty(), this.stopped.signal).catch(() => {
       if (!this.workload.isEmpty) this.logger.warn('closing with unfinished messages; the broker will redeliver them');

@@ -29,6 +29,7 @@ export class InProcessTransport implements Transport {
   readonly #source: string;
   /** By destination: automatic listeners share one transport. */
   readonly #handlers = new Map<string, EventHandlers | undefined>();
+  #waitAtShutdown: TransportHost['waitAtShutdown'];
 
   /** @throws ConfigurationError when `source` is not a URI reference. */
   constructor(options: InProcessTransportOptions = {}) {
@@ -36,7 +37,7 @@ export class InProcessTransport implements Transport {
   }
 
   /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
-  attach({ destination, types, findAll }: TransportHost): void {
+  attach({ destination, types, findAll, waitAtShutdown }: TransportHost): void {
     const inboxes = findAll<EventHandlers>(EVENT_HANDLERS);
     if (inboxes.length === 0) {
       throw new ConfigurationError(
@@ -52,6 +53,7 @@ export class InProcessTransport implements Transport {
       );
     }
     this.#handlers.set(destination, handlers);
+    this.#waitAtShutdown = waitAtShutdown;
   }
 
   /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
@@ -69,6 +71,7 @@ export class InProcessTransport implements Transport {
     return untilAborted(handled, signal, () => {
       // The listener continues and keeps its connection, so it still counts after the dispatcher frees its slot.
       void handled.finally(this.#handlers.get(event.destination)?.slots?.().occupy(event.destination));
+      this.#waitAtShutdown?.(handled);
       return unanswered;
     });
   }
