@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Controller, Post } from '@nestjs/common';
-import { EventPattern } from '@nestjs/microservices';
+import { ClientProxyFactory, EventPattern, MessagePattern, Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import {
   type HandlerAttempt,
@@ -11,10 +11,12 @@ import {
   type InboxModuleOptions,
   NonRetryableError,
 } from 'nestjs-transactional-outbox';
+import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { startInboxMicroservice } from '../inbox/brokers/inbox-service.js';
 import { inboxImports, SECRET, startInboxApp } from '../inbox/inbox-app.js';
 import { rabbitmq, redis } from '../support/brokers.js';
 import { createMigratedDatabase } from '../support/database.js';
@@ -32,6 +34,11 @@ async function openRedisStream(): Promise<Broker> {
     transport: new RedisStreamsTransport({ redis: redis.url, stream: () => stream }),
     server: { strategy: new RedisStreamsServer({ redis: redis.url, streams: [stream], group: 'mail' }) },
   };
+}
+
+async function interrupted(signal: AbortSignal): Promise<void> {
+  if (!signal.aborted) await once(signal, 'abort');
+  signal.throwIfAborted();
 }
 
 describe.each([
@@ -80,10 +87,6 @@ describe.each([
   });
 
   it.skipIf(mayLack)('does not count the failure of a handler that its signal interrupted', async () => {
-    const interrupted = async (signal: AbortSignal): Promise<void> => {
-      if (!signal.aborted) await once(signal, 'abort');
-      signal.throwIfAborted();
-    };
     const { app, failures } = await start(new MailClient(), interrupted, { parkAfter: 1 });
     await app.close();
     expect(await failures()).toEqual([]);
@@ -132,6 +135,58 @@ it('an HTTP handler that fails during shutdown costs its sender no attempt', asy
   }
   const inbox = await startInboxApp({ controllers: [Consumer], imports: [mailModule(mail)] });
   const transport = new HttpTransport({ url: `${inbox.url}/events`, secret: SECRET });
+  await inbox.close();
+  expect(mail.rejected).toBe(1);
+  expect(outcomes).toEqual(['defer']);
+});
+
+it.skipIf(redis.mayLack)(
+  'a standalone microservice, whose server closes first, parks no interrupted message',
+  async () => {
+    const started = gate();
+    @Controller()
+    class Consumer {
+      @Inbox('mail')
+      @EventPattern<string>('order.placed')
+      onPlaced(@InboxAttempt() { signal }: HandlerAttempt): Promise<void> {
+        started.open();
+        return interrupted(signal);
+      }
+    }
+    const parked: unknown[] = [];
+    const hooks = { onParked: (report: unknown) => parked.push(report) };
+    const { transport, server } = await openRedisStream();
+    onTestFinished(() => transport.close?.());
+    const consumer = await startInboxMicroservice(server, { parkAfter: 1, hooks }, [Consumer]);
+    await Promise.all([publishOne(transport), started.opened]);
+    await consumer.close();
+    expect(parked).toEqual([]);
+  },
+);
+
+it.skipIf(redis.mayLack)('a request handler that fails during shutdown costs its sender no attempt', async () => {
+  const pattern = randomUUID();
+  const outcomes: string[] = [];
+  const { hostname: host, port } = new URL(redis.url);
+  const connection = { transport: Transport.REDIS, options: { host, port: Number(port) } } as const;
+  const client = ClientProxyFactory.create(connection);
+  onTestFinished(() => client.close());
+  const transport = new ClientProxyTransport({ client, method: 'send', pattern: () => pattern });
+  const mail = new MailClient(async () => outcomes.push((await publishOne(transport)).kind));
+  @Controller()
+  class Consumer {
+    @Inbox('mail')
+    @MessagePattern(pattern)
+    async onEvent(): Promise<void> {
+      mail.send();
+    }
+  }
+  const inbox = await startInboxApp({
+    controllers: [Consumer],
+    imports: [mailModule(mail)],
+    prepare: (app) => app.connectMicroservice(connection),
+  });
+  await inbox.app.startAllMicroservices();
   await inbox.close();
   expect(mail.rejected).toBe(1);
   expect(outcomes).toEqual(['defer']);
