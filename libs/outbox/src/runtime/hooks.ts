@@ -1,4 +1,3 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describeError } from '../errors/index.js';
 import { monotonicMs } from './clock.js';
 import { runDetached } from './detached.js';
@@ -32,19 +31,19 @@ function detach(
     warnedAt = monotonicMs();
     warn(logLine('hook failed', { hook: name, error }));
   };
-  const call = async (info: unknown): Promise<void> => {
-    await nextTurn();
-    try {
-      await runDetached(() => hook(info));
-    } catch (error) {
-      complain(describeError(error));
-    }
-    unfinished -= 1;
-  };
   return (info) => {
     if (unfinished >= MOST_UNFINISHED)
       return complain(`${unfinished} calls are unfinished, so further calls are dropped`);
     unfinished += 1;
-    calls.add(call(info));
+    const end = calls.begin();
+    setImmediate(async () => {
+      try {
+        await runDetached(() => hook(info));
+      } catch (error) {
+        complain(describeError(error));
+      }
+      unfinished -= 1;
+      end();
+    });
   };
 }
