@@ -29,11 +29,6 @@ export function isolated<Args extends unknown[], Result>(
   return (...args) => runIsolated(() => callback(...args));
 }
 
-/** Another name for `runDetached`, which dispatch/scheduled still uses. */
-export function rememberContext(): typeof runDetached {
-  return runDetached;
-}
-
 /**
  * Node has no API for an empty context. That of this module's import is empty unless the import happens inside a request,
  * so its values are removed. If Node renames the symbols, only that case is affected.

@@ -1,5 +1,5 @@
 export { monotonicMs, wallClockMs } from './clock.js';
-export { isolated, rememberContext, runDetached, runIsolated } from './detached.js';
+export { isolated, runDetached, runIsolated } from './detached.js';
 export { fullJitterMs } from './full-jitter.js';
 export { detachHooks } from './hooks.js';
 export { logLine } from './log-line.js';

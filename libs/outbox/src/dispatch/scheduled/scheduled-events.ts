@@ -1,6 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import { ConfigurationError, describeError } from '../../errors/index.js';
-import { logLine, rememberContext, type Signal } from '../../runtime/index.js';
+import { logLine, runDetached, type Signal } from '../../runtime/index.js';
 import type { BusyAggregate, PostgresScheduledStore, Promotion } from '../../store/scheduled/index.js';
 import { BusyAggregates } from './busy-aggregates.js';
 
@@ -17,7 +17,6 @@ interface Pass {
 
 /** Promotes scheduled events to the log when they are due, and deletes expired dedupe keys. Logs failures and never rejects. */
 export class ScheduledEvents {
-  private readonly detached = rememberContext();
   private readonly busy = new BusyAggregates((...wait) => this.promoteAggregate(...wait));
   private lastPass: Promise<unknown> = Promise.resolve();
   private timer: NodeJS.Timeout | undefined;
@@ -79,7 +78,7 @@ export class ScheduledEvents {
 
   /** Passes run one at a time: a concurrent one would skip locked events and report that nothing is due. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.detached(() => this.lastPass.then(work));
+    const result = runDetached(() => this.lastPass.then(work));
     this.lastPass = result;
     return result;
   }
