@@ -85,7 +85,7 @@ describe('a loop that would poll once an hour', () => {
     await runner.startTransaction();
     await emitThrough(runner.manager);
     await expect(runner.query('select 1/0')).rejects.toThrow('division by zero');
-    await runner.commitTransaction();
+    await expect(runner.commitTransaction()).rejects.toMatchObject({ code: 'OUTBOX_TRANSACTION_NOT_COMMITTED' });
     await runner.release();
     expect(await app.database.query('select 1 from outbox_event')).toEqual([]);
     expect(watch.claims).toBe(before);

@@ -5,6 +5,7 @@ import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES } from './default-types.js';
 import {
   clientOf,
+  dataSourceOf,
   hasState,
   IN_FAILED_TRANSACTION,
   type PgClient,
@@ -14,7 +15,7 @@ import {
   queryClassOf,
 } from './pg-client.js';
 import { PreparedSession } from './prepared-session.js';
-import { scopeOn } from './runner-hooks.js';
+import { joinRunner, scopeOn } from './runner-hooks.js';
 import type { Scope } from './scope.js';
 import { canSendWithCommit } from './send-with-commit.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
@@ -45,12 +46,15 @@ export interface TransactionTicket {
   sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
 }
 
-/** The ticket for a manager that a call of the library was given. @throws NoActiveTransactionError for any other. */
+/** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
 export function ticketOf(manager: EntityManager, lockLimitMs?: number): TransactionTicket {
-  const scope = manager.queryRunner && scopeOn(manager.queryRunner);
-  if (scope === undefined) throw new NoActiveTransactionError('this manager has no transaction.');
-  if (scope.standing() === 'rolled-back') throw rolledBackError();
-  return takeTicket(scope, lockLimitMs);
+  const runner = manager.queryRunner;
+  const dataSource = dataSourceOf(manager);
+  if (runner && scopeOn(runner)?.standing() === 'rolled-back') throw rolledBackError();
+  if (dataSource === undefined || !runner?.isTransactionActive) {
+    throw new NoActiveTransactionError('this manager has no transaction.');
+  }
+  return takeTicket(joinRunner(dataSource, runner), lockLimitMs);
 }
 
 /**
