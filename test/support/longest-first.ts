@@ -9,6 +9,7 @@ const LONGEST = [
   'test/faults/kafka-under-load.spec.ts',
   'test/faults/endurance.spec.ts',
   'test/e2e/bench.spec.ts',
+  'test/transaction-model/transaction-model.spec.ts',
   'test/e2e/demo.spec.ts',
   'test/e2e/golevelup.spec.ts',
   'test/chaos/listener-swallowed.spec.ts',

@@ -1,0 +1,92 @@
+import {
+  isCascade,
+  type Program,
+  type Scope,
+  type ScopeVia,
+  type Statement,
+  type Step,
+  usesManager,
+} from '../program.js';
+
+/** What the code at one place in a program can use. */
+interface Place {
+  readonly isInCall: boolean;
+  /** Where the `manager` variable comes from. */
+  readonly manager: 'none' | 'call' | 'plain';
+  /** The number of concurrent steps that preceded the innermost plain transaction. */
+  readonly forksBeforeTransaction: number;
+}
+
+const TOP: Place = { isInCall: false, manager: 'none', forksBeforeTransaction: 0 };
+
+/** Numbers the steps, and replaces each step that is a usage error at its place with the nearest valid one. */
+export function normalize(program: Program): Program {
+  let steps = 0;
+  let forks = 0;
+
+  function visitBody(body: Program, place: Place): Program {
+    const thrown = body.findIndex((step) => step.kind === 'throw');
+    const reachable = thrown === -1 ? body : body.slice(0, thrown + 1);
+    return reachable.map((step) => visit(step, place));
+  }
+
+  function visit(step: Step, place: Place): Step {
+    steps += 1;
+    const id = steps;
+    switch (step.kind) {
+      case 'delay':
+      case 'throw':
+        return { ...step, id };
+      case 'try':
+        return { ...step, id, body: visitBody(step.body, place) };
+      case 'outside':
+        return { ...step, id, body: visitBody(step.body, TOP) };
+      case 'detached':
+        forks += 1;
+        return { ...step, id, body: visitBody(step.body, place) };
+      case 'concurrent':
+        forks += 1;
+        return { ...step, id, branches: step.branches.map((branch) => visitBody(branch, place)) };
+      case 'scope': {
+        const via = validScope(step, place, forks);
+        return { ...step, id, via, body: visitBody(step.body, placeInside(via, place, forks)) };
+      }
+      default:
+        return validStatement({ ...step, id }, place);
+    }
+  }
+
+  return visitBody(program, TOP);
+}
+
+function validStatement(step: Statement, { isInCall, manager }: Place): Statement {
+  const { id, kind } = step;
+  const hasManager = manager !== 'none';
+  if (kind === 'emit' && !isInCall) {
+    return hasManager ? { id, kind, via: 'manager' } : { id, kind: 'write', via: 'insert' };
+  }
+  if (hasManager || !usesManager(step)) return step;
+  if (kind === 'read' || kind === 'emit') return { id, kind, via: 'ambient' };
+  return { id, kind, via: isCascade(step) ? 'cascade' : 'insert' };
+}
+
+function validScope({ via }: Scope, place: Place, forks: number): ScopeVia {
+  const { isInCall, manager } = place;
+  const isOnSeparateRunner = isInCall && manager === 'plain';
+  if (via === 'emits-event-with-manager' && manager === 'none') return 'emits-event';
+  if (via === 'inbox-with-manager' && (manager === 'none' || isOnSeparateRunner)) return 'inbox';
+  if (via === 'manager-transaction' && manager !== 'call') {
+    // TypeORM's own nested transactions corrupt its depth counter when they overlap with other work.
+    const isAlone = manager === 'plain' && forks === place.forksBeforeTransaction;
+    return isAlone && !isOnSeparateRunner ? via : 'data-source-transaction';
+  }
+  return via;
+}
+
+function placeInside(via: ScopeVia, place: Place, forks: number): Place {
+  if (via === 'manager-transaction') return place;
+  if (via === 'query-runner' || (via === 'data-source-transaction' && !place.isInCall)) {
+    return { ...place, manager: 'plain', forksBeforeTransaction: forks };
+  }
+  return { ...place, isInCall: true, manager: via === 'emits-event' ? 'none' : 'call' };
+}

@@ -1,0 +1,65 @@
+import 'reflect-metadata';
+import { Injectable } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import {
+  AggregateId,
+  EmitsEvent,
+  InboxModule,
+  InboxService,
+  OutboxEvent,
+  OutboxModule,
+  OutboxService,
+  outsideTransaction,
+} from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { DataSource, type EntityManager } from 'typeorm';
+
+@OutboxEvent('step.done', { aggregate: 'step' })
+class StepDone {
+  @AggregateId()
+  stepId: string;
+}
+
+function event(id: number): StepDone {
+  return Object.assign(new StepDone(), { stepId: String(id) });
+}
+
+@Injectable()
+class Service {
+  @EmitsEvent(StepDone)
+  async emitsEvent(id: number, body: () => Promise<void>, _manager?: EntityManager): Promise<StepDone> {
+    await body();
+    return event(id);
+  }
+}
+
+export type Library = Awaited<ReturnType<typeof loadLibrary>>;
+
+/** Starts both modules on the DataSource. No other file of the worker imports the library. */
+export async function loadLibrary(dataSource: DataSource) {
+  const database = {
+    module: class DatabaseModule {},
+    global: true,
+    providers: [{ provide: DataSource, useValue: dataSource }],
+    exports: [DataSource],
+  };
+  const outboxModule = OutboxModule.forRoot({
+    destinations: { memory: { transport: new MemoryTransport() } },
+    routes: [{ events: [StepDone], to: ['memory'] }],
+    dispatcher: { enabled: false },
+  });
+  const root = {
+    module: class RootModule {},
+    imports: [database, outboxModule, InboxModule.forRoot({ allowUnsigned: true })],
+    providers: [Service],
+  };
+  const app = await NestFactory.createApplicationContext(root, { logger: ['error'] });
+  return {
+    service: app.get(Service),
+    outbox: app.get(OutboxService),
+    inbox: app.get(InboxService),
+    outsideTransaction,
+    event,
+    message: (id: number) => ({ consumer: 'model', event: { id: String(id), type: 'step.done', payload: {} } }),
+  };
+}
