@@ -6,9 +6,12 @@ const WRITES: Record<WriteVia, (row: string) => string> = {
   cascade: (row) => `rows.save(withChild(${row}))`,
   insert: (row) => `rows.insert(${row})`,
   query: (row) => `dataSource.query(insertSql(${row}))`,
+  'query-builder': (row) => `dataSource.createQueryBuilder().insert().into(Row).values(${row}).execute()`,
   'root-manager': (row) => `dataSource.manager.insert(Row, ${row})`,
   manager: (row) => `manager.insert(Row, ${row})`,
   'manager-cascade': (row) => `manager.save(Row, withChild(${row}))`,
+  'manager-query': (row) => `manager.query(insertSql(${row}))`,
+  'manager-repository': (row) => `manager.getRepository(Row).save(${row})`,
   proxy: (row) => `new Proxy(manager, {}).insert(Row, ${row})`,
   derived: (row) => `Object.create(manager).insert(Row, ${row})`,
 };

@@ -4,9 +4,16 @@ export type Program = readonly Step[];
 export type Step = Statement | Scope | Block | Concurrent | Detached | Delay | Throw;
 
 /** The ways to send a statement without a manager. They use the transaction of the enclosing call. */
-export const AMBIENT_WRITES = ['save', 'cascade', 'insert', 'query', 'root-manager'] as const;
+export const AMBIENT_WRITES = ['save', 'cascade', 'insert', 'query', 'query-builder', 'root-manager'] as const;
 /** The ways to send a statement with the manager of the innermost scope. */
-export const MANAGER_WRITES = ['manager', 'manager-cascade', 'proxy', 'derived'] as const;
+export const MANAGER_WRITES = [
+  'manager',
+  'manager-cascade',
+  'manager-query',
+  'manager-repository',
+  'proxy',
+  'derived',
+] as const;
 
 export type WriteVia = (typeof AMBIENT_WRITES)[number] | (typeof MANAGER_WRITES)[number];
 
@@ -83,6 +90,10 @@ export function usesManager({ via }: Statement | Scope): boolean {
 
 export function isCascade({ via }: Statement | Scope): boolean {
   return via === 'cascade' || via === 'manager-cascade';
+}
+
+export function isSave(step: Statement | Scope): boolean {
+  return step.via === 'save' || step.via === 'manager-repository' || isCascade(step);
 }
 
 export function isEmitsEvent({ via }: Statement | Scope): boolean {

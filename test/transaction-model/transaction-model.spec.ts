@@ -11,7 +11,7 @@ import type { Trace } from './trace.js';
 import { compileWorker, WorkerProcess } from './worker-process.js';
 
 const IS_LONG = process.env.OUTBOX_TEST_FAULTS === 'long';
-const PROGRAMS = Number(process.env.OUTBOX_TEST_PROGRAMS ?? (IS_LONG ? 20_000 : 400));
+const PROGRAMS = Number(process.env.OUTBOX_TEST_PROGRAMS ?? (IS_LONG ? 20_000 : 500));
 const PLAIN_PROGRAMS = Math.ceil(PROGRAMS / 4);
 const TIMEOUT_MS = 180_000 + PROGRAMS * 200;
 

@@ -62,12 +62,12 @@ function anyBody(depth: number): Bodies {
   const branch = fc.oneof(body, fc.tuple(anyScope));
   const branches = fc.array(branch, { minLength: 2, maxLength: 3 });
   const via = fc.constantFrom('all', 'allSettled', 'race');
-  const start = fc.constantFrom('now', 'now', 'now', 'after-body', 'after-scope', 'after-outermost');
+  const start = fc.constantFrom('now', 'now', 'now', 'after-body', 'after-body', 'after-scope', 'after-outermost');
   const containers = [
     weighted(8, anyScope),
     weighted(7, caught(anyScope)),
     weighted(7, fc.record({ id, kind: kind('concurrent'), via, branches })),
-    weighted(13, fc.record({ id, kind: kind('detached'), start, body: branch })),
+    weighted(16, fc.record({ id, kind: kind('detached'), start, body: branch })),
     weighted(2, fc.record({ id, kind: kind('outside'), body })),
   ];
   return sequence([...leaves, ...containers], 3);

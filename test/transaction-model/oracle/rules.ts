@@ -1,4 +1,4 @@
-import { isCascade, isEmitsEvent, isInbox, type Program, usesManager } from '../program.js';
+import { isCascade, isEmitsEvent, isInbox, isSave, type Program, usesManager } from '../program.js';
 import type { Stored, Trace } from '../trace.js';
 import { followsSqlError, hasCauseToReject } from './causes.js';
 import {
@@ -44,6 +44,12 @@ const RULES: Record<string, (operation: Operation, run: Run) => boolean> = {
   'nothing rejects without a cause': (operation, { all }) =>
     hasFailed(operation) && !isPlannedFailure(operation) && !hasCauseToReject(operation, all),
 
+  'a commit that fails rejects with TransactionNotCommittedError': (operation) =>
+    failedAtCommit(operation) && !operation.span.error?.startsWith('TransactionNotCommittedError'),
+
+  'a read sees the earlier writes of its scope': (operation, { all, stored }) =>
+    all.some((write) => stored.rows.includes(write.step.id) && missesEarlierWrite(operation, write)),
+
   'a call and a commit wait for the calls, saves and emits that started inside': (operation) =>
     operation.owners.some((scope) => mustWaitFor(scope, operation) && scope.span.end < operation.span.end),
 
@@ -88,6 +94,16 @@ function isPlannedFailure({ step, span }: Operation): boolean {
   return step.kind === 'bad-write' || span.body?.error !== undefined;
 }
 
+function failedAtCommit(operation: Operation): boolean {
+  const isOutermostCall = operation.isCall && operation.owners.length === 0;
+  return isOutermostCall && hasFailed(operation) && !isPlannedFailure(operation);
+}
+
+function missesEarlierWrite({ span, owners }: Operation, write: Operation): boolean {
+  const isEarlier = write.owners[0] === owners[0] && write.span.end < span.start;
+  return isEarlier && span.seen?.includes(write.step.id) === false;
+}
+
 export function startsAfterRollback(operation: Operation): boolean {
   const { step, span, owners, certainOwners } = operation;
   const isInLibraryContext = owners[0]?.isCall === true || isEmitsEvent(step);
@@ -106,8 +122,7 @@ function needsEndedTransaction(operation: Operation): boolean {
 
 function mustWaitFor(scope: Operation, operation: Operation): boolean {
   const { step, span, isCall } = operation;
-  const isSave = (step.via === 'save' || isCascade(step)) && !isPlainStatement(operation);
-  const isAwaitedKind = isCall || step.kind === 'emit' || isSave;
+  const isAwaitedKind = isCall || step.kind === 'emit' || (isSave(step) && !isPlainStatement(operation));
   const waits = scope.isCall || scope.owners.length === 0;
   // The stale manager of an ended transaction has nothing to do with a later call.
   const isStale = usesManager(step) && hasFailed(operation);

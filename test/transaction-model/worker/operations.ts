@@ -3,6 +3,8 @@ import type { Scope, Statement, WriteVia } from '../program.js';
 import { Row } from './database.js';
 import type { Library } from './library.js';
 
+const INSERT = 'insert into model_row (id, is_valid) values ($1, $2)';
+
 type Body = (manager: EntityManager | undefined) => Promise<void>;
 
 /** The application code behind each statement and scope. */
@@ -71,13 +73,19 @@ export class Operations {
       case 'insert':
         return this.rows.insert(row);
       case 'query':
-        return this.dataSource.query('insert into model_row (id, is_valid) values ($1, $2)', [row.id, row.isValid]);
+        return this.dataSource.query(INSERT, [row.id, row.isValid]);
+      case 'query-builder':
+        return this.dataSource.createQueryBuilder().insert().into(Row).values(row).execute();
       case 'root-manager':
         return this.dataSource.manager.insert(Row, row);
       case 'manager':
         return required(manager).insert(Row, row);
       case 'manager-cascade':
         return required(manager).save(Row, withChild);
+      case 'manager-query':
+        return required(manager).query(INSERT, [row.id, row.isValid]);
+      case 'manager-repository':
+        return required(manager).getRepository(Row).save(row);
       case 'proxy':
         return new Proxy(required(manager), {}).insert(Row, row);
       case 'derived':
