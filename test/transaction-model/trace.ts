@@ -8,6 +8,8 @@ export interface Span {
   seen?: number[];
   /** The callback of a scope, if it was called. */
   body?: Span;
+  /** For a scope: repositories used the transaction of its manager when the callback began. */
+  isAmbient?: boolean;
 }
 
 /** The ids of the steps that left something in each table. */

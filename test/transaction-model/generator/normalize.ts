@@ -11,13 +11,15 @@ import {
 /** What the code at one place in a program can use. */
 interface Place {
   readonly isInCall: boolean;
-  /** Where the `manager` variable comes from. */
-  readonly manager: 'none' | 'call' | 'plain';
+  /** The code may still run after the innermost call has ended. */
+  readonly mayBeLate: boolean;
+  /** Where the `manager` variable comes from. A `dataSource.transaction()` that may be late is `either`. */
+  readonly manager: 'none' | 'call' | 'plain' | 'either';
   /** The number of concurrent steps that preceded the innermost plain transaction. */
   readonly forksBeforeTransaction: number;
 }
 
-const TOP: Place = { isInCall: false, manager: 'none', forksBeforeTransaction: 0 };
+const TOP: Place = { isInCall: false, mayBeLate: false, manager: 'none', forksBeforeTransaction: 0 };
 
 /** Numbers the steps, and replaces each step that is a usage error at its place with the nearest valid one. */
 export function normalize(program: Program): Program {
@@ -33,6 +35,7 @@ export function normalize(program: Program): Program {
   function visit(step: Step, place: Place): Step {
     steps += 1;
     const id = steps;
+    const forked = { ...place, mayBeLate: true };
     switch (step.kind) {
       case 'delay':
       case 'throw':
@@ -43,10 +46,10 @@ export function normalize(program: Program): Program {
         return { ...step, id, body: visitBody(step.body, TOP) };
       case 'detached':
         forks += 1;
-        return { ...step, id, body: visitBody(step.body, place) };
+        return { ...step, id, body: visitBody(step.body, forked) };
       case 'concurrent':
         forks += 1;
-        return { ...step, id, branches: step.branches.map((branch) => visitBody(branch, place)) };
+        return { ...step, id, branches: step.branches.map((branch) => visitBody(branch, forked)) };
       case 'scope': {
         const via = validScope(step, place, forks);
         return { ...step, id, via, body: visitBody(step.body, placeInside(via, place, forks)) };
@@ -77,7 +80,7 @@ function validScope({ via }: Scope, place: Place, forks: number): ScopeVia {
   if (via === 'inbox-with-manager' && (manager === 'none' || isOnSeparateRunner)) return 'inbox';
   if (via === 'manager-transaction' && manager !== 'call') {
     // TypeORM's own nested transactions corrupt its depth counter when they overlap with other work.
-    const isAlone = manager === 'plain' && forks === place.forksBeforeTransaction;
+    const isAlone = manager !== 'none' && forks === place.forksBeforeTransaction;
     return isAlone && !isOnSeparateRunner ? via : 'data-source-transaction';
   }
   return via;
@@ -88,5 +91,8 @@ function placeInside(via: ScopeVia, place: Place, forks: number): Place {
   if (via === 'query-runner' || (via === 'data-source-transaction' && !place.isInCall)) {
     return { ...place, manager: 'plain', forksBeforeTransaction: forks };
   }
-  return { ...place, isInCall: true, manager: via === 'emits-event' ? 'none' : 'call' };
+  if (via === 'data-source-transaction' && place.mayBeLate) {
+    return { ...place, manager: 'either', forksBeforeTransaction: forks };
+  }
+  return { ...place, isInCall: true, mayBeLate: false, manager: via === 'emits-event' ? 'none' : 'call' };
 }

@@ -28,7 +28,8 @@ function mayBeTooLate(operation: Operation): boolean {
   return step.kind === 'emit' && owners.every((scope) => callbackEnd(scope) < span.start);
 }
 
-function hasOpenManager(operation: Operation): boolean {
+/** True if it started while the transaction of the `manager` variable was certainly open. */
+export function hasOpenManager(operation: Operation): boolean {
   const provider = providerOf(operation);
   const ofManager = provider === undefined ? [] : [provider, ...provider.owners];
   return operation.owners.some(

@@ -35,12 +35,23 @@ export function operationsOf(program: Program, trace: Trace, enclosing: Enclosin
       default: {
         const span = trace.spans[step.id];
         if (span === undefined) return [];
-        const operation = describe(step, span, enclosing);
+        const around = isPlainAgain(step, span, enclosing) ? enclosing.filter((scope) => !scope.isCall) : enclosing;
+        const operation = describe(step, span, around);
         if (step.kind !== 'scope') return [operation];
-        return [operation, ...operationsOf(step.body, trace, [operation, ...enclosing])];
+        return [operation, ...operationsOf(step.body, trace, [operation, ...around])];
       }
     }
   });
+}
+
+/**
+ * After the commit, `dataSource.transaction()` is plain TypeORM again. One that starts just as the last callback ends
+ * may still join, so for a late one the trace decides.
+ */
+function isPlainAgain(step: Statement | Scope, span: Span, enclosing: Enclosing): boolean {
+  if (step.via !== 'data-source-transaction' || span.isAmbient !== false) return false;
+  const { owners, certainOwners } = describe(step, span, enclosing);
+  return owners.every((scope) => callbackEnd(scope) < span.start) && !certainOwners.some(hasFailed);
 }
 
 function describe(step: Statement | Scope, span: Span, enclosing: Enclosing): Operation {

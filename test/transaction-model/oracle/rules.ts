@@ -1,6 +1,6 @@
 import { isCascade, isEmitsEvent, isInbox, isSave, type Program, usesManager } from '../program.js';
 import type { Stored, Trace } from '../trace.js';
-import { followsSqlError, hasCauseToReject } from './causes.js';
+import { followsSqlError, hasCauseToReject, hasOpenManager } from './causes.js';
 import {
   callbackEnd,
   hasFailed,
@@ -108,7 +108,10 @@ export function startsAfterRollback(operation: Operation): boolean {
   const { step, span, owners, certainOwners } = operation;
   const isInLibraryContext = owners[0]?.isCall === true || isEmitsEvent(step);
   if (step.kind === 'read' || !isInLibraryContext) return false;
-  return certainOwners.some((scope) => hasFailed(scope) && scope.span.end < span.start);
+  // A late method opens its own transaction. Its manager argument had ended before, and fails for that reason.
+  const hasStaleManager = (scope: Operation) =>
+    usesManager(step) && scope.step.via === 'emits-event-with-manager' && !hasOpenManager(scope);
+  return certainOwners.some((scope) => hasFailed(scope) && scope.span.end < span.start && !hasStaleManager(scope));
 }
 
 function needsEndedTransaction(operation: Operation): boolean {

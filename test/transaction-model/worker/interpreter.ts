@@ -77,6 +77,7 @@ export class Interpreter {
         scopeSettled: settled.promise,
         outermostSettled: around.outermostSettled ?? settled.promise,
       };
+      span.isAmbient = this.operations.isAmbient(manager);
       span.body = this.startSpan();
       // Tracked, because a canceled call may reject while its callback is still running.
       return this.track(this.record(span.body, () => this.runBody(step.body, inside)).finally(bodyEnded.resolve));

@@ -63,6 +63,10 @@ export class Operations {
     }
   }
 
+  isAmbient(manager: EntityManager | undefined): boolean {
+    return manager === undefined || manager.queryRunner === this.dataSource.manager.queryRunner;
+  }
+
   private write(via: WriteVia, row: Row, manager: EntityManager | undefined): Promise<unknown> {
     const withChild = { id: row.id, isValid: true, children: [{ ...row }] };
     switch (via) {
