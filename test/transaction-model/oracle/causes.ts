@@ -23,9 +23,16 @@ function followsRollback({ step, span, possibleOwners }: Operation): boolean {
 /** An emit and an explicit manager need an open transaction. Everything else runs on its own after the commit. */
 function mayBeTooLate(operation: Operation): boolean {
   const { step, span, owners } = operation;
-  if (step.via === 'emits-event-with-manager') return false;
+  if (step.via === 'emits-event-with-manager') return startsWhileRunnerCommits(operation);
   if (usesManager(step)) return !hasOpenManager(operation);
   return step.kind === 'emit' && owners.every((scope) => callbackEnd(scope) < span.start);
+}
+
+/** The manager of a query runner looks active until its COMMIT returns, although it is too late to join. */
+function startsWhileRunnerCommits(operation: Operation): boolean {
+  const outermost = operation.owners.at(-1);
+  if (outermost?.step.via !== 'query-runner') return false;
+  return !hasOpenManager(operation) && operation.span.start < outermost.span.end;
 }
 
 /** True if it started while the transaction of the `manager` variable was certainly open. */

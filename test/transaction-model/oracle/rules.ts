@@ -99,7 +99,9 @@ function failedAtCommit(operation: Operation): boolean {
   return isOutermostCall && hasFailed(operation) && !isPlannedFailure(operation);
 }
 
-function missesEarlierWrite({ span, owners }: Operation, write: Operation): boolean {
+function missesEarlierWrite(read: Operation, write: Operation): boolean {
+  const { step, span, owners } = read;
+  if (usesManager(step) && !hasOpenManager(read)) return false;
   const isEarlier = write.owners[0] === owners[0] && write.span.end < span.start;
   return isEarlier && span.seen?.includes(write.step.id) === false;
 }
