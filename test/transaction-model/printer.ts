@@ -48,7 +48,7 @@ function linesOf(step: Step, trace: Trace | undefined): string[] {
   const comment = trace === undefined ? '' : ` // #${step.id} ${outcomeOf(trace.spans[step.id])}`;
   switch (step.kind) {
     case 'delay':
-      return [`await sleep(${step.ms});`];
+      return [`await ${step.unit === 'ms' ? 'sleep' : 'microtasks'}(${step.length});`];
     case 'throw':
       return ["throw new Error('planned');"];
     case 'try':

@@ -66,7 +66,8 @@ export interface Detached {
 export interface Delay {
   readonly id: number;
   readonly kind: 'delay';
-  readonly ms: number;
+  readonly unit: 'ms' | 'microtasks';
+  readonly length: number;
 }
 
 export interface Throw {

@@ -16,6 +16,9 @@ const LIBRARY_SCOPES: readonly ScopeVia[] = [
   'inbox-with-manager',
 ];
 
+const ALL_SCOPES = [...LIBRARY_SCOPES, ...PLAIN_SCOPES];
+const MOSTLY_CALLS = [...LIBRARY_SCOPES, ...ALL_SCOPES];
+
 type Bodies = fc.Arbitrary<Program>;
 type Choice = fc.WeightedArbitrary<Step>;
 
@@ -30,7 +33,11 @@ const write = fc.record({ id, kind: kind('write'), via: writeVia });
 const badWrite = fc.record({ id, kind: kind('bad-write'), via: writeVia });
 const read = fc.record({ id, kind: kind('read'), via: otherVia });
 const emit = fc.record({ id, kind: kind('emit'), via: otherVia });
-const delay = fc.record({ id, kind: kind('delay'), ms: fc.constantFrom(0, 1, 3, 8) });
+const delay = fc.oneof(
+  fc.record({ id, kind: kind('delay'), unit: kind('ms'), length: fc.constantFrom(1, 1, 3, 8) }),
+  fc.record({ id, kind: kind('delay'), unit: kind('microtasks'), length: fc.integer({ min: 1, max: 30 }) }),
+);
+const start = fc.constantFrom('now', 'now', 'now', 'after-body', 'after-body', 'after-scope', 'after-outermost');
 const fail = fc.record({ id, kind: kind('throw') });
 
 function scope(vias: readonly ScopeVia[], body: Bodies): fc.Arbitrary<Step> {
@@ -58,11 +65,10 @@ function anyBody(depth: number): Bodies {
   if (depth === 0) return sequence(leaves, 2);
 
   const body = anyBody(depth - 1);
-  const anyScope = scope([...LIBRARY_SCOPES, ...PLAIN_SCOPES], body);
+  const anyScope = scope(ALL_SCOPES, body);
   const branch = fc.oneof(body, fc.tuple(anyScope));
   const branches = fc.array(branch, { minLength: 2, maxLength: 3 });
   const via = fc.constantFrom('all', 'allSettled', 'race');
-  const start = fc.constantFrom('now', 'now', 'now', 'after-body', 'after-body', 'after-scope', 'after-outermost');
   const containers = [
     weighted(8, anyScope),
     weighted(7, caught(anyScope)),
@@ -71,6 +77,24 @@ function anyBody(depth: number): Bodies {
     weighted(2, fc.record({ id, kind: kind('outside'), body })),
   ];
   return sequence([...leaves, ...containers], 3);
+}
+
+/** Nested calls that leave work running, often fail, and do little else. Most races happen as a call ends. */
+function endingBody(depth: number): Bodies {
+  const leaves = [
+    weighted(6, write),
+    weighted(3, emit),
+    weighted(1, read),
+    weighted(4, delay),
+    weighted(3, fail),
+    weighted(1, caught(badWrite)),
+  ];
+  if (depth === 0) return sequence(leaves, 2);
+
+  const call = scope(MOSTLY_CALLS, endingBody(depth - 1));
+  const late = fc.oneof(sequence(leaves, 2), fc.tuple(call), fc.tuple(delay, call));
+  const detached = fc.record({ id, kind: kind('detached'), start, body: late });
+  return sequence([...leaves, weighted(4, call), weighted(4, caught(call)), weighted(20, detached)], 3);
 }
 
 /** Only writes that cannot affect each other run concurrently, so there is one possible result. */
@@ -129,8 +153,8 @@ function isSmall(program: Program): boolean {
 
 /** Programs that mix the library's calls with TypeORM's transactions and any kind of concurrency. */
 export function anyPrograms(): fc.Arbitrary<Program> {
-  const atLeastFourSteps = anyBody(3).filter((body) => allSteps(body).length >= 4);
-  return new Programs(scope([...LIBRARY_SCOPES, ...PLAIN_SCOPES], atLeastFourSteps));
+  const atLeastFourSteps = fc.oneof(anyBody(3), endingBody(3)).filter((body) => allSteps(body).length >= 4);
+  return new Programs(scope(ALL_SCOPES, atLeastFourSteps));
 }
 
 /** Deterministic programs that never call the library. */

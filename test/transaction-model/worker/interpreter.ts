@@ -38,7 +38,7 @@ export class Interpreter {
   private runStep(step: Step, around: Surroundings): Promise<unknown> | undefined {
     switch (step.kind) {
       case 'delay':
-        return setTimeout(step.ms);
+        return step.unit === 'ms' ? setTimeout(step.length) : microtasks(step.length);
       case 'throw':
         throw new Error('planned');
       case 'try':
@@ -138,6 +138,10 @@ export class Interpreter {
     this.clock += 1;
     return this.clock;
   }
+}
+
+async function microtasks(count: number): Promise<void> {
+  for (let done = 0; done < count; done += 1) await Promise.resolve();
 }
 
 function signal(): { promise: Promise<void>; resolve: () => void } {
