@@ -59,7 +59,7 @@ function describe(step: Statement | Scope, span: Span, enclosing: Enclosing): Op
   const isCall = isCallScope(step, owner);
   if (owner === undefined) return { step, span, isCall, owners: [], certainOwners: [], possibleOwners: [] };
 
-  const owners = [owner, ...owner.owners];
+  const owners = ownersOf(step, span, owner);
   return {
     step,
     span,
@@ -82,6 +82,14 @@ function isCallScope(step: Statement | Scope, owner: Operation | undefined): boo
   if (step.kind !== 'scope' || step.via === 'query-runner') return false;
   if (step.via === 'data-source-transaction' || step.via === 'manager-transaction') return owner?.isCall === true;
   return true;
+}
+
+function ownersOf(step: Statement | Scope, span: Span, owner: Operation): Operation[] {
+  const owners = [owner, ...owner.owners];
+  if (step.via !== 'emits-event' || owner.isCall) return owners;
+  // Without a manager, the method finds a query runner's transaction only through a `manager.transaction()` in it.
+  const detectable = owners.filter((scope) => scope.step.via !== 'query-runner');
+  return detectable.some((scope) => span.start < callbackEnd(scope)) ? owners : detectable;
 }
 
 function certainOwnersOf(step: Statement | Scope, span: Span, owner: Operation): Operation[] {
