@@ -12,6 +12,7 @@ import {
   OutboxEvent,
   OutboxModule,
   OutboxService,
+  outsideTransaction,
   TransactionEndedError,
 } from 'nestjs-transactional-outbox';
 import {
@@ -194,5 +195,15 @@ describe('RecordingOutbox', () => {
     await expect(failed).rejects.toThrow('rolled back');
     over.open();
     await expect(late).rejects.toThrow('outsideTransaction()');
+  });
+
+  it('records an event from outsideTransaction() although the transaction around it rolls back', async () => {
+    const outbox = new RecordingOutbox();
+    const failed = outbox.transaction(async () => {
+      await outsideTransaction(() => outbox.transaction(() => outbox.emit(booked(1))));
+      throw new Error('rolled back');
+    });
+    await expect(failed).rejects.toThrow('rolled back');
+    expect(outbox.events).toHaveLength(1);
   });
 });

@@ -68,16 +68,33 @@ describe('after the transaction has ended', () => {
   });
 
   it.each(['commit', 'rollback'] as const)("the transaction's own manager writes nothing after the %s", async (how) => {
-    let manager = app.dataSource.manager;
-    const ended = app.outbox.transaction(async (inner) => {
-      manager = inner;
+    const over = gate();
+    let late: Promise<unknown> | undefined;
+    const ended = app.outbox.transaction(async (manager) => {
+      late = over.opened.then(() =>
+        Promise.allSettled([
+          manager.save(author(2)),
+          manager.insert(Author, author(3)),
+          manager.query('delete from book'),
+        ]),
+      );
       if (how === 'rollback') throw new Error('rolled back');
     });
     await Promise.allSettled([ended]);
-    await expect(manager.save(author(2))).rejects.toThrow(TransactionEndedError);
-    await expect(manager.insert(Author, author(2))).rejects.toThrow(TransactionEndedError);
-    await expect(manager.query('delete from book')).rejects.toThrow(TransactionEndedError);
+    over.open();
+    expect(await late).toMatchObject(Array(3).fill({ reason: { code: 'OUTBOX_TRANSACTION_ENDED' } }));
     expect(await app.authors.count()).toBe(1);
+  });
+
+  it('a query builder that late work has made before the commit runs on its own', async () => {
+    const over = gate();
+    const { late } = await app.outbox.transaction(async () => {
+      const insert = app.authors.createQueryBuilder().insert().values(author(2)).useTransaction(true);
+      const count = app.authors.createQueryBuilder();
+      return { late: over.opened.then(() => insert.execute()).then(() => count.getCount()) };
+    });
+    over.open();
+    expect(await late).toBe(2);
   });
 
   it('a transaction that is opened later in that context is a new one', async () => {
@@ -106,10 +123,10 @@ describe('after the transaction has ended', () => {
     expect(await app.authorsOnOwnManager.books().createQueryBuilder('b').getCount()).toBe(1);
   });
 
-  it('a query builder that was made inside runs on its own after the commit', async () => {
+  it('a query builder that was made inside is refused in a later transaction', async () => {
     const made = await app.outbox.transaction(async () => app.authors.createQueryBuilder().insert().values(author(2)));
-    await made.execute();
-    expect(await app.authors.count()).toBe(2);
+    await expect(app.outbox.transaction(() => made.execute())).rejects.toThrow('Query runner already released');
+    expect(await app.authors.count()).toBe(1);
   });
 
   it.each([

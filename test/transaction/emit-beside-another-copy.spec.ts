@@ -110,6 +110,17 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 1, events: 0 });
   });
 
+  it('a DataSource that an earlier release also uses is rejected', async () => {
+    // Stands in for the process-wide state of that release.
+    const key = Symbol.for('nestjs-transactional-outbox/ambient/1');
+    Reflect.set(globalThis, key, { enlisted: new WeakSet([first.dataSource]) });
+    try {
+      await expect(first.outbox.transaction(async () => undefined)).rejects.toThrow('two versions');
+    } finally {
+      Reflect.deleteProperty(globalThis, key);
+    }
+  });
+
   async function startSecondCopy(dataSource: DataSource): Promise<TestingModule> {
     const module = await Test.createTestingModule({
       imports: [

@@ -4,8 +4,9 @@ import { getDataSourceToken } from '@nestjs/typeorm';
 import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
 import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
 import { ClsModule } from 'nestjs-cls';
-import { EmitsEvent, InboxModule, InboxService } from 'nestjs-transactional-outbox';
-import type { DataSource, EntityManager } from 'typeorm';
+import { EmitsEvent, InboxModule, InboxService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { DataSource, type EntityManager } from 'typeorm';
 import {
   addTransactionalDataSource,
   deleteDataSourceByName,
@@ -69,11 +70,15 @@ describe.each([
 ])('%s, %s currentManager', (name, setting) => {
   const { transactional, manager } = LIBRARIES[name] as Library;
   let app: OutboxApp;
+  let onPublish: Work | undefined;
 
   beforeAll(async () => {
     const currentManager = setting === 'with' ? manager : undefined;
     const adapter = new TransactionalAdapterTypeOrm({ dataSourceToken: getDataSourceToken() });
     app = await startOutboxApp({
+      memory: new MemoryTransport({
+        respond: () => Promise.resolve(onPublish?.()).then(() => ({ kind: 'delivered' })),
+      }),
       providers: [Decorated],
       outbox: { currentManager },
       imports: [
@@ -147,6 +152,18 @@ describe.each([
       expect(await effects()).toEqual(name === 'nestjs-cls' ? [] : ['nested']);
     });
 
+    it("outsideTransaction() leaves the other library's transaction too", async () => {
+      const leave = async () => {
+        await write('written');
+        await decorated(() => write('called'));
+        await transactional('REQUIRED', () => write('transactional'));
+        await Promise.allSettled([transactional('REQUIRED', () => write('undone').then(fail))]);
+      };
+      const outer = call(() => transactional('REQUIRED', () => outsideTransaction(leave)).then(fail));
+      await expect(outer).rejects.toBe(failure);
+      expect(await effects()).toEqual(['called', 'transactional', 'written']);
+    });
+
     it('NEVER is rejected', async () => {
       await expect(call(() => transactional('NEVER', () => write('never')))).rejects.toThrow(/NEVER/);
     });
@@ -189,6 +206,32 @@ describe.each([
   });
 
   if (name === 'nestjs-cls') return;
+
+  it('the hooks of a second DataSource follow its own transaction', async () => {
+    const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
+    addTransactionalDataSource({ name: 'second', dataSource });
+    const inSecond = (work: Work) => runInTransaction(work, { connectionName: 'second' });
+    const fired: string[] = [];
+    const register = async () => {
+      runOnTransactionCommit(() => fired.push('commit'));
+      runOnTransactionRollback(() => fired.push('rollback'));
+    };
+    try {
+      await expect(inSecond(() => decorated(() => inSecond(register)).then(fail))).rejects.toBe(failure);
+      await eventually(() => expect(fired).toEqual(['rollback']));
+    } finally {
+      deleteDataSourceByName('second');
+      await dataSource.destroy();
+    }
+  });
+
+  it('a dispatch that starts inside its transaction does not see that transaction', async () => {
+    await decorated(async () => undefined);
+    const drainAndFail = () => app.dispatcher.drain().then(fail);
+    onPublish = () => write('published');
+    await expect(transactional('REQUIRED', drainAndFail)).rejects.toBe(failure);
+    expect(await effects()).toContain('published');
+  });
 
   it.each<[string, (register: Work) => Promise<unknown>, string[]]>([
     ['a commit', (register) => decorated(register), ['commit', 'complete']],

@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { EventEmitter2, EventEmitterModule, OnEvent } from '@nestjs/event-emitter';
 import { InjectRepository } from '@nestjs/typeorm';
 import { EmitsEvent, InboxModule, InboxService, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import { rollBackAfter } from 'nestjs-transactional-outbox/testing';
 import { type EntityManager, type EntitySubscriberInterface, Repository } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../support/eventually.js';
@@ -163,6 +164,13 @@ describe('work that was rolled back', () => {
   });
 });
 
+describe('rollBackAfter()', () => {
+  it('accepts the isolation level of the code under test', async () => {
+    await rollBackAfter(app.module, () => app.dataSource.transaction('SERIALIZABLE', save));
+    await expectStored(0, 0);
+  });
+});
+
 describe('work that outlives a commit', () => {
   it.each([0, 1, 2, 3])('an @OnEvent listener stores its row after %i reads', async (reads) => {
     for (let run = 0; run < 20; run += 1) await shop.announce(reads);
@@ -201,6 +209,71 @@ describe('a transaction', () => {
       void app.outbox.emit(manager, noted(randomUUID()));
     });
     await expectStored(1, 1);
+  });
+
+  it('commits an emit that directly follows a write that was not awaited', async () => {
+    await app.outbox.transaction(async () => void save().then(() => app.outbox.emit(noted(randomUUID()))));
+    await expectStored(1, 1);
+  });
+
+  it('commits a call that was not awaited and depends on a late write', async () => {
+    const called = gate();
+    await app.outbox.transaction(async () => {
+      const written = called.opened.then(save);
+      void decorated(() =>
+        save()
+          .then(called.open)
+          .then(() => written),
+      );
+    });
+    await expectStored(2, 1);
+  });
+
+  it.each<[string, Work, Work, number]>([
+    ['a read beside a failed write', () => app.orders.count(), save, 0],
+    ['a write beside a failed read', save, () => app.orders.findBy({ amountCents: 1 }), 1],
+  ])('commits %s', async (_, beside, inside, orders) => {
+    const [started, done] = [gate(), gate()];
+    await decorated(() =>
+      Promise.allSettled([
+        started.opened.then(beside).then(done.open),
+        app.dataSource.transaction(async () => {
+          await inside().then(started.open);
+          await done.opened;
+          throw failure;
+        }),
+      ]),
+    );
+    await expectStored(orders, 1);
+  });
+
+  it.each(['select pg_advisory_xact_lock(1)', 'select from orders for update'])(
+    'does not commit if a failed call has removed the effect of "%s"',
+    async (sql) => {
+      const [started, done] = [gate(), gate()];
+      const outer = decorated(() =>
+        Promise.allSettled([
+          started.opened.then(() => app.dataSource.query(sql)).then(done.open),
+          decorated(async () => {
+            await save().then(started.open);
+            await done.opened;
+            throw failure;
+          }),
+        ]),
+      );
+      await expect(outer).rejects.toThrow(TransactionNotCommittedError);
+    },
+  );
+
+  it('lets a call roll back to a savepoint that it set in a longer text', async () => {
+    await app.outbox.transaction(() =>
+      decorated(async () => {
+        await app.dataSource.query('select 1; savepoint mine');
+        await save();
+        await app.dataSource.query('rollback to mine');
+      }),
+    );
+    await expectStored(0, 1);
   });
 
   it('commits a nested transaction that was not awaited', async () => {
@@ -283,6 +356,22 @@ describe('a subscriber', () => {
       await expect(decorated(() => save().then(() => Promise.reject(failure)))).rejects.toBe(failure);
     });
     await expectStored(1, 2);
+  });
+
+  it.each(['beforeQuery', 'afterQuery'])('may write in %s of a statement that was not awaited', async (hook) => {
+    subscribe({
+      [hook]: ({ query }: { query: string }) => (query === 'select 3' ? app.orders.count().then(save) : undefined),
+    });
+    await app.outbox.transaction(async () => void app.dataSource.query('select 3'));
+    await expectStored(1, 0);
+  });
+
+  it('may emit for a query builder that was not awaited', async () => {
+    subscribe({
+      afterInsert: ({ manager }) => manager.query('select 1').then(() => app.outbox.emit(manager, noted(randomUUID()))),
+    });
+    await app.outbox.transaction(async () => void app.orders.createQueryBuilder().insert().values(order()).execute());
+    await expectStored(1, 1);
   });
 
   it('is told of a nested transaction, as in plain TypeORM', async () => {

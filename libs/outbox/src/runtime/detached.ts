@@ -11,7 +11,7 @@ const EMPTY_CONTEXT: AsyncResource = createEmptyContext();
  * user and transaction of whichever request started or woke it.
  */
 export function runDetached<T>(work: () => T): T {
-  return EMPTY_CONTEXT.runInAsyncScope(() => runIsolated(work));
+  return EMPTY_CONTEXT.runInAsyncScope(() => withoutClsHooked(() => runIsolated(work)));
 }
 
 /**
@@ -27,6 +27,19 @@ export function isolated<Args extends unknown[], Result>(
   callback: (...args: Args) => Result,
 ): (...args: Args) => Result {
   return (...args) => runIsolated(() => callback(...args));
+}
+
+/** cls-hooked, the default storage of typeorm-transactional, keeps its context in a field of each of its namespaces. */
+function withoutClsHooked<T>(work: () => T): T {
+  const registered: Record<string, { active: unknown } | null> | undefined = Reflect.get(process, 'namespaces');
+  const namespaces = Object.values(registered ?? {}).filter((namespace) => namespace !== null);
+  const contexts = namespaces.map(({ active }) => active);
+  for (const namespace of namespaces) namespace.active = null;
+  try {
+    return work();
+  } finally {
+    for (const [index, namespace] of namespaces.entries()) namespace.active = contexts[index];
+  }
 }
 
 /**

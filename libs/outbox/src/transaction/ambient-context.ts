@@ -15,15 +15,19 @@ export interface AmbientContext {
   scopes: readonly Entry[];
   /** Instances of PlainTransaction, innermost first. */
   plain: readonly Entry[];
-  /** The enclosing operation, such as `save()`, that a scope waits for. */
-  readonly operation?: { readonly isRunning: boolean };
+  /** Inside `outsideTransaction()`. Transactions that are not listed above were opened around it. */
+  readonly isOutside?: boolean;
+  /** The enclosing statement or operation, which a scope waits for. */
+  readonly task?: { readonly isRunning: boolean };
+  /** The values of each TransactionLocal. */
+  readonly locals?: ReadonlyMap<object, unknown>;
   /** Set by a StatementOrder for its commands, and so for the subscribers that TypeORM calls around them. */
   readonly commandOf?: object;
 }
 
 const EMPTY: AmbientContext = { scopes: [], plain: [] };
 
-export const ambient = processWide('ambient', () => new AsyncLocalStorage<AmbientContext | undefined>());
+export const ambient = processWide('ambient', () => new AsyncLocalStorage<AmbientContext>());
 
 export function currentContext(): AmbientContext {
   return ambient.getStore() ?? EMPTY;
@@ -39,12 +43,23 @@ export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
  * or rolls back, and so are those of the timers and queues that it creates.
  */
 export function outsideTransaction<T>(work: () => T): T {
-  return ambient.getStore() === undefined ? work() : ambient.run(undefined, work);
+  return ambient.getStore() === undefined ? work() : ambient.run({ ...EMPTY, isOutside: true }, work);
 }
 
 /** The current context without the transactions of one DataSource. */
 export function contextOutside(dataSource: DataSource): AmbientContext {
-  const { scopes, plain } = currentContext();
+  const { scopes, plain, isOutside } = currentContext();
   const isOfAnother = (entry: Entry): boolean => entry.dataSource !== dataSource;
-  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother) };
+  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother), isOutside };
+}
+
+/** Like AsyncLocalStorage, but `outsideTransaction()` clears it. For the transactions of unit tests. */
+export class TransactionLocal<Value> {
+  getStore(): Value | undefined {
+    return currentContext().locals?.get(this) as Value | undefined; // run() stores a Value under this key
+  }
+
+  run<T>(value: Value, work: () => T): T {
+    return runWith({ locals: new Map(currentContext().locals).set(this, value) }, work);
+  }
 }

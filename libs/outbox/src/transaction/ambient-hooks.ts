@@ -1,12 +1,13 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../errors/index.js';
 import { outsideTransaction } from './ambient-context.js';
+import { hookWritingBuilders } from './builder-hooks.js';
 import { runNestedTransaction } from './joined-call.js';
 import { readOnlyRunner } from './late-statements.js';
 import { connectTypeormTransactional } from './libraries/typeorm-transactional.js';
 import { dataSourceOf } from './pg-client.js';
 import { PlainTransaction } from './plain-transaction.js';
-import { enlisted, hasHooks, needsHooks } from './process-state.js';
+import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from './process-state.js';
 import { scopeOn } from './runner-hooks.js';
 import { ambientScope, type Scope } from './scope.js';
 import { committedError, rolledBackError } from './transaction-errors.js';
@@ -18,24 +19,8 @@ type Manager = EntityManager & { [OWN_RUNNER]?: QueryRunner };
 type Method = (this: Manager, ...args: unknown[]) => unknown;
 type Callback = (manager: EntityManager) => Promise<unknown>;
 
-/** Methods that write. With their cascades and subscribers they can take several statements, which a commit must not divide. */
-const OPERATIONS = [
-  'save',
-  'remove',
-  'softRemove',
-  'recover',
-  'insert',
-  'upsert',
-  'update',
-  'updateAll',
-  'increment',
-  'decrement',
-  'delete',
-  'deleteAll',
-  'softDelete',
-  'restore',
-  'clear',
-];
+/** Methods that write with several statements, or that would release a runner if the ambient one changed meanwhile. */
+const OPERATIONS = ['save', 'remove', 'softRemove', 'recover', 'clear'];
 /** Methods that must not see the ambient runner, because they would keep it or release it. */
 const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release'];
 
@@ -47,12 +32,20 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
  * `dataSource.createEntityManager()` before this library is there.
  */
 export function enlistDataSource(dataSource: DataSource): void {
+  if (isEnlistedByEarlierRelease(dataSource)) {
+    throw new ConfigurationError(
+      'two versions of nestjs-transactional-outbox use the same DataSource, and cannot share its transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
+    );
+  }
   const prototype = entityManagerPrototype(dataSource.manager);
-  // A released copy of the library in the same process replaces the accessor with its own.
+  // An earlier release that uses another DataSource in this process has an accessor of its own.
   const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
   if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
   if (needsHooks(prototype)) hookManager(prototype);
-  if (needsHooks(dataSource)) hookDataSource(dataSource);
+  if (needsHooks(dataSource)) {
+    hookDataSource(dataSource);
+    hookWritingBuilders(dataSource);
+  }
   enlisted.add(dataSource);
   connectTypeormTransactional(dataSource);
 }
@@ -119,8 +112,8 @@ function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[])
 function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
-  return scope.admit({
-    open: (open) => open.runOperation(async () => method.apply(manager, args), scope.part),
+  return scope.admit('task', {
+    open: (open) => open.runTask(async () => method.apply(manager, args), scope.part),
     committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
   });
 }
@@ -142,7 +135,7 @@ function asTransaction(manager: Manager, method: Method, args: unknown[]): unkno
   }
   // On the manager of a transaction TypeORM ignores the level. Without the library, other managers would apply it.
   const isolation = manager[OWN_RUNNER] === undefined && typeof args[0] === 'string' ? args[0] : undefined;
-  return scope.admit({
+  return scope.admit('call', {
     open: (open) => runNestedTransaction(open, scope, isolation, work),
     committed: () => afterCommit(manager, () => asTransaction(manager, method, args)),
   });

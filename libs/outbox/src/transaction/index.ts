@@ -1,4 +1,4 @@
-export { outsideTransaction } from './ambient-context.js';
+export { outsideTransaction, TransactionLocal } from './ambient-context.js';
 export { isLostToOutage } from './connection-state.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
 export { connectNestjsCls } from './libraries/nestjs-cls.js';

@@ -21,13 +21,14 @@ export async function runNestedTransaction<T>(
   isolation: string | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  const { runner, dataSource } = open.transaction;
+  const { runner, dataSource, acceptsAnyIsolation } = open.transaction;
+  const checksIsolation = !acceptsAnyIsolation && !hasSingleConnection(dataSource);
   const { broadcaster } = runner;
   let hasStarted = false;
   let result: T;
   try {
     result = await runJoinedCall(open, origin, async () => {
-      if (isolation !== undefined && !hasSingleConnection(dataSource)) await requireIsolation(runner, isolation);
+      if (isolation !== undefined && checksIsolation) await requireIsolation(runner, isolation);
       await broadcaster.broadcast('BeforeTransactionStart');
       hasStarted = true;
       await broadcaster.broadcast('AfterTransactionStart');

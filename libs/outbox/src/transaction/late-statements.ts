@@ -1,5 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { outsideTransaction } from './ambient-context.js';
+import { checkOut } from './check-out.js';
 import { hasSingleConnection } from './exclusive-turn.js';
 import { hasState } from './pg-client.js';
 
@@ -83,7 +84,7 @@ async function streamOnItsOwn(
 
 function withRunner<T>(dataSource: DataSource, work: (runner: QueryRunner) => Promise<T>): Promise<T> {
   return outsideTransaction(async () => {
-    const runner = dataSource.createQueryRunner();
+    const runner = await checkOut(dataSource);
     try {
       return await work(runner);
     } finally {

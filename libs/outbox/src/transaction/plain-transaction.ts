@@ -64,6 +64,6 @@ export function enclosingPlainTransaction(dataSource: DataSource): PlainTransact
   return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
 }
 
-function plainTransactions(): readonly PlainTransaction[] {
+export function plainTransactions(): readonly PlainTransaction[] {
   return currentContext().plain as readonly PlainTransaction[]; // only this file adds entries
 }

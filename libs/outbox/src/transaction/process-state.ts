@@ -1,3 +1,5 @@
+const EARLIER_STATE = Symbol.for('nestjs-transactional-outbox/ambient/1');
+
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
  * hooks does too: if the library is installed twice or loaded again by a test runner, all copies share one set of hooks
@@ -23,4 +25,10 @@ export function needsHooks(target: object): boolean {
   if (hooked.has(target)) return false;
   hooked.add(target);
   return true;
+}
+
+/** True if a copy of an earlier release, whose transactions this one cannot join, also uses the DataSource. */
+export function isEnlistedByEarlierRelease(dataSource: object): boolean {
+  const state: { readonly enlisted: WeakSet<object> } | undefined = Reflect.get(globalThis, EARLIER_STATE);
+  return state?.enlisted.has(dataSource) === true;
 }

@@ -5,7 +5,7 @@ import { depthOf, setDepth } from './pg-client.js';
 import { needsHooks, processWide } from './process-state.js';
 import { currentScopes, Scope } from './scope.js';
 import { TrackedTransaction } from './tracked-transaction.js';
-import { commandsIn, type TransactionCommand } from './transaction-commands.js';
+import { commandsIn, isPlainRead, type TransactionCommand } from './transaction-commands.js';
 import { committedError, rolledBackError } from './transaction-errors.js';
 
 type Send = () => Promise<unknown>;
@@ -33,8 +33,12 @@ export function trackTransaction(
 export function scopeOn(runner: QueryRunner): Scope | undefined {
   const root = roots.get(runner);
   if (root === undefined || root.transaction.order.isInCommand) return undefined;
-  const own = currentScopes().find((scope) => scope.transaction.runner === runner && scope.standing() !== 'committed');
-  return own ?? (root.transaction.holdsRunner || runner.isReleased ? root : undefined);
+  const own = currentScopes().find(({ transaction }) => transaction.runner === runner);
+  // After a commit, the application may use a runner of its own for further work.
+  if (own !== undefined && (runner.isReleased || own.standing() !== 'committed')) return own;
+  const { holdsRunner, isOver, dataSource } = root.transaction;
+  // On a single connection, a statement without a scope comes from unrelated code, which the outcome must not affect.
+  return holdsRunner && !(isOver && hasSingleConnection(dataSource)) ? root : undefined;
 }
 
 /** Like scopeOn, for a runner with an active transaction, which is tracked from now on. */
@@ -68,8 +72,10 @@ function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], 
   if (commands.length > 0) return routeCommands(scope, commands, send);
   const { transaction } = scope;
   const { dataSource } = transaction;
-  return scope.admitStatement({
-    open: () => transaction.send(scope.part, send),
+  const sendInOrder = (): Promise<unknown> =>
+    isPlainRead(args[0]) ? transaction.order.sendStatement(send) : transaction.sendWrite(scope.part, send);
+  return scope.admit('task', {
+    open: (open) => open.runTask(sendInOrder, scope.part),
     committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
     rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
   });
@@ -85,7 +91,7 @@ async function routeCommands(scope: Scope, commands: readonly TransactionCommand
     transaction.holdsRunner = false;
     return result;
   }
-  return scope.admitStatement({
+  return scope.admit('task', {
     open: () => transaction.savepoints.follow(commands, scope.savepoint, send),
     committed: () => Promise.reject(committedError('a savepoint')),
   });

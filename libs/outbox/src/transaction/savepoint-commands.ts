@@ -43,12 +43,7 @@ export class SavepointCommands {
   release(savepoint: Savepoint): Promise<void> {
     return this.order.step(async () => {
       if (savepoint.undone !== undefined) throw rolledBackError();
-      const oldest = this.stack.releasableWith(savepoint);
-      if (oldest !== undefined && this.stack.typeormDepthAt(savepoint) !== undefined) throw unfinishedWorkError();
-      // Either statement fails after a swallowed error.
-      await this.send(oldest === undefined ? 'select 1' : `RELEASE SAVEPOINT ${oldest.name}`);
-      savepoint.isFinished = true;
-      if (oldest !== undefined) this.stack.release(oldest);
+      await this.releaseNow(savepoint);
     });
   }
 
@@ -59,6 +54,7 @@ export class SavepointCommands {
     await this.order.step(async () => {
       const { parent = this.stack.root } = savepoint;
       if (parent.undone !== undefined) return;
+      if (await this.releaseIfEmpty(savepoint)) return;
       if (this.stack.has(savepoint)) await this.rollBackTo(savepoint, cause);
       else this.stack.noteLoss(this.stack.root, cause);
     });
@@ -69,6 +65,10 @@ export class SavepointCommands {
     return this.order.step(async () => {
       if (setBy.undone !== undefined) throw rolledBackError();
       const [first] = commands;
+      // A call can only mean a savepoint of its own, which it has set in the middle of a longer text.
+      const isUnseen = first?.kind === 'rollback-to' && setBy !== this.stack.root && !this.stack.knows(first.name);
+      if (isUnseen) return this.order.sendCommand(send);
+      setBy.noteWrite();
       if (first?.kind === 'rollback-to') this.stack.named(first.name).markUndone(undefined);
       if (first?.kind === 'savepoint') this.apply(first, setBy);
       const result = await this.order.sendCommand(send);
@@ -82,6 +82,26 @@ export class SavepointCommands {
     if (command.kind === 'savepoint') stack.push(new Savepoint(command.name, stack.currentPartOf(setBy), setBy));
     if (command.kind === 'release') stack.release(stack.named(command.name));
     if (command.kind === 'rollback-to') stack.restart(stack.named(command.name));
+  }
+
+  private async releaseNow(savepoint: Savepoint): Promise<void> {
+    const oldest = this.stack.releasableWith(savepoint);
+    if (oldest !== undefined && this.stack.typeormDepthAt(savepoint) !== undefined) throw unfinishedWorkError();
+    // Either statement fails after a swallowed error.
+    await this.send(oldest === undefined ? 'select 1' : `RELEASE SAVEPOINT ${oldest.name}`);
+    savepoint.isFinished = true;
+    if (oldest !== undefined) this.stack.release(oldest);
+  }
+
+  /** A failed call that has only read needs no rollback, which would remove the writes of concurrent code. */
+  private async releaseIfEmpty(savepoint: Savepoint): Promise<boolean> {
+    if (savepoint.hasWritten) return false;
+    try {
+      await this.releaseNow(savepoint);
+      return true;
+    } catch {
+      return false; // a read has failed, and only the rollback makes the transaction usable again
+    }
   }
 
   private async rollBackTo(savepoint: Savepoint, cause: unknown): Promise<void> {

@@ -1,7 +1,9 @@
 /** A part of a transaction that can be rolled back. It is undone together with the part that it was started in. */
 export class Savepoint {
-  /** Parts outside this one that ran a statement while it was the newest savepoint. */
+  /** Parts outside this one that wrote while it was the newest savepoint. */
   readonly intruders = new Set<Savepoint>();
+  /** This part, or one inside it, has sent a statement that may write. */
+  hasWritten = false;
   /** Nobody will roll back to it any more, but a newer savepoint has kept it on the stack. */
   isFinished = false;
   private rollback: { readonly cause: unknown } | undefined;
@@ -22,6 +24,10 @@ export class Savepoint {
 
   markUndone(cause: unknown): void {
     this.rollback ??= { cause };
+  }
+
+  noteWrite(): void {
+    for (let part: Savepoint | undefined = this; part?.hasWritten === false; part = part.parent) part.hasWritten = true;
   }
 
   contains(other: Savepoint): boolean {
@@ -53,6 +59,10 @@ export class SavepointStack {
     return this.stack.includes(savepoint);
   }
 
+  knows(name: string): boolean {
+    return this.stack.some((savepoint) => savepoint.name === name);
+  }
+
   named(name: string): Savepoint {
     return this.stack.findLast((savepoint, index) => savepoint.name === name || index === 0) ?? this.root;
   }
@@ -81,9 +91,9 @@ export class SavepointStack {
     this.stack.push(savepoint);
   }
 
-  noteStatement(part: Savepoint): void {
-    const newest = this.stack.at(-1);
-    if (newest !== undefined && !newest.contains(part)) newest.intruders.add(part);
+  noteWrite(part: Savepoint): void {
+    part.noteWrite();
+    this.noteDependent(part);
   }
 
   noteLoss(part: Savepoint, cause: unknown): void {
@@ -93,7 +103,7 @@ export class SavepointStack {
   /** Removes the savepoint and all newer ones. Their work now depends on the one below. */
   release(savepoint: Savepoint): void {
     for (const released of this.stack.splice(Math.max(this.stack.indexOf(savepoint), 1))) {
-      for (const part of [released, ...released.intruders]) this.noteStatement(part);
+      for (const part of [released, ...released.intruders]) this.noteDependent(part);
     }
   }
 
@@ -113,6 +123,11 @@ export class SavepointStack {
     const empty = new Savepoint(savepoint.name, savepoint.parent, savepoint.setBy);
     empty.isFinished = TYPEORM_SAVEPOINT.test(savepoint.name); // TypeORM never uses it again
     this.push(empty);
+  }
+
+  private noteDependent(part: Savepoint): void {
+    const newest = this.stack.at(-1);
+    if (newest !== undefined && !newest.contains(part)) newest.intruders.add(part);
   }
 
   private above(savepoint: Savepoint): Savepoint[] {

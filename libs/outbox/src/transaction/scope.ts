@@ -1,3 +1,4 @@
+import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { ambient, currentContext, runWith } from './ambient-context.js';
 import { resolvesWithin } from './database-timeout.js';
@@ -7,6 +8,9 @@ import { rolledBackError, unfinishedWorkError } from './transaction-errors.js';
 
 /** After this time the next call starts anyway, because the running one may be waiting for it. */
 const LONGEST_TURN_MS = 5000;
+
+/** A `task` is a statement, or an operation of several statements such as `save()`. */
+type WorkKind = 'call' | 'emit' | 'task';
 
 /** What to do with a piece of work, depending on the standing of the scope that it comes from. */
 export interface Routes<T> {
@@ -20,18 +24,19 @@ export interface Routes<T> {
  * A transaction, or one call inside it, together with all the work that its async context starts. That work shares the
  * outcome of the scope, however late it runs.
  *
- *   open       The function of the scope is running. Statements, operations and calls are admitted.
- *   closing    The function has returned. The scope waits for the operations and calls that were not awaited.
- *              Statements are admitted. New operations and calls wait for the outcome.
- *   ending     RELEASE or COMMIT is in progress. Everything waits for the outcome.
+ *   open       The function of the scope is running. All work is admitted.
+ *   closing    The function has returned. The scope waits for the work that was not awaited, and admits what that work
+ *              may need in order to finish. Other new work waits for the outcome, so that it cannot delay it for ever.
+ *   ending     RELEASE or COMMIT is in progress. All new work waits for the outcome.
  *   succeeded  Later work belongs to the enclosing scope. If there is none, it runs on its own.
  *
  * A rollback, of this scope or of one around it, can come in any state. After it, only reads are admitted.
  */
 export class Scope {
   private state: 'open' | 'closing' | 'ending' | 'succeeded' = 'open';
-  /** Unfinished operations and calls, each with the part of the transaction that it was started in. */
+  /** Unfinished work, each piece with the part of the transaction that it was started in. */
   private readonly pending = new Map<Promise<unknown>, Savepoint>();
+  private pendingCalls = 0;
   /** The error of an emit that nobody awaited. */
   private failure: { readonly error: unknown } | undefined;
   /** Resolves when the next call inside this scope may set its savepoint. */
@@ -74,37 +79,27 @@ export class Scope {
   }
 
   /**
-   * Starts an operation or a call.
+   * Starts a piece of work, at once or when the outcome is known.
    *
    * @param awaitedBy a scope that is already waiting for this work.
    */
-  admit<T>(routes: Routes<T>, awaitedBy?: Scope): Promise<T> {
+  admit<T>(kind: WorkKind, routes: Routes<T>, awaitedBy?: Scope): Promise<T> {
     const scope = this.standing();
-    if (typeof scope === 'string' || scope.state === 'open') return this.route(routes);
-    // Work that the scope waits for must not wait for the scope.
-    const isAwaited =
-      scope === awaitedBy || currentContext().operation?.isRunning || this.transaction.order.isInCommand;
-    if (scope.state === 'closing' && isAwaited) return routes.open(scope);
+    if (scope === 'rolled-back') return routes.rolledBack?.() ?? Promise.reject(rolledBackError());
+    if (scope === 'committed') return routes.committed();
+    if (scope.state === 'open') return routes.open(scope);
+    if (scope.state === 'closing' && (scope === awaitedBy || scope.admitsWhileClosing(kind))) return routes.open(scope);
     const open = awaitedBy ?? scope.openAncestor();
-    const result = scope.ended.then(() => this.admit(routes, open));
+    const result = scope.ended.then(() => this.admit(kind, routes, open));
     return open === awaitedBy ? result : (open?.track(result, this.part) ?? result);
   }
 
-  /** Starts one statement. */
-  admitStatement<T>(routes: Routes<T>): Promise<T> {
-    const scope = this.standing();
-    if (typeof scope === 'string' || scope.state !== 'ending') return this.route(routes);
-    return scope.ended.then(() => this.admitStatement(routes));
-  }
-
-  /** Runs work of several statements that must not be divided by the commit. It has no savepoint of its own. */
-  async runOperation<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
-    const operation = { isRunning: true };
-    try {
-      return await this.track(runWith({ operation }, work), part);
-    } finally {
-      operation.isRunning = false;
-    }
+  /** Runs a task. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
+  runTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const task = { isRunning: true };
+    return this.track(runWith({ task }, work), part, () => {
+      task.isRunning = false;
+    });
   }
 
   /** Makes the scope wait for an emit. If the emit fails after the function has returned, the scope fails with it. */
@@ -122,7 +117,10 @@ export class Scope {
     const turn = this.nextTurn;
     this.nextTurn = turn.then(() => resolvesWithin(Math.min(LONGEST_TURN_MS, this.transaction.timeoutMs), call.ended));
     const result = turn.then(() => call.runInSavepoint(work)).finally(call.resolveEnded);
-    return this.track(result, part);
+    this.pendingCalls += 1;
+    return this.track(result, part, () => {
+      this.pendingCalls -= 1;
+    });
   }
 
   /**
@@ -132,13 +130,16 @@ export class Scope {
    */
   async close(next: 'closing' | 'ending'): Promise<void> {
     this.state = 'closing';
-    while (this.pending.size > 0) await this.waitForWorkIn(this.savepoint);
+    while (this.pending.size > 0) {
+      await this.waitForWorkIn(this.savepoint);
+      await nextTurnOfEventLoop(); // for an emit that follows the write which has just ended
+    }
     if (this.savepoint.undone !== undefined) throw rolledBackError();
     if (this.failure !== undefined) throw this.failure.error;
     this.state = next;
   }
 
-  /** Waits for the unfinished operations and calls that were started in this part of the transaction. */
+  /** Waits for the unfinished work that was started in this part of the transaction. */
   async waitForWorkIn(part: Savepoint): Promise<void> {
     for (const [ended, startedIn] of this.pending) {
       if (startedIn.undone !== undefined) this.pending.delete(ended);
@@ -152,15 +153,19 @@ export class Scope {
     return this.parent?.state === 'open' ? this.parent : this.parent?.openAncestor();
   }
 
-  private route<T>(routes: Routes<T>): Promise<T> {
-    const scope = this.standing();
-    if (scope === 'rolled-back') return routes.rolledBack?.() ?? Promise.reject(rolledBackError());
-    return scope === 'committed' ? routes.committed() : routes.open(scope);
+  private admitsWhileClosing(kind: WorkKind): boolean {
+    // An emit is of no use after the commit.
+    if (kind === 'emit' || currentContext().task?.isRunning || this.transaction.order.isInCommand) return true;
+    // An unfinished call may depend on a task from elsewhere, through a mutex or a batching loader.
+    return kind === 'task' && this.pendingCalls > 0;
   }
 
   /** @returns a new promise, so that a rejection which the application ignores is still reported as unhandled. */
-  private track<T>(work: Promise<T>, part: Savepoint): Promise<T> {
-    const forget = (): void => void this.pending.delete(ended);
+  private track<T>(work: Promise<T>, part: Savepoint, onEnd?: () => void): Promise<T> {
+    const forget = (): void => {
+      this.pending.delete(ended);
+      onEnd?.();
+    };
     const ended: Promise<void> = work.then(forget, forget);
     this.pending.set(ended, part);
     return work.then();
@@ -196,5 +201,6 @@ export function ambientScope(dataSource: DataSource | undefined): Scope | undefi
 export function runInScope<T>(scope: Scope, work: () => T): T {
   const stillApplies = (outer: Scope): boolean =>
     outer.transaction !== scope.transaction && outer.standing() !== 'committed';
-  return ambient.run({ scopes: [scope, ...currentScopes().filter(stillApplies)], plain: currentContext().plain }, work);
+  const { plain, isOutside, task } = currentContext();
+  return ambient.run({ scopes: [scope, ...currentScopes().filter(stillApplies)], plain, isOutside, task }, work);
 }

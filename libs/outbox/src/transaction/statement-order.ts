@@ -22,7 +22,7 @@ export class StatementOrder {
     const forget = (): void => void this.running.delete(ended);
     const ended: Promise<void> = result.then(forget, forget);
     this.running.add(ended);
-    return result.then();
+    return result;
   }
 
   /** Call it inside `step()`. */

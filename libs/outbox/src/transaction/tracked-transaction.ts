@@ -26,6 +26,8 @@ export class TrackedTransaction {
   outcome: 'committed' | 'rolled-back' | undefined;
   /** False once the query runner is free for other transactions. */
   holdsRunner = true;
+  /** A test wraps code in it that would otherwise open its own transactions. */
+  acceptsAnyIsolation = false;
   /** A statement to send together with COMMIT. */
   lastStatement: LastStatement | undefined;
   private resolveEnded: () => void = () => undefined;
@@ -57,9 +59,9 @@ export class TrackedTransaction {
     if (this.isOver) this.notifyListeners();
   }
 
-  /** Sends a statement that a scope has admitted. */
-  send<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
-    this.stack.noteStatement(part);
+  /** Sends a statement that may write. */
+  sendWrite<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
+    this.stack.noteWrite(part);
     return this.order.sendStatement(send);
   }
 

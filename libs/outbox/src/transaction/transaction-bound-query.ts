@@ -58,7 +58,7 @@ export function ticketOf(manager: EntityManager, lockLimitMs?: number): Transact
 }
 
 /**
- * Takes the ticket of the scope's transaction. The scope admits each statement. The ticket also checks at the connection,
+ * Takes the ticket of the scope's transaction, for work that the scope waits for. The ticket also checks at the connection,
  * because a transaction can end in ways that the scope does not see, such as a ROLLBACK that was already in progress.
  *
  * @param lockLimitMs see withWatchdog.
@@ -77,13 +77,9 @@ export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicke
   return {
     sendWithCommit: ticket.sendWithCommit,
     query: (build) =>
-      scope.admitStatement({
-        open: () =>
-          part.undone === undefined
-            ? transaction.send(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs))
-            : Promise.reject(rolledBackError()),
-        committed: () => Promise.reject(endedError()),
-      }),
+      part.undone === undefined
+        ? transaction.sendWrite(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs))
+        : Promise.reject(rolledBackError()),
   };
 }
 

@@ -23,3 +23,14 @@ function parseCommand(statement: string): TransactionCommand[] {
   if (/^\s*(commit|end)\b/i.test(statement)) return [{ kind: 'commit' }];
   return /^\s*(rollback|abort)\b/i.test(statement) ? [{ kind: 'rollback' }] : [];
 }
+
+const LOCKS_OR_WRITES = /\bfor\s+(update|share|no\s+key|key)\b|\binto\b|;\s*\S/i;
+const BEFORE_PARENTHESIS = /([\w."$]+)\s*\(/g;
+/** The keywords and functions of the reads that TypeORM builds. */
+const WITHOUT_EFFECT = /^(select|distinct|from|join|on|where|and|or|not|in|any|exists|count|sum|min|max|avg)$/i;
+
+/** True for a SELECT that takes no row lock and calls no function that might write. A rollback takes nothing from it. */
+export function isPlainRead(sql: string): boolean {
+  if (!/^\s*select\b/i.test(sql) || LOCKS_OR_WRITES.test(sql)) return false;
+  return [...sql.matchAll(BEFORE_PARENTHESIS)].every(([, word = '']) => WITHOUT_EFFECT.test(word));
+}

@@ -4,6 +4,7 @@ import { enlistDataSource } from './ambient-hooks.js';
 import { setDatabaseTimeout } from './database-timeout.js';
 import { hasSingleConnection } from './exclusive-turn.js';
 import { runJoinedCall } from './joined-call.js';
+import { isOfLeftTransaction } from './left-transactions.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 import { dataSourceOf } from './pg-client.js';
 import { enclosingPlainTransaction, type PlainTransaction } from './plain-transaction.js';
@@ -60,7 +61,7 @@ export class TransactionContext {
     // No second transaction can be opened on a single connection.
     const plain = hasSingleConnection(this.dataSource) ? enclosingPlainTransaction(this.dataSource) : undefined;
     const manager = plain?.manager ?? this.foreignManager?.(this.dataSource);
-    return hasTransaction(manager?.queryRunner) ? manager : undefined;
+    return hasTransaction(manager?.queryRunner) && !isOfLeftTransaction(manager) ? manager : undefined;
   }
 
   /** True for a manager of this DataSource with an active transaction. */
@@ -88,7 +89,7 @@ export class TransactionContext {
     if (scope === undefined) {
       return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work);
     }
-    return scope.admit({
+    return scope.admit('call', {
       open: async (open) => {
         if (options.isolation !== undefined) throw isolationError(options.isolation);
         return runJoinedCall(open, scope, () => work(given ?? open.transaction.runner.manager));
@@ -98,9 +99,11 @@ export class TransactionContext {
     });
   }
 
-  /** Makes the runner's transaction the ambient one for `work`, without a savepoint. */
+  /** Makes the runner's transaction the ambient one for `work`, without a savepoint. For tests that roll back. */
   async enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
-    return runInScope(joinRunner(this.dataSource, runner), work);
+    const scope = joinRunner(this.dataSource, runner);
+    scope.transaction.acceptsAnyIsolation = true;
+    return runInScope(scope, work);
   }
 
   /**
@@ -115,7 +118,7 @@ export class TransactionContext {
     store: (ticket: BoundTicket) => Promise<T>,
   ): Promise<T> {
     const scope = this.requireScope(manager, caller);
-    return scope.admit({
+    return scope.admit('emit', {
       open: (open) => open.trackEmit(store({ ...bindTicket(scope), sendWithCommit: undefined }), scope.part),
       committed: () => Promise.reject(committedError(caller)),
     });

@@ -1,7 +1,6 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { EntityManager, type QueryRunner } from 'typeorm';
 import { ConfigurationError, TransactionEndedError } from '../../errors/index.js';
-import { type BoundTicket, rolledBackError } from '../../transaction/index.js';
+import { type BoundTicket, rolledBackError, TransactionLocal } from '../../transaction/index.js';
 
 interface Frame {
   readonly effects: (() => void)[];
@@ -14,7 +13,7 @@ interface Frame {
 
 /** Replaces TransactionContext in unit tests. Effects apply when the outermost call resolves, or at once outside a call. */
 export class MemoryTransactions {
-  private readonly frames = new AsyncLocalStorage<Frame>();
+  private readonly frames = new TransactionLocal<Frame>();
   private readonly manager: EntityManager;
 
   constructor(manager: object = missingManager()) {
@@ -79,7 +78,7 @@ export class MemoryTransactions {
     const parent = this.openFrame();
     const frame: Frame = { effects: [], undos: [], parent, pending: [], state: 'open' };
     try {
-      const result = await this.frames.run(frame, work, this.manager);
+      const result = await this.frames.run(frame, () => work(this.manager));
       while (frame.pending.length > 0) await finishPending(frame);
       this.rejectIfRolledBack();
       frame.state = 'succeeded';

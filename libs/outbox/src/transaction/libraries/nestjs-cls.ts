@@ -2,6 +2,7 @@ import type { ModulesContainer } from '@nestjs/core';
 import type { DataSource, EntityManager } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
 import { ambient, contextOutside } from '../ambient-context.js';
+import { isOfLeftTransaction } from '../left-transactions.js';
 import { dataSourceOf } from '../pg-client.js';
 import { enclosingPlainTransaction } from '../plain-transaction.js';
 import { enlisted, needsHooks } from '../process-state.js';
@@ -35,12 +36,13 @@ function isHost(prototype: Partial<TransactionHost> | undefined): prototype is T
 
 function hookHost(prototype: TransactionHost): void {
   const { withTransaction, withoutTransaction } = prototype;
+  hideLeftTransactions(prototype);
   prototype.withoutTransaction = function (this: TransactionHost, work) {
-    return suspending(dataSourceOfHost(this), () => withoutTransaction.call(this, work));
+    return suspending(enlistedDataSourceOf(this.tx), () => withoutTransaction.call(this, work));
   };
   prototype.withTransaction = function (this: TransactionHost, ...args) {
     const proceed = (): unknown => withTransaction.apply(this, args);
-    const dataSource = dataSourceOfHost(this);
+    const dataSource = enlistedDataSourceOf(this.tx);
     const [propagation] = args;
     if (propagation === 'REQUIRES_NEW') return suspending(dataSource, proceed);
     if (dataSource === undefined || this.isTransactionActive()) return proceed();
@@ -54,10 +56,32 @@ function hookHost(prototype: TransactionHost): void {
   };
 }
 
-/** Undefined outside every transaction, and for the host of another adapter or DataSource. */
-function dataSourceOfHost(host: TransactionHost): DataSource | undefined {
+/** Makes `outsideTransaction()` leave the host's transaction too. */
+function hideLeftTransactions(prototype: TransactionHost): void {
+  const { isTransactionActive } = prototype;
+  const currentClient = Object.getOwnPropertyDescriptor(prototype, 'tx')?.get;
+  if (currentClient === undefined) return;
+  prototype.isTransactionActive = function (this: TransactionHost) {
+    return isTransactionActive.call(this) && leftDataSource(currentClient.call(this)) === undefined;
+  };
+  Object.defineProperty(prototype, 'tx', {
+    configurable: true,
+    get(this: TransactionHost): unknown {
+      const client: unknown = currentClient.call(this);
+      return leftDataSource(client)?.manager ?? client;
+    },
+  });
+}
+
+function leftDataSource(client: unknown): DataSource | undefined {
+  const dataSource = enlistedDataSourceOf(client);
+  return dataSource !== undefined && isOfLeftTransaction(client as EntityManager) ? dataSource : undefined;
+}
+
+/** Undefined outside every transaction, and for the client of another adapter or DataSource. */
+function enlistedDataSourceOf(client: unknown): DataSource | undefined {
   if (ambient.getStore() === undefined) return undefined;
-  const dataSource = dataSourceOf(Object(host.tx) as EntityManager); // another adapter's client has no DataSource
+  const dataSource = dataSourceOf(Object(client) as EntityManager); // another adapter's client has no DataSource
   return dataSource !== undefined && enlisted.has(dataSource) ? dataSource : undefined;
 }
 

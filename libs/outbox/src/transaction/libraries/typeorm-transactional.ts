@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { Logger } from '@nestjs/common';
-import type { DataSource } from 'typeorm';
+import type { DataSource, EntityManager } from 'typeorm';
 import {
   type AmbientContext,
   ambient,
@@ -9,7 +9,8 @@ import {
   currentContext,
   outsideTransaction,
 } from '../ambient-context.js';
-import { needsHooks } from '../process-state.js';
+import { isOfLeftTransaction } from '../left-transactions.js';
+import { enlisted, needsHooks } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope.js';
 import { HOOKS_KEY, loadPackage, MARK, type Package, type Storage } from './typeorm-transactional-package.js';
 
@@ -20,8 +21,10 @@ interface Run {
   readonly outer: Run | undefined;
   /** The callback has made its first use of the storage, which tells what the run is for. */
   hasStarted: boolean;
-  /** The DataSource for which the package was told that a transaction is open. */
-  openIn?: DataSource;
+  /** The DataSource of the transactional method. */
+  dataSource?: DataSource;
+  /** The package was told that a transaction is open. */
+  isInTransaction?: boolean;
 }
 
 const connected = new WeakSet<DataSource>();
@@ -48,8 +51,8 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
 class StorageHooks {
   private readonly original: Storage;
   private running: Run | undefined;
-  /** The innermost scope at the time when the package created its own hooks. */
-  private readonly createdIn = new WeakMap<object, Scope | undefined>();
+  /** Where the package created hooks of its own. */
+  private readonly origins = new WeakMap<object, { readonly scope?: Scope; readonly dataSource?: DataSource }>();
 
   constructor(private readonly found: Package) {
     const { storage } = found;
@@ -77,30 +80,40 @@ class StorageHooks {
   }
 
   private get(key: string): unknown {
-    const own = this.original.get(key);
+    const own = this.ownManager(key);
     const run = this.running;
     if (run === undefined || run.hasStarted) return own;
     run.hasStarted = true;
-    const dataSource = this.found.dataSourceOfKey(key);
-    const scope = ambientScope(dataSource);
-    if (!own && (scope === undefined || this.found.isRequired(run.callback))) return own;
-    run.openIn = dataSource;
-    return own || dataSource?.createEntityManager();
+    run.dataSource = this.found.dataSourceOfKey(key);
+    if (!own && (ambientScope(run.dataSource) === undefined || this.found.isRequired(run.callback))) return own;
+    run.isInTransaction = true;
+    return own || run.dataSource?.createEntityManager();
+  }
+
+  /** Makes `outsideTransaction()` leave the package's transaction too. */
+  private ownManager(key: string): unknown {
+    const own = this.original.get(key);
+    const dataSource = own ? this.found.dataSourceOfKey(key) : undefined;
+    // Under the key of a DataSource, the package stores a manager.
+    return dataSource && enlisted.has(dataSource) && isOfLeftTransaction(own as EntityManager) ? undefined : own;
   }
 
   /** REQUIRES_NEW, NESTED and NOT_SUPPORTED. */
   private leaveTransaction(hooks: object): void {
     const run = this.running;
-    if (run !== undefined) run.hasStarted = true;
-    if (run?.outer?.openIn !== undefined) Object.assign(run.context, contextOutside(run.outer.openIn));
-    this.createdIn.set(hooks, innermostScope());
+    if (run === undefined) return;
+    run.hasStarted = true;
+    const { dataSource, isInTransaction } = run.outer ?? {};
+    if (dataSource !== undefined && isInTransaction) Object.assign(run.context, contextOutside(dataSource));
+    this.origins.set(hooks, { scope: ambientScope(dataSource), dataSource });
   }
 
   /** The emitter on which `runOnTransactionCommit()` and its siblings register. It follows the real outcome. */
   private hooks(): unknown {
     const own = this.original.get(HOOKS_KEY);
-    const scope = innermostScope();
-    if (scope === undefined || (own && this.createdIn.get(own) === scope)) return own;
+    const origin = own ? this.origins.get(own) : undefined;
+    const scope = origin?.dataSource === undefined ? innermostScope() : ambientScope(origin.dataSource);
+    if (scope === undefined || origin?.scope === scope) return own;
     const hooks = new EventEmitter();
     const emit = AsyncResource.bind((event: string, ...args: unknown[]) =>
       outsideTransaction(() => {
