@@ -32,7 +32,7 @@ export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
 
   constructor(
-    private readonly context: Pick<TransactionContext, 'run' | 'withTicket' | 'lastTicket' | 'enlist'>,
+    private readonly context: Pick<TransactionContext, 'run' | 'withTicket' | 'withLastTicket' | 'enlist'>,
     private readonly store: EventStore,
     private readonly options: ResolvedOptions,
     /** Told the name of each destination that has new events, after their COMMIT. */
@@ -105,9 +105,10 @@ export class OutboxService {
       async () => {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
-          const ticket = await this.context.lastTicket();
           // The span of a traced emit has to report the outcome of the statement.
-          await this.storeAll(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket, emissions);
+          await this.context.withLastTicket((ticket) =>
+            this.storeAll(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket, emissions),
+          );
         }
         return result;
       },

@@ -26,6 +26,7 @@ export interface AmbientContext {
 }
 
 const EMPTY: AmbientContext = { scopes: [], plain: [] };
+const OUTSIDE: AmbientContext = { scopes: [], plain: [], isOutside: true };
 
 export const ambient = processWide('ambient', () => new AsyncLocalStorage<AmbientContext>());
 
@@ -33,9 +34,14 @@ export function currentContext(): AmbientContext {
   return ambient.getStore() ?? EMPTY;
 }
 
-/** Runs `work` in the current context with some of its fields replaced. */
+/** A copy of the current context with some of its fields replaced. All contexts have one shape, which keeps this fast. */
+export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
+  const { scopes, plain, isOutside, task, locals, commandOf } = currentContext();
+  return Object.assign({ scopes, plain, isOutside, task, locals, commandOf }, fields);
+}
+
 export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
-  return ambient.run({ ...currentContext(), ...fields }, work);
+  return ambient.run(contextWith(fields), work);
 }
 
 /**
@@ -43,7 +49,7 @@ export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
  * or rolls back, and so are those of the timers and queues that it creates.
  */
 export function outsideTransaction<T>(work: () => T): T {
-  return ambient.getStore() === undefined ? work() : ambient.run({ ...EMPTY, isOutside: true }, work);
+  return ambient.getStore() === undefined ? work() : ambient.run(OUTSIDE, work);
 }
 
 /** The current context without the transactions of one DataSource. */

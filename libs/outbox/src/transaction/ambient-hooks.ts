@@ -9,7 +9,7 @@ import { dataSourceOf } from './pg-client.js';
 import { PlainTransaction } from './plain-transaction.js';
 import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from './process-state.js';
 import { scopeOn } from './runner-hooks.js';
-import { ambientScope, type Scope } from './scope.js';
+import { ambientScope, currentScopes, type Scope } from './scope.js';
 import { committedError, rolledBackError } from './transaction-errors.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
@@ -106,7 +106,8 @@ function hookManager(prototype: EntityManager): void {
 }
 
 function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[]): unknown {
-  return manager[OWN_RUNNER] ? method.apply(manager, args) : outsideTransaction(() => method.apply(manager, args));
+  const isUnaffected = manager[OWN_RUNNER] !== undefined || currentScopes().length === 0;
+  return isUnaffected ? method.apply(manager, args) : outsideTransaction(() => method.apply(manager, args));
 }
 
 function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {

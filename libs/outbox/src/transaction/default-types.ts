@@ -1,7 +1,7 @@
 // @ts-expect-error The file has no declarations. The package's main entry is the registry that applications modify.
 import textParsers from 'pg-types/lib/textParsers.js';
 import type { QueryRunner } from 'typeorm';
-import { clientOf } from './pg-client.js';
+import { clientOf, type PgQueryConfig } from './pg-client.js';
 
 type Parser = (text: string) => unknown;
 
@@ -10,6 +10,10 @@ textParsers.init((oid: number, parser: Parser) => PARSERS.set(oid, parser));
 
 /** The default parsers of node-postgres, regardless of what the application set for the process, a pool or a client. */
 export const DEFAULT_TYPES = { getTypeParser: (oid: number): Parser => PARSERS.get(oid) ?? String };
+
+export function withDefaultParsers({ text, name, values }: PgQueryConfig): PgQueryConfig & { readonly types: object } {
+  return { text, name, values, types: DEFAULT_TYPES };
+}
 
 /** For statements sent through TypeORM, which cannot pass `types`. The library must be the connection's only user. */
 export async function withDefaultTypes<T>(runner: QueryRunner | undefined, work: () => Promise<T>): Promise<T> {

@@ -16,7 +16,7 @@ const queues = new WeakMap<object, { last: Promise<unknown>; begun: number }>();
  * another one is open would become a savepoint of a stranger; so there they go one after the other. Elsewhere it runs
  * at once.
  */
-export async function inExclusiveTurn<T>(dataSource: DataSource, work: () => Promise<T>): Promise<T> {
+export function inExclusiveTurn<T>(dataSource: DataSource, work: () => Promise<T>): Promise<T> {
   if (!hasSingleConnection(dataSource)) return work();
   const queue = queues.get(dataSource.driver) ?? { last: Promise.resolve(), begun: 0 };
   queues.set(dataSource.driver, queue);

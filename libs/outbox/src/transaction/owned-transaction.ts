@@ -35,21 +35,25 @@ async function runOnOwnRunner<T>(
   const workAndCommit = async (): Promise<T> => {
     try {
       const result = await runInScope(root, () => work(runner.manager));
-      await root.close('closing');
-      if (depthOf(runner) > 1) throw unfinishedWorkError();
-      await runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
+      await root.close('closing', () => commit(runner));
       return result;
     } catch (error) {
       transaction.abandon(error);
+      await rollBack(runner);
       throw error;
     }
   };
   try {
-    return await withWatchdog(runner, () => orRollBack(runner, workAndCommit), NO_LIMIT);
+    return await withWatchdog(runner, workAndCommit, NO_LIMIT);
   } finally {
     transaction.holdsRunner = false;
     if (!runner.isReleased) await runner.release();
   }
+}
+
+function commit(runner: QueryRunner): Promise<void> {
+  if (depthOf(runner) > 1) return Promise.reject(unfinishedWorkError());
+  return runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
 }
 
 async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {

@@ -9,14 +9,15 @@ import { currentContext, runWith } from './ambient-context.js';
  */
 export class PlainTransaction {
   state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
-  /** Weak, because a timer that the callback creates keeps this object. */
-  private managerRef: WeakRef<EntityManager> | undefined;
+  /** A timer that the callback creates keeps this object, so the manager is let go at the end. */
+  private openManager: EntityManager | undefined;
+  private rolledBackManager: WeakRef<EntityManager> | undefined;
   private readonly waiting: (() => void)[] = [];
 
   constructor(readonly dataSource: DataSource) {}
 
   get manager(): EntityManager | undefined {
-    return this.managerRef?.deref();
+    return this.openManager ?? this.rolledBackManager?.deref();
   }
 
   /** @param transact calls TypeORM's `transaction()` with the given callback. */
@@ -30,8 +31,10 @@ export class PlainTransaction {
       return result;
     } catch (error) {
       this.state = 'rolled-back';
+      this.rolledBackManager = this.openManager && new WeakRef(this.openManager);
       throw error;
     } finally {
+      this.openManager = undefined;
       for (const resume of this.waiting.splice(0)) resume();
     }
   }
@@ -44,7 +47,7 @@ export class PlainTransaction {
   }
 
   private async runCallback<T>(manager: EntityManager, work: (manager: EntityManager) => Promise<T>): Promise<T> {
-    this.managerRef = new WeakRef(manager);
+    this.openManager = manager;
     const enclosing = plainTransactions().filter(
       ({ dataSource, state }) => state !== 'committed' && (state !== 'rolled-back' || dataSource !== this.dataSource),
     );

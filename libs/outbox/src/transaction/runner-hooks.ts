@@ -2,7 +2,7 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { hasSingleConnection } from './exclusive-turn.js';
 import { queryOnItsOwn, readOnItsOwn } from './late-statements.js';
 import { depthOf, setDepth } from './pg-client.js';
-import { needsHooks, processWide } from './process-state.js';
+import { processWide } from './process-state.js';
 import { currentScopes, Scope } from './scope.js';
 import { TrackedTransaction } from './tracked-transaction.js';
 import { commandsIn, isPlainRead, type TransactionCommand } from './transaction-commands.js';
@@ -10,8 +10,15 @@ import { committedError, rolledBackError } from './transaction-errors.js';
 
 type Send = () => Promise<unknown>;
 
-/** The outermost scope of the latest transaction that the library has used on each runner. */
-const roots = processWide('roots', () => new WeakMap<QueryRunner, Scope>());
+/**
+ * The outermost scope of the latest transaction that the library has used on a runner. It refers back to the runner, so
+ * as the value of a WeakMap it would make garbage collection slower.
+ */
+const ROOT = processWide('root', () => Symbol('root'));
+
+function rootOf(runner: QueryRunner): Scope | undefined {
+  return Object.hasOwn(runner, ROOT) ? Reflect.get(runner, ROOT) : undefined;
+}
 
 /** Starts to track the transaction that is open on the runner. @returns its outermost scope. */
 export function trackTransaction(
@@ -19,10 +26,10 @@ export function trackTransaction(
   runner: QueryRunner,
   { isOwned }: { readonly isOwned: boolean },
 ): Scope {
-  if (needsHooks(runner)) hookRunner(runner);
+  if (rootOf(runner) === undefined) hookRunner(runner);
   const transaction = new TrackedTransaction(dataSource, runner, isOwned);
   const root = new Scope(transaction, transaction.stack.root);
-  roots.set(runner, root);
+  Reflect.set(runner, ROOT, root);
   return root;
 }
 
@@ -31,7 +38,7 @@ export function trackTransaction(
  * outermost one. Undefined if the library has nothing to do with them.
  */
 export function scopeOn(runner: QueryRunner): Scope | undefined {
-  const root = roots.get(runner);
+  const root = rootOf(runner);
   if (root === undefined || root.transaction.order.isInCommand) return undefined;
   const own = currentScopes().find(({ transaction }) => transaction.runner === runner);
   // After a commit, the application may use a runner of its own for further work.
@@ -47,7 +54,7 @@ export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
 }
 
 function unfinishedRoot(runner: QueryRunner): Scope | undefined {
-  const root = roots.get(runner);
+  const root = rootOf(runner);
   return root?.transaction.isOver === false ? root : undefined;
 }
 
@@ -87,7 +94,10 @@ async function routeCommands(scope: Scope, commands: readonly TransactionCommand
   if (commands.some(({ kind }) => kind === 'rollback') && mayRollBack(scope)) return transaction.rollBack(send);
   if (commands.some(({ kind }) => kind === 'commit')) {
     requireOpen(scope);
-    const result = await sendCommitOf(scope.root, send);
+    const result = await sendCommitOf(scope.root, send).catch((error: unknown) => {
+      transaction.abandon(error);
+      throw error;
+    });
     transaction.holdsRunner = false;
     return result;
   }
@@ -97,15 +107,8 @@ async function routeCommands(scope: Scope, commands: readonly TransactionCommand
   });
 }
 
-async function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
-  try {
-    await root.close('ending');
-    return await root.transaction.commit(send);
-  } catch (error) {
-    // TypeORM still regards the transaction as active, so its owner rolls back as usual.
-    root.transaction.abandon(error);
-    throw error;
-  }
+function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
+  return root.close('ending', () => root.transaction.commit(send));
 }
 
 async function start(runner: QueryRunner, startTransaction: () => Promise<void>): Promise<void> {
@@ -130,9 +133,9 @@ async function commit(runner: QueryRunner, commitTransaction: () => Promise<void
     return commitTransaction();
   }
   try {
-    await scope.root.close('closing');
-    await transaction.order.asCommand(commitTransaction);
+    await scope.root.close('closing', () => transaction.order.asCommand(commitTransaction));
   } catch (error) {
+    // TypeORM still regards the transaction as active, so its owner rolls back as usual.
     transaction.abandon(error);
     throw error;
   } finally {

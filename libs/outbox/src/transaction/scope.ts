@@ -1,10 +1,11 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
-import { ambient, currentContext, runWith } from './ambient-context.js';
+import { currentContext, runWith } from './ambient-context.js';
 import { resolvesWithin } from './database-timeout.js';
 import type { Savepoint } from './savepoint-stack.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
 import { rolledBackError, unfinishedWorkError } from './transaction-errors.js';
+import { whenSettled } from './when-settled.js';
 
 /** After this time the next call starts anyway, because the running one may be waiting for it. */
 const LONGEST_TURN_MS = 5000;
@@ -40,7 +41,7 @@ export class Scope {
   /** The error of an emit that nobody awaited. */
   private failure: { readonly error: unknown } | undefined;
   /** Resolves when the next call inside this scope may set its savepoint. */
-  private nextTurn: Promise<unknown> = Promise.resolve();
+  private nextTurn: Promise<unknown> | undefined;
   private resolveEnded: () => void = () => undefined;
   private readonly ended: Promise<void>;
 
@@ -104,47 +105,46 @@ export class Scope {
 
   /** Makes the scope wait for an emit. If the emit fails after the function has returned, the scope fails with it. */
   trackEmit<T>(emit: Promise<T>, part: Savepoint): Promise<T> {
-    const observed = emit.catch((error: unknown) => {
+    emit.catch((error: unknown) => {
       if (this.state === 'closing' && part.undone === undefined) this.failure ??= { error };
-      throw error;
     });
-    return this.track(observed, part);
+    return this.track(emit, part);
   }
 
   /** Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. */
   runCall<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
     const call = new Scope(this.transaction, this.transaction.savepoints.create(part), this);
-    const turn = this.nextTurn;
+    const turn = this.nextTurn ?? Promise.resolve();
     this.nextTurn = turn.then(() => resolvesWithin(Math.min(LONGEST_TURN_MS, this.transaction.timeoutMs), call.ended));
-    const result = turn.then(() => call.runInSavepoint(work)).finally(call.resolveEnded);
+    const result = turn.then(() => call.runInSavepoint(work));
     this.pendingCalls += 1;
     return this.track(result, part, () => {
       this.pendingCalls -= 1;
+      call.resolveEnded();
     });
   }
 
-  /**
-   * Waits for the work that was not awaited, and moves on to the given state.
-   *
-   * @throws if the scope can no longer succeed.
-   */
-  async close(next: 'closing' | 'ending'): Promise<void> {
+  /** Waits for the work that was not awaited, moves to the given state and calls `next`. Rejects if the scope cannot succeed. */
+  close<T>(state: 'closing' | 'ending', next: () => Promise<T>): Promise<T> {
     this.state = 'closing';
-    while (this.pending.size > 0) {
-      await this.waitForWorkIn(this.savepoint);
-      await nextTurnOfEventLoop(); // for an emit that follows the write which has just ended
+    if (this.pending.size > 0) {
+      // The extra turn is for an emit that follows the write which has just ended.
+      const finished = this.waitForWorkIn(this.savepoint).then(() => nextTurnOfEventLoop());
+      return finished.then(() => this.close(state, next));
     }
-    if (this.savepoint.undone !== undefined) throw rolledBackError();
-    if (this.failure !== undefined) throw this.failure.error;
-    this.state = next;
+    if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
+    if (this.failure !== undefined) return Promise.reject(this.failure.error);
+    this.state = state;
+    return next();
   }
 
   /** Waits for the unfinished work that was started in this part of the transaction. */
   async waitForWorkIn(part: Savepoint): Promise<void> {
-    for (const [ended, startedIn] of this.pending) {
-      if (startedIn.undone !== undefined) this.pending.delete(ended);
-      else if (part.contains(startedIn) && !(await resolvesWithin(this.transaction.timeoutMs, ended))) {
-        throw unfinishedWorkError();
+    for (const [work, startedIn] of this.pending) {
+      if (startedIn.undone !== undefined) this.pending.delete(work);
+      else if (part.contains(startedIn)) {
+        const hasEnded = await resolvesWithin(this.transaction.timeoutMs, Promise.allSettled([work]));
+        if (!hasEnded) throw unfinishedWorkError();
       }
     }
   }
@@ -162,13 +162,11 @@ export class Scope {
 
   /** @returns a new promise, so that a rejection which the application ignores is still reported as unhandled. */
   private track<T>(work: Promise<T>, part: Savepoint, onEnd?: () => void): Promise<T> {
-    const forget = (): void => {
-      this.pending.delete(ended);
+    this.pending.set(work, part);
+    return whenSettled(work, () => {
+      this.pending.delete(work);
       onEnd?.();
-    };
-    const ended: Promise<void> = work.then(forget, forget);
-    this.pending.set(ended, part);
-    return work.then();
+    });
   }
 
   private async runInSavepoint<T>(work: () => Promise<T>): Promise<T> {
@@ -176,8 +174,7 @@ export class Scope {
     await savepoints.set(this.savepoint);
     try {
       const result = await runInScope(this, work);
-      await this.close('ending');
-      await savepoints.release(this.savepoint);
+      await this.close('ending', () => savepoints.release(this.savepoint));
       if (this.savepoint.undone !== undefined) throw rolledBackError();
       this.state = 'succeeded';
       return result;
@@ -201,6 +198,5 @@ export function ambientScope(dataSource: DataSource | undefined): Scope | undefi
 export function runInScope<T>(scope: Scope, work: () => T): T {
   const stillApplies = (outer: Scope): boolean =>
     outer.transaction !== scope.transaction && outer.standing() !== 'committed';
-  const { plain, isOutside, task } = currentContext();
-  return ambient.run({ scopes: [scope, ...currentScopes().filter(stillApplies)], plain, isOutside, task }, work);
+  return runWith({ scopes: [scope, ...currentScopes().filter(stillApplies)], commandOf: undefined }, work);
 }

@@ -1,6 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { withWatchdog } from './connection-watchdog.js';
-import { DEFAULT_TYPES } from './default-types.js';
+import { withDefaultParsers } from './default-types.js';
 import { asNotStored } from './not-stored.js';
 import {
   clientOf,
@@ -79,7 +79,7 @@ function wasRolledBack(response: unknown): boolean {
 
 async function commitAfter(last: LastStatement, commit: unknown[], query: PgClient['query']): Promise<unknown> {
   const { session, onResult } = last;
-  const config = { ...last.statement, types: DEFAULT_TYPES };
+  const config = withDefaultParsers(last.statement);
   if (commit[0] === 'COMMIT') {
     const [result, committed] = await runAndCommit(session, config, query);
     onResult(result);

@@ -1,4 +1,5 @@
 import { currentContext, runWith } from './ambient-context.js';
+import { whenSettled } from './when-settled.js';
 
 /**
  * Keeps the commands of one transaction (SAVEPOINT, RELEASE, COMMIT, ROLLBACK) behind the statements that were admitted
@@ -6,7 +7,7 @@ import { currentContext, runWith } from './ambient-context.js';
  */
 export class StatementOrder {
   private readonly running = new Set<Promise<unknown>>();
-  private lastStep: Promise<unknown> = Promise.resolve();
+  private lastStep: Promise<unknown> | undefined;
 
   /** True in a command, and in the subscribers that TypeORM calls around it. Their statements pass unchecked. */
   get isInCommand(): boolean {
@@ -14,27 +15,25 @@ export class StatementOrder {
   }
 
   asCommand<T>(work: () => T): T {
-    return runWith({ commandOf: this }, work);
+    return this.isInCommand ? work() : runWith({ commandOf: this }, work);
   }
 
   sendStatement<T>(send: () => Promise<T>): Promise<T> {
     const result = send();
-    const forget = (): void => void this.running.delete(ended);
-    const ended: Promise<void> = result.then(forget, forget);
-    this.running.add(ended);
-    return result;
+    this.running.add(result);
+    return whenSettled(result, () => this.running.delete(result));
   }
 
   /** Call it inside `step()`. */
-  async sendCommand<T>(send: () => Promise<T>): Promise<T> {
-    if (this.running.size > 0) await Promise.all(this.running);
-    return this.asCommand(send);
+  sendCommand<T>(send: () => Promise<T>): Promise<T> {
+    if (this.running.size === 0) return this.asCommand(send);
+    return Promise.allSettled(this.running).then(() => this.asCommand(send));
   }
 
-  /** Runs the steps that change the transaction or its savepoints one after another. */
+  /** Runs the steps that change the transaction or its savepoints one after another, whether or not they succeed. */
   step<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.lastStep.then(work);
-    this.lastStep = result.catch(() => undefined); // the caller receives the error
+    const result = this.lastStep?.then(work, work) ?? work();
+    this.lastStep = result;
     return result;
   }
 }

@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { EntityManager } from 'typeorm';
 import { NoActiveTransactionError, TransactionNotCommittedError } from '../errors/index.js';
 import { withWatchdog } from './connection-watchdog.js';
-import { DEFAULT_TYPES } from './default-types.js';
+import { DEFAULT_TYPES, withDefaultParsers } from './default-types.js';
 import {
   clientOf,
   dataSourceOf,
@@ -106,7 +106,7 @@ function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): Tran
   return {
     query: (build) =>
       new Promise((resolve, reject) => {
-        const statement = { ...build(null), types: DEFAULT_TYPES };
+        const statement = withDefaultParsers(build(null));
         const query = new Query(statement, undefined, (error, result) => {
           if (error) return reject(error);
           if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);

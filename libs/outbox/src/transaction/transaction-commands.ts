@@ -9,6 +9,7 @@ const SAVEPOINT_COMMAND =
 
 /** The transaction commands in a text that starts with one. Any other text has none. */
 export function commandsIn(sql: string): TransactionCommand[] {
+  if (sql === 'COMMIT') return [{ kind: 'commit' }];
   return STARTS_WITH_COMMAND.test(sql) ? sql.split(';').flatMap(parseCommand) : [];
 }
 

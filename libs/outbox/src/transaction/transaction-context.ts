@@ -119,20 +119,18 @@ export class TransactionContext {
   ): Promise<T> {
     const scope = this.requireScope(manager, caller);
     return scope.admit('emit', {
-      open: (open) => open.trackEmit(store({ ...bindTicket(scope), sendWithCommit: undefined }), scope.part),
+      open: (open) => open.trackEmit(store(bindTicket(scope, { isLast: false })), scope.part),
       committed: () => Promise.reject(committedError(caller)),
     });
   }
 
   /**
-   * The ticket for the last statements of the function that `run()` called, once its other work has finished. It offers
-   * `sendWithCommit` if the commit comes next.
+   * Lets `store` write the last events of the function that `run()` called, once its other work has finished. The ticket
+   * offers `sendWithCommit` if the commit comes next.
    */
-  async lastTicket(): Promise<BoundTicket> {
+  withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
     const scope = this.requireScope(undefined, '@EmitsEvent');
-    await scope.close('closing');
-    const ticket = bindTicket(scope);
-    return scope === scope.root ? ticket : { ...ticket, sendWithCommit: undefined };
+    return scope.close('closing', () => store(bindTicket(scope, { isLast: scope === scope.root })));
   }
 
   /** The enclosing `dataSource.transaction()`, if the call is part of it. */
@@ -193,10 +191,12 @@ function hasTransaction(runner: QueryRunner | undefined): boolean {
   return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
-function bindTicket(scope: Scope): BoundTicket {
+function bindTicket(scope: Scope, { isLast }: { readonly isLast: boolean }): BoundTicket {
   const { transaction, part } = scope;
+  const { query, sendWithCommit } = takeTicket(scope);
   return {
-    ...takeTicket(scope),
+    query,
+    sendWithCommit: isLast ? sendWithCommit : undefined,
     runner: transaction.runner,
     onCommit: (onCommit) => transaction.onOutcome(part, { onCommit }),
   };

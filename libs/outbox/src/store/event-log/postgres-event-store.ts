@@ -58,8 +58,8 @@ export class PostgresEventStore implements EventStore {
       ? statements.ordered
       : statements.unordered;
     const rowsJson = toEventRows(events);
-    const execute = async (statement: Statement) => {
-      const { rows } = await ticket.query((id) => ({ ...statement, values: [rowsJson, id, ...valuesOf(options)] }));
+    const execute = async ({ text, name }: Statement) => {
+      const { rows } = await ticket.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
       const [row = {}] = rows;
       return { stored: outcomeOf(row, events.length), mode: row.mode, mayReadRelay: row.may_read_relay === true };
     };
@@ -88,7 +88,8 @@ export class PostgresEventStore implements EventStore {
 
   private postpone(ticket: TransactionTicket, rowsJson: string): boolean {
     if (ticket.sendWithCommit === undefined || (this.mode !== POLL && this.mode !== WAL)) return false;
-    return ticket.sendWithCommit({ ...this.atCommit, values: [rowsJson, null] }, ({ rows }) => {
+    const { text, name } = this.atCommit;
+    return ticket.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
       this.mode = rows[0]?.mode;
     });
   }

@@ -50,9 +50,9 @@ export class MemoryTransactions {
     return this.awaitedByFrame(store(this.ticket()));
   }
 
-  async lastTicket(): Promise<BoundTicket> {
+  async withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
     await finishPending(this.openFrame());
-    return this.ticket();
+    return store(this.ticket());
   }
 
   enlist<T>(_runner: QueryRunner, work: () => Promise<T>): Promise<T> {

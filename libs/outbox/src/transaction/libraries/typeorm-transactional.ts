@@ -2,13 +2,7 @@ import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager } from 'typeorm';
-import {
-  type AmbientContext,
-  ambient,
-  contextOutside,
-  currentContext,
-  outsideTransaction,
-} from '../ambient-context.js';
+import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
 import { isOfLeftTransaction } from '../left-transactions.js';
 import { enlisted, needsHooks } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope.js';
@@ -70,7 +64,7 @@ class StorageHooks {
   }
 
   private run(callback: () => unknown): unknown {
-    const run: Run = { callback, context: { ...currentContext() }, outer: this.running, hasStarted: false };
+    const run: Run = { callback, context: contextWith({}), outer: this.running, hasStarted: false };
     this.running = run;
     try {
       return ambient.run(run.context, () => this.original.run(callback));
