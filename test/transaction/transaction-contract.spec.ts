@@ -291,6 +291,25 @@ describe('emit()', () => {
   });
 });
 
+describe('a commit', () => {
+  it('waits longer than the timeout for a statement that the server is executing', async () => {
+    await decorated(async () => void app.dataSource.query("insert into effects select 'slow' from pg_sleep(2)"));
+    await expectCommitted(['slow'], 1);
+  });
+
+  it('stops waiting for a call that does not finish', async () => {
+    const over = gate();
+    let late: Promise<unknown> | undefined;
+    const outer = decorated(async () => {
+      late = decorated(() => write('a').then(() => over.opened));
+    });
+    await expect(outer).rejects.toThrow(TransactionNotCommittedError);
+    over.open();
+    await expect(late).rejects.toThrow('outsideTransaction()');
+    await expectCommitted([], 0);
+  });
+});
+
 describe('operator services', () => {
   it.each(ABANDONED)('commit only their own work when pooled connections are in %s transaction', async (_, sql) => {
     await leaveInPool(sql);

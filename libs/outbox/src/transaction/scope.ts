@@ -4,7 +4,7 @@ import { currentContext, runWith } from './ambient-context.js';
 import { resolvesWithin } from './database-timeout.js';
 import type { Savepoint } from './savepoint-stack.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
-import { rolledBackError, unfinishedWorkError } from './transaction-errors.js';
+import { rolledBackError } from './transaction-errors.js';
 import { whenSettled } from './when-settled.js';
 
 /** After this time the next call starts anyway, because the running one may be waiting for it. */
@@ -142,10 +142,7 @@ export class Scope {
   async waitForWorkIn(part: Savepoint): Promise<void> {
     for (const [work, startedIn] of this.pending) {
       if (startedIn.undone !== undefined) this.pending.delete(work);
-      else if (part.contains(startedIn)) {
-        const hasEnded = await resolvesWithin(this.transaction.timeoutMs, Promise.allSettled([work]));
-        if (!hasEnded) throw unfinishedWorkError();
-      }
+      else if (part.contains(startedIn)) await this.transaction.waitFor(work);
     }
   }
 

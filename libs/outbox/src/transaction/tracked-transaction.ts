@@ -1,12 +1,13 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
-import { databaseTimeoutMs } from './database-timeout.js';
+import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
+import { clientOf } from './pg-client.js';
 import { SavepointCommands } from './savepoint-commands.js';
 import { type Savepoint, SavepointStack } from './savepoint-stack.js';
 import { type LastStatement, sendCommit } from './send-with-commit.js';
 import { StatementOrder } from './statement-order.js';
-import { lostWorkError, rolledBackError } from './transaction-errors.js';
+import { lostWorkError, rolledBackError, unfinishedWorkError } from './transaction-errors.js';
 
 /** Callbacks for the final outcome of a piece of work. They run on a later turn of the event loop. */
 export interface OutcomeListener {
@@ -63,6 +64,15 @@ export class TrackedTransaction {
   sendWrite<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
     this.stack.noteWrite(part);
     return this.order.sendStatement(send);
+  }
+
+  /** Waits for work that was not awaited. The timeout does not end a statement that the server is executing. */
+  async waitFor(work: Promise<unknown>): Promise<void> {
+    const ended = Promise.allSettled([work]);
+    while (!(await resolvesWithin(this.timeoutMs, ended))) {
+      const isExecuting = !this.runner.isReleased && clientOf(this.runner)?.readyForQuery === false;
+      if (!isExecuting) throw unfinishedWorkError();
+    }
   }
 
   commit<T>(send: () => Promise<T>): Promise<T> {
