@@ -169,6 +169,6 @@ function epochOf(client: PgClient, connection: EventEmitter): Epoch {
 
 function failedError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate.',
+    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate, and check work that was not awaited, such as an @OnEvent listener.',
   );
 }

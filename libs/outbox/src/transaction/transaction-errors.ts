@@ -34,7 +34,7 @@ export function lostWorkError(cause: unknown): TransactionNotCommittedError {
 
 export function swallowedError(cause?: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a database error inside the transaction was swallowed, so PostgreSQL rolls the work back and nothing was stored. Let database errors propagate, or catch them around a nested transaction.',
+    'a database error inside the transaction was swallowed, so PostgreSQL rolls the work back and nothing was stored. Let database errors propagate, or catch them around a nested transaction. The error may come from work that was not awaited, such as an @OnEvent listener.',
     cause,
   );
 }
