@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { Module, type OnModuleDestroy } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -85,12 +85,10 @@ class TellingTransport implements Transport {
     }),
   ],
 })
-class DispatcherModule implements OnModuleDestroy {
-  onModuleDestroy(): void {
-    say('closing');
-  }
-}
+class DispatcherModule {}
 
 const app = await NestFactory.createApplicationContext(DispatcherModule);
 app.enableShutdownHooks();
+// Nest's listener has stopped the claims by then. A module's own hook would run only after the last publish.
+process.once('SIGTERM', () => setImmediate(say, 'closing'));
 say('ready');

@@ -50,6 +50,8 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
   private relay: WalRelay | undefined;
+  /** Other processes have been told to take over, and nothing has been claimed since. */
+  private hasHandedOver = false;
 
   constructor(private readonly parts: OutboxDispatcherParts) {
     this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
@@ -123,6 +125,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     return runDetached(async () => {
       const engine = this.requireEngine();
       const { ending } = engine;
+      this.hasHandedOver = false;
       await this.scheduled?.promoteBatch();
       return ending.aborted ? nothingDispatched : engine.dispatchOnce();
     });
@@ -140,6 +143,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {
     const { ending } = engine;
     let total = nothingDispatched;
+    this.hasHandedOver = false;
     await this.scheduled?.promoteAll();
     while (!ending.aborted) {
       total = addSummaries(total, await engine.drain());
@@ -155,7 +159,8 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private async stopClaiming(engine: DispatcherEngine | undefined): Promise<void> {
     const deadlineMs = monotonicMs() + this.parts.options.dispatcher.shutdownGraceMs;
     await Promise.all([engine?.endRuns(), this.schedule.stop(), this.relay?.stop(), this.wakeUp?.leaveLoop()]);
-    if (engine !== undefined) await this.wakeUp?.tellOthers();
+    if (engine !== undefined && !this.hasHandedOver) await this.wakeUp?.tellOthers();
+    this.hasHandedOver = true;
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
   }
