@@ -20,6 +20,7 @@ import {
   StorageDriver,
 } from 'typeorm-transactional';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { runDetached } from '../../libs/outbox/src/runtime/index.js';
 import { eventually } from '../support/eventually.js';
 import { gate } from '../support/gate.js';
 import { noted, OrderNoted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -59,6 +60,9 @@ function recordAttempt(write: Work): Promise<unknown> {
   return runInTransaction(write, { propagation: Propagation.REQUIRES_NEW });
 }
 
+// The package's default must be named: an undefined driver would select AsyncLocalStorage.
+const STORAGE_DRIVER = (process.env.TRANSACTIONAL_STORAGE ?? StorageDriver.CLS_HOOKED) as StorageDriver;
+
 const failure = new Error('the work failed');
 const fail = () => Promise.reject(failure);
 
@@ -70,6 +74,7 @@ describe.each([
 ])('%s, %s currentManager', (name, setting) => {
   const { transactional, manager } = LIBRARIES[name] as Library;
   let app: OutboxApp;
+  let storage: ReturnType<typeof initializeTransactionalContext>;
   let onPublish: Work | undefined;
 
   beforeAll(async () => {
@@ -88,7 +93,7 @@ describe.each([
     });
     await app.database.query('create table effects (name text)');
     if (name === 'nestjs-cls') return;
-    initializeTransactionalContext({ storageDriver: process.env.TRANSACTIONAL_STORAGE as StorageDriver });
+    storage = initializeTransactionalContext({ storageDriver: STORAGE_DRIVER });
     addTransactionalDataSource(app.dataSource);
   });
   afterAll(async () => {
@@ -205,6 +210,12 @@ describe.each([
     });
   });
 
+  it(`a decorated method in a plain transaction ${setting === 'with' ? 'needs its manager' : 'joins it'}`, async () => {
+    const outer = app.dataSource.transaction(() => decorated(() => write('called')).then(fail));
+    await expect(outer).rejects.toBe(failure);
+    expect(await effects()).toEqual(setting === 'with' ? ['called'] : []);
+  });
+
   if (name === 'nestjs-cls') return;
 
   it('the hooks of a second DataSource follow its own transaction', async () => {
@@ -223,6 +234,17 @@ describe.each([
       deleteDataSourceByName('second');
       await dataSource.destroy();
     }
+  });
+
+  it('background work does not see the values in its storage', async () => {
+    const tenant = () => storage.get('tenant');
+    const seen = await transactional('REQUIRED', async () => {
+      storage.set('tenant', 'north');
+      const inBackground = runDetached(() => new Promise((resolve) => setImmediate(() => resolve(tenant()))));
+      const inCaller = tenant();
+      return { inCaller, inBackground: (await inBackground) ?? 'none' };
+    });
+    expect(seen).toEqual({ inCaller: 'north', inBackground: 'none' });
   });
 
   it('a dispatch that starts inside its transaction does not see that transaction', async () => {
