@@ -75,6 +75,7 @@ function hideLeftTransactions(prototype: TransactionHost): void {
 
 function leftDataSource(client: unknown): DataSource | undefined {
   const dataSource = enlistedDataSourceOf(client);
+  // A client that has an enlisted DataSource is an EntityManager.
   return dataSource !== undefined && isOfLeftTransaction(client as EntityManager) ? dataSource : undefined;
 }
 
