@@ -35,11 +35,14 @@ const ROOMS = {
   ],
 };
 
+/** The library's own broker servers. They are subpaths, and share their connection code with the transport of their broker. */
+const SERVERS = `${SOURCE}inbox/(nest/message-server|adapters/(jetstream|redis-streams|sqs))/`;
+
 const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
   name: `room-${room}`,
   severity: 'error',
   comment: `${room}/ may import ${mayImport.join(', ') || 'no other room'}.`,
-  from: { path: `${SOURCE}${room}/` },
+  from: { path: `${SOURCE}${room}/`, pathNot: SERVERS },
   to: { path: SOURCE, pathNot: `${SOURCE}(${[room, ...mayImport].join('|')})/` },
 }));
 
@@ -81,19 +84,21 @@ const subjectRules = Object.entries(STORE_SUBJECTS).map(([folder, subjects]) => 
 
 const REPLICATION_CLIENT = 'pg-logical-replication';
 
-const onlyIn = (name, folder, client) => ({
+const onlyIn = (name, folders, client) => ({
   name,
   severity: 'error',
-  comment: `${client} is imported by ${folder}/ only: who does without that must not need it.`,
-  from: { path: SOURCE, pathNot: `${SOURCE}${folder}/` },
+  comment: `${client} is imported by ${folders.join(' and ')} only: who does without that must not need it.`,
+  from: { path: SOURCE, pathNot: folders.map((folder) => `${SOURCE}${folder}/`) },
   to: { path: `(^|node_modules/)(${client})(/|$)` },
 });
 
+const foldersOf = (name) => [subpaths[name], subpaths[`${name}/server`]].filter(Boolean).map(({ folder }) => folder);
+
 const clientRules = [
-  ...Object.entries(subpaths).flatMap(([name, { folder, clients }]) =>
-    clients === undefined ? [] : onlyIn(`client-only-in-${name}`, folder, clients.join('|')),
+  ...Object.entries(subpaths).flatMap(([name, { clients }]) =>
+    clients === undefined ? [] : onlyIn(`client-only-in-${name}`, foldersOf(name), clients.join('|')),
   ),
-  onlyIn('optional-client-only-in-store-relay', 'store/relay', REPLICATION_CLIENT),
+  onlyIn('optional-client-only-in-store-relay', ['store/relay'], REPLICATION_CLIENT),
 ];
 
 module.exports = {
@@ -101,6 +106,20 @@ module.exports = {
     ...roomRules,
     ...subjectRules,
     ...clientRules,
+    {
+      name: 'room-inbox-servers',
+      severity: 'error',
+      comment: 'A broker server may import transports, event, errors and runtime.',
+      from: { path: SERVERS },
+      to: { path: SOURCE, pathNot: `${SOURCE}(inbox|transports|event|errors|runtime)/` },
+    },
+    {
+      name: 'root-entry-loads-no-server',
+      severity: 'error',
+      comment: 'The servers need @nestjs/microservices, which is optional.',
+      from: { path: `${SOURCE}[^/]+[.]ts$` },
+      to: { path: SERVERS, reachable: true },
+    },
     {
       name: 'inbox-never-reaches-the-relay',
       severity: 'error',
@@ -127,7 +146,7 @@ module.exports = {
       severity: 'error',
       comment:
         'A room is what its index.ts exports (a transport or a subject of the store: what its own index.ts exports).',
-      from: { path: `${SOURCE}([^/]+)` },
+      from: { path: `${SOURCE}([^/]+)`, pathNot: SERVERS },
       to: {
         path: `${SOURCE}[^/]+/`,
         pathNot: [`${SOURCE}$1/`, `${SOURCE}[^/]+/index[.]ts$`, `${SOURCE}(transports|store)/[^/]+/index[.]ts$`],

@@ -6,7 +6,7 @@ import { Test } from '@nestjs/testing';
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { rabbitmqSource } from '../../libs/outbox/src/inbox/broker/rabbitmq-source.js';
+import { rabbitmqSource } from '../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-source.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';

@@ -4,7 +4,7 @@ import { Test } from '@nestjs/testing';
 import { Inbox } from 'nestjs-transactional-outbox';
 import { catchError, of, timeout } from 'rxjs';
 import { expect, it, onTestFinished } from 'vitest';
-import { MessageServer, readParts } from '../../libs/outbox/src/transports/consuming/index.js';
+import { MessageServer, readParts } from '../../libs/outbox/src/inbox/nest/message-server/index.js';
 import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
 import { createMigratedDatabase } from '../support/database.js';
 import { gate } from '../support/gate.js';

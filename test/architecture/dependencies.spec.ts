@@ -24,6 +24,12 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'room-store': { 'store/planted.ts': importing('../transports/index.js') },
   'room-emit': { 'emit/planted.ts': importing('../dispatch/index.js') },
   'room-inbox': { 'inbox/planted.ts': importing('../transports/index.js') },
+  'room-inbox-servers': { 'inbox/adapters/sqs/planted.ts': importing('../../../transaction/index.js') },
+  'root-entry-loads-no-server': {
+    'index.ts': importing('./inbox/index.js'),
+    'inbox/index.ts': importing('./nest/message-server/index.js'),
+    'inbox/nest/message-server/index.ts': 'export const server = 1;\n',
+  },
   'room-dispatch': { 'dispatch/planted.ts': importing('../transaction/index.js') },
   'room-ops': { 'ops/planted.ts': importing('../dispatch/index.js') },
   'room-cqrs': { 'cqrs/planted.ts': importing('../dispatch/index.js') },

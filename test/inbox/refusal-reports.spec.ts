@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { describeError } from '../../libs/outbox/src/errors/index.js';
-import { reportRefusal } from '../../libs/outbox/src/inbox/pipeline/report-refusal.js';
+import { reportRefusal } from '../../libs/outbox/src/inbox/core/report-refusal.js';
 
 function logged(error: Error) {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);

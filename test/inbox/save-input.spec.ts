@@ -1,7 +1,7 @@
 import { ExecutionContextHost } from '@nestjs/core/helpers/execution-context-host.js';
 import type { ReceivedEvent } from 'nestjs-transactional-outbox';
 import { expect, it } from 'vitest';
-import { saveInput } from '../../libs/outbox/src/inbox/pipeline/save-input.js';
+import { saveInput } from '../../libs/outbox/src/inbox/core/save-input.js';
 
 it('restores the message of a golevelup handler in place', () => {
   const data = { items: ['a'], bytes: Buffer.from('b') };

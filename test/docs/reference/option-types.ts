@@ -1,4 +1,7 @@
 import { resolveOptions } from '../../../libs/outbox/src/config/index.js';
+import { JetStreamServer } from '../../../libs/outbox/src/inbox/adapters/jetstream/index.js';
+import { RedisStreamsServer } from '../../../libs/outbox/src/inbox/adapters/redis-streams/index.js';
+import { SqsServer } from '../../../libs/outbox/src/inbox/adapters/sqs/index.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/index.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/ops/dashboard/resolve-dashboard-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/transaction/database-timeout.js';
@@ -8,11 +11,8 @@ import { resolveHttpOptions } from '../../../libs/outbox/src/transports/http/htt
 import { resolveKafkaOptions } from '../../../libs/outbox/src/transports/kafka/kafka-transport-options.js';
 import { MemoryTransport } from '../../../libs/outbox/src/transports/memory/index.js';
 import { resolveNatsOptions } from '../../../libs/outbox/src/transports/nats/nats-transport-options.js';
-import { JetStreamServer } from '../../../libs/outbox/src/transports/nats/server/index.js';
 import { resolveRabbitmqOptions } from '../../../libs/outbox/src/transports/rabbitmq/rabbitmq-transport-options.js';
 import { resolveRedisStreamsOptions } from '../../../libs/outbox/src/transports/redis-streams/redis-streams-transport-options.js';
-import { RedisStreamsServer } from '../../../libs/outbox/src/transports/redis-streams/server/index.js';
-import { SqsServer } from '../../../libs/outbox/src/transports/sqs/server/index.js';
 import { resolveSqsOptions } from '../../../libs/outbox/src/transports/sqs/sqs-transport-options.js';
 
 /** Options as a mistaken user may write them: what a page says of their bounds is what such a user is told. */

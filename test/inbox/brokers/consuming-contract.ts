@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { MessageServer, MessageServerOptions } from '../../../libs/outbox/src/transports/consuming/index.js';
+import type { MessageServer, MessageServerOptions } from '../../../libs/outbox/src/inbox/nest/message-server/index.js';
 import type { Transport } from '../../../libs/outbox/src/transports/index.js';
 import { gate } from '../../support/gate.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';

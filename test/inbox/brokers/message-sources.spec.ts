@@ -2,15 +2,15 @@ import { randomUUID } from 'node:crypto';
 import { type ConsumeMessage, connect } from 'amqplib';
 import { CloudEventDeserializer } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { kafkaSource } from '../../../libs/outbox/src/inbox/broker/kafka-source.js';
-import { rabbitmqSource } from '../../../libs/outbox/src/inbox/broker/rabbitmq-source.js';
-import { InProcessHandlers } from '../../../libs/outbox/src/inbox/in-process/in-process-handlers.js';
+import { InProcessHandlers } from '../../../libs/outbox/src/inbox/adapters/in-process/in-process-handlers.js';
+import { kafkaSource } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-source.js';
+import { rabbitmqSource } from '../../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-source.js';
 import {
   type ConsumedMessage,
   MessageServer,
   readParts,
   resolveLimits,
-} from '../../../libs/outbox/src/transports/consuming/index.js';
+} from '../../../libs/outbox/src/inbox/nest/message-server/index.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { Arrivals } from '../../transports/held-events.js';
 import { orderPlaced } from '../inbox-app.js';

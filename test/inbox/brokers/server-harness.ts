@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageContext, MessageServer } from '../../../libs/outbox/src/transports/consuming/index.js';
+import type { MessageContext, MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/index.js';
 import type { Transport } from '../../../libs/outbox/src/transports/index.js';
 import { outgoingEvent, publishOne } from '../../transports/transport-events.js';
 

@@ -11,9 +11,9 @@ import {
   parseExactJson,
   parseStoredJson,
 } from '../../../libs/outbox/src/event/index.js';
-import { contentOf } from '../../../libs/outbox/src/inbox/broker/kafka-record.js';
-import { readMessage } from '../../../libs/outbox/src/inbox/broker/read-message.js';
-import { toProcessedEntry } from '../../../libs/outbox/src/inbox/pipeline/processed-entry.js';
+import { contentOf } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-record.js';
+import { toProcessedEntry } from '../../../libs/outbox/src/inbox/core/processed-entry.js';
+import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';
 import {
   isDead,
   toCloudEventMessage,

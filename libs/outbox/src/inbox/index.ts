@@ -1,46 +1,54 @@
-export { BrokerProtocol } from './broker/broker-protocol.js';
-export { CloudEventDeserializer } from './broker/cloud-event-deserializer.js';
-export { ConsumerHealth } from './broker/consumer-health.js';
-export { natsSource, redisSource, tcpSource } from './broker/forgetful-sources.js';
-export { GolevelupProtocol } from './broker/golevelup-protocol.js';
-export { kafkaSource } from './broker/kafka-source.js';
-export { MessageHold } from './broker/message-hold.js';
-export { rabbitmqSource } from './broker/rabbitmq-source.js';
-export { ServerSupervisor } from './broker/server-supervisor.js';
-export { type SettlingContext, settlingSource } from './broker/settling-source.js';
-export { Inbox, InboxConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
-export { InboxHandlers } from './discovery/inbox-handlers.js';
-export { enableInboxRoutes, MAX_BODY_BYTES } from './http/enable-inbox-routes.js';
-export { HttpProtocol } from './http/http-protocol.js';
-export { WebhookVerifier } from './http/webhook-verifier.js';
-export { InProcessContext, inProcessSource } from './in-process/in-process-context.js';
-export { InProcessHandlers } from './in-process/in-process-handlers.js';
-export { ListenerExplorer } from './in-process/listener-explorer.js';
-export { OnOutboxEvent } from './in-process/on-outbox-event.decorator.js';
-export { InboxBacklogService } from './inbox-backlog.service.js';
-export { type InboxHealth, InboxHealthService } from './inbox-health.service.js';
-export type { InboxHooks, InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
-export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './parameter.decorators.js';
-export { FailedMessages } from './parking/failed-messages.js';
-export { HandlerCaller } from './parking/handler-caller.js';
-export { ParkedMessageService, type RedriveResult } from './parking/parked-message.service.js';
-export { ParkedMessageContext, parkedSource } from './parking/parked-message-context.js';
-export { receivedEventOf } from './pipeline/delivery.js';
-export { EnhancerWatch } from './pipeline/enhancer-watch.js';
-export type { AroundHandler } from './pipeline/handler-context.js';
-export type { InboundProtocol } from './pipeline/inbound-protocol.js';
-export { InboxGuard } from './pipeline/inbox.guard.js';
-export { InboxService } from './pipeline/inbox.service.js';
-export { InboxEntrance } from './pipeline/inbox-entrance.js';
-export type { InboxMessage, InboxResult } from './pipeline/inbox-message.js';
-export { InboxShutdown } from './pipeline/inbox-shutdown.js';
-export { DEFAULT_DEDUPE_WINDOW_MS, type ResolvedInboxOptions, resolveInboxOptions } from './resolve-inbox-options.js';
+export { natsSource, redisSource, tcpSource } from './adapters/at-most-once/forgetful-sources.js';
+export { GolevelupProtocol } from './adapters/golevelup/golevelup-protocol.js';
+export { refuseUnsafeSubscribers } from './adapters/golevelup/refuse-unsafe-subscribers.js';
+export { enableInboxRoutes, MAX_BODY_BYTES } from './adapters/http/enable-inbox-routes.js';
+export { HttpProtocol } from './adapters/http/http-protocol.js';
+export { refuseUnverifiableRoutes } from './adapters/http/refuse-unverifiable-routes.js';
+export { warnAboutBodyParser } from './adapters/http/warn-about-body-parser.js';
+export { InProcessContext, inProcessSource } from './adapters/in-process/in-process-context.js';
+export { InProcessHandlers } from './adapters/in-process/in-process-handlers.js';
+export { ListenerExplorer } from './adapters/in-process/listener-explorer.js';
+export { kafkaSource } from './adapters/kafka/kafka-source.js';
+export { CloudEventDeserializer } from './adapters/rabbitmq/cloud-event-deserializer.js';
+export { rabbitmqSource } from './adapters/rabbitmq/rabbitmq-source.js';
+export { ParkedMessageService, type RedriveResult } from './adapters/redrive/parked-message.service.js';
+export { ParkedMessageContext, parkedSource } from './adapters/redrive/parked-message-context.js';
+export { BrokerProtocol } from './core/broker-protocol.js';
+export { ConsumerHealth } from './core/consumer-health.js';
+export { receivedEventOf } from './core/delivery.js';
+export type { AroundHandler } from './core/handler-context.js';
+export type { InboundProtocol } from './core/inbound-protocol.js';
+export { InboxService } from './core/inbox.service.js';
+export { InboxBacklogService } from './core/inbox-backlog.service.js';
+export { type InboxHealth, InboxHealthService } from './core/inbox-health.service.js';
+export type { InboxMessage, InboxResult } from './core/inbox-message.js';
+export type { InboxHooks, InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './core/inbox-options.js';
+export { InboxShutdown } from './core/inbox-shutdown.js';
+export { MessageHold } from './core/message-hold.js';
+export { FailedMessages } from './core/parking/failed-messages.js';
+export {
+  DEFAULT_DEDUPE_WINDOW_MS,
+  type ResolvedInboxOptions,
+  resolveInboxOptions,
+} from './core/resolve-inbox-options.js';
 export {
   type InboxPrunedRows,
   type InboxPruneOptions,
   InboxRetentionService,
-} from './retention/inbox-retention.service.js';
-export { InboxRetentionLoop } from './retention/inbox-retention-loop.js';
+} from './core/retention/inbox-retention.service.js';
+export { InboxRetentionLoop } from './core/retention/inbox-retention-loop.js';
+export { WebhookVerifier } from './formats/webhook-verifier.js';
+export { Inbox, InboxConsumer, type InboxConsumerOptions } from './nest/consumer.decorator.js';
+export { InboxHandlers } from './nest/discovery/inbox-handlers.js';
+export { EnhancerWatch } from './nest/enhancer-watch.js';
+export { HandlerCaller } from './nest/handler-caller.js';
+export { InboxGuard } from './nest/inbox.guard.js';
+export { InboxEntrance } from './nest/inbox-entrance.js';
+export { OnOutboxEvent } from './nest/on-outbox-event.decorator.js';
+export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './nest/parameter.decorators.js';
+export { ServerSupervisor } from './nest/servers/server-supervisor.js';
+export { type SettlingContext, settlingSource } from './nest/servers/settling-source.js';
+export { refuseUnsafeServers } from './nest/startup/refuse-unsafe-servers.js';
 export { eventBridgeSource, snsSource } from './sources/aws-sources.js';
 export type {
   InboxSource,
@@ -53,7 +61,3 @@ export type {
 } from './sources/inbox-source.js';
 export { nestClientSource } from './sources/nest-client-source.js';
 export { standardWebhooksSource } from './sources/standard-webhooks-source.js';
-export { refuseUnsafeServers } from './startup/refuse-unsafe-servers.js';
-export { refuseUnsafeSubscribers } from './startup/refuse-unsafe-subscribers.js';
-export { refuseUnverifiableRoutes } from './startup/refuse-unverifiable-routes.js';
-export { warnAboutBodyParser } from './startup/warn-about-body-parser.js';

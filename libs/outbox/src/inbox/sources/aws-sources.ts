@@ -7,7 +7,7 @@ import {
   peekJson,
   snsAttributes,
 } from '../../event/index.js';
-import { parseBody } from '../cloud-event/json-body.js';
+import { parseBody } from '../formats/json-body.js';
 import type { InboxSource, SourceOptions } from './inbox-source.js';
 import { mapped } from './source-options.js';
 

@@ -1,5 +1,5 @@
 import { isObject, type JsonObject } from '../../event/index.js';
-import { MESSAGE_ID_HEADER } from '../broker/amqp-message.js';
+import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import type { InboxSource, SourceOptions } from './inbox-source.js';
 import { mapped } from './source-options.js';
 

@@ -1,7 +1,7 @@
 import { InboxRefusedError, OutboxError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
-import { decodeBody, parseBody } from '../cloud-event/json-body.js';
+import { decodeBody, parseBody } from '../formats/json-body.js';
 import type { InboxSource, SourceEvent, SourceMessage } from './inbox-source.js';
 
 /** The type of an event in which its source found none. */

@@ -1,6 +1,6 @@
 import { parseTimestamp } from '../../event/index.js';
-import { requireSingleId } from '../cloud-event/single-id.js';
-import { WebhookVerifier } from '../http/webhook-verifier.js';
+import { requireSingleId } from '../formats/single-id.js';
+import { WebhookVerifier } from '../formats/webhook-verifier.js';
 import type { InboxSource, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';
 import { mapped, secretsOf, toleranceSecondsOf } from './source-options.js';
 
@@ -18,7 +18,7 @@ export function standardWebhooksSource(options: TimestampedSourceOptions): Inbox
   );
   return {
     verify({ headers, body }) {
-      verifier.verify({ headers: standardHeaders(headers) }, body);
+      verifier.verify(standardHeaders(headers), body);
       return true;
     },
     read: mapped(options, ({ headers, json }) => {

@@ -1,6 +1,6 @@
 import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../../event/index.js';
-import { parseBody } from '../../cloud-event/json-body.js';
+import { parseBody } from '../../formats/json-body.js';
 import type { InboxSource, SignedSourceOptions } from '../inbox-source.js';
 import { mapped, secretsOf } from '../source-options.js';
 

@@ -1,0 +1,58 @@
+import { InexactJsonError, parseExactJson } from '../../../event/index.js';
+import { bodyOf } from '../../formats/body-of.js';
+
+/** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
+export interface ParsingServer {
+  deserializer?: { deserialize(value: unknown, options?: unknown): { readonly data?: unknown } | undefined };
+  parseMessage?(text: string): unknown;
+  getSocketInstance?(socket: unknown): { emitMessage(text: string): void };
+}
+
+/** A custom deserializer may read another format, or handle large numbers itself. */
+const JSON_DESERIALIZERS = ['IncomingRequestDeserializer', 'NatsRequestJSONDeserializer', 'CloudEventDeserializer'];
+
+/** Each packet as it was sent, by its parsed data. */
+const PACKETS = new WeakMap<object, unknown>();
+
+/** These servers pass on only parsed data, in which a rounded number can no longer be detected. */
+export function keepPacketTexts(server: ParsingServer): void {
+  const { deserializer, parseMessage, getSocketInstance } = server;
+  if (deserializer === undefined || !JSON_DESERIALIZERS.includes(deserializer.constructor.name)) return;
+  // Nest deserializes a packet in the same tick in which it parses it.
+  let current: string | undefined;
+  const noting =
+    (owner: object, parse: (text: string) => unknown) =>
+    (text: string): unknown => {
+      current = text;
+      return parse.call(owner, text);
+    };
+  if (parseMessage) server.parseMessage = noting(server, parseMessage);
+  if (getSocketInstance) {
+    server.getSocketInstance = (connection) => {
+      const socket = getSocketInstance.call(server, connection);
+      socket.emitMessage = noting(socket, socket.emitMessage);
+      return socket;
+    };
+  }
+  server.deserializer = {
+    deserialize(value, options) {
+      // NATS passes the bytes, or since Nest 12 the message that holds them.
+      const sent = current ?? [value, Object(value).data].find(ArrayBuffer.isView);
+      current = undefined;
+      const packet = deserializer.deserialize(value, options);
+      PACKETS.set(Object(packet?.data), sent);
+      return packet;
+    },
+  };
+}
+
+/** The data as JSON. If parsing changed a value, the packet as it was sent, so that it is rejected and parked intact. */
+export function bodyOfPacket(data: unknown): Buffer {
+  const sent = PACKETS.get(Object(data));
+  try {
+    if (sent !== undefined) parseExactJson(bodyOf(sent).toString());
+  } catch (error) {
+    if (error instanceof InexactJsonError) return bodyOf(sent);
+  }
+  return bodyOf(data);
+}

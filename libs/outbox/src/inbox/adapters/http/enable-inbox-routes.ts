@@ -1,0 +1,56 @@
+import type { INestApplication } from '@nestjs/common';
+import { type AbstractHttpAdapter, ModulesContainer } from '@nestjs/core';
+import { ConfigurationError } from '../../../errors/index.js';
+import { hasInboxInterceptor } from '../../nest/inbox.interceptor.js';
+import { expressRoutes } from './express-routes.js';
+import { fastifyRoutes } from './fastify-routes.js';
+
+/** Token under which each inbox provides its `maxBodyBytes`. */
+export const MAX_BODY_BYTES = Symbol('InboxModule:max-body-bytes');
+
+const ENABLED = new WeakSet<object>();
+
+/**
+ * Gives the HTTP routes of the inbox their own body parser, on Express or Fastify. It keeps the raw body, accepts the
+ * CloudEvents media types and allows `maxBodyBytes`. Other routes keep their parsers and limits.
+ *
+ * @throws ConfigurationError after `app.init()` or `app.listen()`, and on other platforms.
+ */
+export function enableInboxRoutes(app: INestApplication): void {
+  if (Reflect.get(app, 'isInitialized') === true) {
+    throw new ConfigurationError(
+      'enableInboxRoutes() was called after the routes were registered. Call it before app.listen() and app.init().',
+    );
+  }
+  const adapter = app.getHttpAdapter() as AbstractHttpAdapter; // the base class of both platforms
+  const platform = adapter.getType();
+  if (platform !== 'express' && platform !== 'fastify') {
+    throw new ConfigurationError(
+      `enableInboxRoutes() supports Express and Fastify, not "${platform}". Provide the body as a Buffer in request.rawBody instead.`,
+    );
+  }
+  if (hasInboxParser(adapter)) return;
+  ENABLED.add(adapter.getInstance());
+  const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter, largestLimit(app));
+  // Nest calls these with the final path, including prefix and version, and a handler with the method's metadata.
+  for (const method of ['post', 'put', 'patch', 'all'] as const) {
+    const original = adapter[method];
+    adapter[method] = (...args: unknown[]): unknown => {
+      const [path, handler] = args;
+      const register = (): unknown => Reflect.apply(original, adapter, args);
+      return typeof handler === 'function' && hasInboxInterceptor(handler)
+        ? addRoute(register, method, path)
+        : register();
+    };
+  }
+}
+
+export function hasInboxParser(adapter: AbstractHttpAdapter): boolean {
+  return ENABLED.has(adapter.getInstance());
+}
+
+/** With several inboxes, the guard enforces the smaller limits. */
+function largestLimit(app: INestApplication): number {
+  const modules = [...app.get(ModulesContainer).values()];
+  return Math.max(1, ...modules.map(({ providers }) => Number(providers.get(MAX_BODY_BYTES)?.instance ?? 0)));
+}

@@ -1,0 +1,70 @@
+import { InboxRefusedError } from '../../../errors/index.js';
+import type { ReceivedEvent } from '../../../event/index.js';
+import { headerTexts } from '../../formats/header-texts.js';
+import { decodeBody } from '../../formats/json-body.js';
+import { decodeHeaderValue, prefixedAttributes } from '../../formats/prefixed-attributes.js';
+import { type ReceivedMessage, readCloudEvent } from '../../formats/read-cloud-event.js';
+import { requireSingleId } from '../../formats/single-id.js';
+import type { WebhookVerifier } from '../../formats/webhook-verifier.js';
+import type { InboxSource } from '../../sources/inbox-source.js';
+import { readWithSource } from '../../sources/read-with-source.js';
+import {
+  headerOf,
+  type InboundRequest,
+  mediaTypeOfRequest,
+  occurrencesOf,
+  type RawBodyLimits,
+  requireRawBody,
+} from './inbound-request.js';
+
+const ID_HEADERS = ['ce-id', 'webhook-id', 'svix-id', 'x-github-delivery'];
+
+export interface ReadSettings {
+  /** `express` or `fastify`. */
+  readonly platform: string;
+  readonly verifier: WebhookVerifier;
+  readonly limits: RawBodyLimits;
+}
+
+/**
+ * Verifies the signature of a request, and only then parses its body: as a CloudEvent, or with the handler's source.
+ *
+ * @throws InboxRefusedError, or InboxUnavailableError if the application does not keep raw bodies.
+ */
+export function readRequest(
+  request: InboundRequest,
+  source: InboxSource | undefined,
+  { platform, verifier, limits }: ReadSettings,
+): ReceivedEvent | Promise<ReceivedEvent> {
+  const bytes = requireRawBody(request, platform, limits, source ? 'any' : 'json');
+  const body = decodeBody(bytes);
+  const headers = headerTexts(request.headers);
+  if (!source?.verify) verifier.verify(headers, body);
+  for (const name of ID_HEADERS) {
+    if (request.headers[name]?.includes(',')) requireSingleId(occurrencesOf(request, name));
+  }
+  if (source !== undefined) return readWithSource(source, { source: 'HTTP', contentType: '', headers, body: bytes });
+  const event = readCloudEvent(messageOf(request, body));
+  requireSameId(request, event.id);
+  return event;
+}
+
+function messageOf(request: InboundRequest, body: string): ReceivedMessage {
+  return {
+    mediaType: mediaTypeOfRequest(request),
+    body,
+    attributesAre: 'ce- headers',
+    attributes: () => {
+      const headers = Object.keys(request.headers).map((name) => [name, headerOf(request, name) ?? ''] as const);
+      const encoded = Object.entries(prefixedAttributes(headers, 'ce-'));
+      return Object.fromEntries(encoded.map(([name, value]) => [name, decodeHeaderValue(`ce-${name}`, value)]));
+    },
+  };
+}
+
+/** The signature covers webhook-id, not the ce- headers; what is deduplicated must be what was signed. */
+function requireSameId(request: InboundRequest, id: string): void {
+  const signedId = headerOf(request, 'webhook-id');
+  if (signedId === undefined || signedId === id) return;
+  throw new InboxRefusedError('webhook-id is not the id of the CloudEvent.', 400);
+}

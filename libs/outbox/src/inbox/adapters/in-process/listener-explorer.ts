@@ -1,0 +1,84 @@
+import { Logger, type OnModuleInit } from '@nestjs/common';
+import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
+import type { DeclaredListener, OutboxModuleOptions } from '../../../config/index.js';
+import { ConfigurationError } from '../../../errors/index.js';
+import { logLine } from '../../../runtime/index.js';
+import { findConsumer } from '../../nest/consumer.decorator.js';
+import { isInProcessHandler } from '../../nest/on-outbox-event.decorator.js';
+
+/** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
+export class ListenerExplorer implements OnModuleInit {
+  readonly listeners: readonly DeclaredListener[];
+  private readonly scanner = new MetadataScanner();
+  private readonly provided: ReadonlySet<unknown>;
+
+  constructor(
+    private readonly discovery: DiscoveryService,
+    private readonly options: OutboxModuleOptions | undefined,
+  ) {
+    this.provided = new Set(
+      [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
+    );
+    this.listeners = options?.listeners ? this.discover(options) : [];
+  }
+
+  /** The class behind a factory or a value is known only now, after the routes were fixed. */
+  onModuleInit(): void {
+    if (!this.options?.listeners) return;
+    for (const { instance } of this.discovery.getProviders()) {
+      const [missed] = this.listenersOf(Object.getPrototypeOf(instance ?? {})?.constructor);
+      if (missed === undefined || missed.isProvided) continue;
+      throw new ConfigurationError(
+        `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
+      );
+    }
+    const remote = this.listeners.filter(({ isProvided }) => !isProvided).map(({ where }) => where);
+    if (remote.length === 0) return;
+    new Logger('OutboxListeners').log(
+      logLine('queuing events for listeners in other processes', { listeners: remote.join(', ') }),
+    );
+  }
+
+  private discover({ listeners, dispatcher }: OutboxModuleOptions): readonly DeclaredListener[] {
+    const classes = listeners?.classes;
+    if (classes === undefined && dispatcher?.enabled === false) {
+      throw new ConfigurationError(
+        `The dispatcher is disabled, so listeners run in another process, and this one must queue their events. Set "listeners.classes" to the list of all listener classes, or to 'provided' if this process imports every module that has one.`,
+      );
+    }
+    const found = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
+    if (classes === undefined || classes === 'provided') return found;
+    if (!Array.isArray(classes))
+      throw new ConfigurationError(`"listeners.classes" must be a list of classes or 'provided'.`);
+    const [unlisted] = [...this.provided]
+      .filter((one) => !classes.includes(one))
+      .flatMap((one) => this.listenersOf(one));
+    if (unlisted !== undefined) {
+      throw new ConfigurationError(
+        `${unlisted.where} is a listener, but "listeners.classes" omits its class, so other processes would not queue its events. Add the class.`,
+      );
+    }
+    return classes.flatMap((listed, index) => {
+      const declared = this.listenersOf(listed);
+      if (declared.length > 0) return declared;
+      throw new ConfigurationError(
+        `listeners.classes[${index}] has no @OnOutboxEvent method. Remove it, or check for a circular import.`,
+      );
+    });
+  }
+
+  private listenersOf(candidate: unknown): DeclaredListener[] {
+    if (typeof candidate !== 'function' || typeof candidate.prototype !== 'object') return [];
+    return this.scanner.getAllMethodNames(candidate.prototype).flatMap((name) => {
+      const method: object = candidate.prototype[name];
+      const declaration = isInProcessHandler(method) ? findConsumer(method) : undefined;
+      if (declaration === undefined) return [];
+      return {
+        consumer: declaration.consumer,
+        events: (declaration.events ?? []).filter((event) => typeof event !== 'string'),
+        where: `${candidate.name}.${name}`,
+        isProvided: this.provided.has(candidate),
+      };
+    });
+  }
+}

@@ -1,0 +1,32 @@
+import { types } from 'node:util';
+import { Logger } from '@nestjs/common';
+import { describeError, InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../../errors/index.js';
+import type { ReceivedEvent } from '../../../event/index.js';
+import { logLine, monotonicMs } from '../../../runtime/index.js';
+
+const QUIET_MS = 60_000;
+const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
+
+/** Logs the first failure of each listener with its stack, then at most one per minute. */
+export class ListenerFailureLog {
+  private readonly logger = new Logger('OutboxListeners');
+  private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
+
+  report(phrase: string, handler: string, { id, type }: ReceivedEvent, error: unknown): void {
+    if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
+    const key = `${phrase} ${handler}`;
+    const last = this.last.get(key);
+    if (last !== undefined && monotonicMs() - last.atMs < QUIET_MS) {
+      last.suppressed += 1;
+      return;
+    }
+    this.last.set(key, { atMs: monotonicMs(), suppressed: 0 });
+    const fields = { handler, id, type, error: describeError(error), suppressed: last?.suppressed };
+    this.logger.error(logLine(phrase, fields), stackOf(error));
+  }
+}
+
+function stackOf(error: unknown): string | undefined {
+  if (!types.isNativeError(error)) return undefined;
+  return types.isNativeError(error.cause) ? `${error.stack}\nCaused by: ${error.cause.stack}` : error.stack;
+}

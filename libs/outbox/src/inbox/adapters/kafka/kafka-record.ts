@@ -1,0 +1,48 @@
+import { bodyOf } from '../../formats/body-of.js';
+import { headerTexts } from '../../formats/header-texts.js';
+
+export interface KafkaRecord {
+  readonly key?: unknown;
+  readonly value: unknown;
+  readonly headers?: Readonly<Record<string, unknown>>;
+}
+
+export interface KafkaParser {
+  parse(record: KafkaRecord): KafkaRecord;
+}
+
+/** Added to a record whose id header is repeated with another value, so that it is still rejected after parking. */
+export const SECOND_ID_HEADER = 'kafka-second-id';
+
+/** By the record that Nest passes on. `parsed` is a snapshot, which shows what a custom deserializer has replaced. */
+const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; readonly parsed: KafkaRecord }>();
+
+/** Nest parses every value and header that looks like JSON, which rounds numbers and replaces invalid UTF-8. */
+export function keepOriginalRecords(parser: KafkaParser): void {
+  const parse = parser.parse.bind(parser);
+  parser.parse = (original) => {
+    const parsed = parse(original);
+    ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
+    return parsed;
+  };
+}
+
+/** The headers and body as they were sent, except for those that a custom deserializer has replaced. */
+export function contentOf(record: KafkaRecord): { headers: Record<string, string>; body: Buffer } {
+  const { original = record, parsed = record } = ORIGINALS.get(record) ?? {};
+  const entries = Object.entries(record.headers ?? {}).map(([name, value]) => {
+    const sent = original.headers?.[name];
+    return [name, value === parsed.headers?.[name] && Buffer.isBuffer(sent) ? sent : value];
+  });
+  const headers = headerTexts({
+    // Debezium sends the aggregate id as the key.
+    aggregateId: record.headers?.aggregateType === undefined ? undefined : original.key,
+    [SECOND_ID_HEADER]: secondId(original.headers?.ce_id ?? original.headers?.id),
+    ...Object.fromEntries(entries),
+  });
+  return { headers, body: bodyOf(record.value === parsed.value ? original.value : record.value) };
+}
+
+function secondId(header: unknown): unknown {
+  return Array.isArray(header) ? header.find((id) => String(id) !== String(header[0])) : undefined;
+}

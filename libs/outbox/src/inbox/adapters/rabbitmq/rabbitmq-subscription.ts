@@ -1,0 +1,80 @@
+import { setMaxListeners } from 'node:events';
+import { Logger } from '@nestjs/common';
+import { describeError } from '../../../errors/index.js';
+import { logLine } from '../../../runtime/index.js';
+import type { ConsumerHealth } from '../../core/consumer-health.js';
+import type { MessageHold } from '../../core/message-hold.js';
+import { type SettlingChannel, settleOnce } from './settle-once.js';
+
+const OUTAGE_POLL_MS = 250;
+
+/** The members of an amqplib channel that are used here. */
+interface Channel extends SettlingChannel {
+  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
+  checkQueue(queue: string): Promise<unknown>;
+}
+
+/** The members of Nest's `ServerRMQ` that set up its subscription. */
+export interface SubscribingServer {
+  readonly queue: string;
+  readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
+  readonly server: { readonly connection?: { close(): Promise<void> } } | null;
+  setupChannel(channel: Channel, onReady: () => void): Promise<void>;
+}
+
+const CLOSING = new WeakMap<object, AbortSignal>();
+
+/** Aborts when the channel closes, which returns its messages to the queue. */
+export function closingOf(channel: object): AbortSignal | undefined {
+  return CLOSING.get(channel);
+}
+
+/**
+ * Keeps Nest's RabbitMQ server subscribed. Nest subscribes once per connection and does not notice when RabbitMQ cancels
+ * the consumer or closes only the channel, as it does for a deleted queue or after `consumer_timeout`.
+ */
+export function superviseSubscription(server: SubscribingServer, health: ConsumerHealth, hold: MessageHold): void {
+  const logger = new Logger('Inbox');
+  const setUp = server.setupChannel.bind(server);
+  let problem: string | undefined = 'not subscribed yet';
+  let hasSubscribed = false;
+  health.watch(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
+
+  server.setupChannel = async (channel, onReady) => {
+    settleOnce(channel);
+    const connection = server.server?.connection;
+    const closed = new AbortController();
+    setMaxListeners(0, closed.signal);
+    CLOSING.set(channel, closed.signal);
+    const reconnect = (reason: string): void => {
+      problem = reason;
+      logger.error(logLine('RabbitMQ subscription lost, reconnecting', { queue: server.queue, reason }));
+      connection?.close().catch(() => undefined); // Already closed; the connection manager reconnects either way.
+    };
+    channel.on('cancel', () => reconnect('the broker cancelled the consumer'));
+    channel.on('close', () => {
+      closed.abort();
+      problem ??= 'the channel was closed';
+    });
+    const onError = (error: unknown): void => reconnect(describeError(error));
+    if (!hasSubscribed) {
+      await setUp(channel, onReady);
+      channel.on('error', onError);
+      hasSubscribed = true;
+      problem = undefined;
+      return;
+    }
+    channel.on('error', onError);
+    // Each lost channel counts as a delivery, so a long outage would reach the limit by `consumer_timeout` alone.
+    while (!closed.signal.aborted && health.isWaitingForDatabase) if (!(await hold.wait(OUTAGE_POLL_MS))) return;
+    try {
+      // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
+      const { noAssert = server.options.queueOptions?.noAssert } = server.options;
+      if (noAssert && server.queue !== '') await channel.checkQueue(server.queue);
+      await setUp(channel, onReady);
+      problem = undefined;
+    } catch (error) {
+      if (!closed.signal.aborted) onError(error);
+    }
+  };
+}

@@ -1,0 +1,118 @@
+import { Logger } from '@nestjs/common';
+import { wholeNumber } from '../../../config/index.js';
+import { ConfigurationError } from '../../../errors/index.js';
+import { peekJson } from '../../../event/index.js';
+import { runDetached } from '../../../runtime/index.js';
+import type { ManualChange, Operation } from '../../../store/audit/index.js';
+import type {
+  FailedMessageStore,
+  InboxAuditLog,
+  ParkedGroup,
+  ParkedMessage,
+  ParkedMessageFilter,
+} from '../../../store/inbox/index.js';
+import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
+import type { HandlerCaller } from '../../nest/handler-caller.js';
+import { isNestPacket } from '../../sources/nest-client-source.js';
+import { readMessage } from '../../sources/read-message.js';
+import { ParkedMessageContext } from './parked-message-context.js';
+
+/** The ids of redriven parked messages, by outcome. */
+export interface RedriveResult {
+  /** Messages that were processed or were duplicates. They are no longer parked. */
+  readonly processed: readonly string[];
+  /** Messages that failed again. They stay parked with the new reason. */
+  readonly failed: readonly string[];
+}
+
+/** Lists, redrives and discards broker messages that a consumer could not process. */
+export class ParkedMessageService {
+  private readonly logger = new Logger('Inbox');
+  private readonly warn = (text: string): void => this.logger.warn(text);
+
+  constructor(
+    private readonly store: FailedMessageStore,
+    private readonly handlers: InboxHandlers,
+    private readonly caller: HandlerCaller,
+    private readonly audit: InboxAuditLog,
+  ) {}
+
+  /**
+   * Lists parked messages, oldest first.
+   *
+   * @param filter with a `limit` of 1 to 10,000; default 100.
+   */
+  async list(filter: ParkedMessageFilter & { readonly limit?: number } = {}): Promise<readonly ParkedMessage[]> {
+    return this.store.list(filter, wholeNumber('limit', filter.limit, 100, 1, 10_000));
+  }
+
+  /** Parked messages by consumer and cause, largest group first. */
+  failures(): Promise<readonly ParkedGroup[]> {
+    return this.store.groups();
+  }
+
+  /**
+   * Processes parked messages in this process, with the handler's guards and pipes, once for each consumer, in the
+   * order in which they were parked. Handlers do not see the caller's async context or transaction.
+   *
+   * @param change the operator and reason, for the audit log.
+   * @throws ConfigurationError when this application has no handler for one of them; earlier messages stay processed.
+   */
+  async redrive(
+    filter: ParkedMessageFilter & { readonly limit?: number } = {},
+    change: Partial<ManualChange> = {},
+  ): Promise<RedriveResult> {
+    const processed: string[] = [];
+    const failed: string[] = [];
+    const messages = await this.list(filter);
+    const work = async (): Promise<number> => {
+      for (const message of messages) {
+        await runDetached(() => this.process(message));
+        const [still] = await this.store.list({ ids: [message.id] }, 1);
+        // Failing again parks it again.
+        if (still !== undefined && still.parkedAt.getTime() === message.parkedAt.getTime()) {
+          await this.store.remove({ ids: [message.id] });
+          processed.push(message.id);
+        } else failed.push(message.id);
+      }
+      return processed.length;
+    };
+    await this.audit.record({ ...change, action: 'redrive', messages }, work, this.warn);
+    return { processed, failed };
+  }
+
+  /** Deletes parked messages permanently. @returns the number deleted. */
+  async discard(filter: ParkedMessageFilter, change: Partial<ManualChange> = {}): Promise<number> {
+    const messages = await this.store.keys(filter);
+    const work = (): Promise<number> => this.store.remove({ ids: messages.map(({ id }) => id) });
+    return this.audit.record({ ...change, action: 'discard', messages }, work, this.warn);
+  }
+
+  /** The audit log of redrives and discards, newest first. @param options.limit 1 to 10,000, default 100. */
+  async operations(options: { readonly limit?: number } = {}): Promise<readonly Operation[]> {
+    return this.audit.list(wholeNumber('limit', options.limit, 100, 1, 10_000), this.warn);
+  }
+
+  private async process(message: ParkedMessage): Promise<void> {
+    const { consumer, eventType, source } = message;
+    const handler = this.handlers.takerOf(consumer, eventType);
+    const instance = handler === undefined ? undefined : this.handlers.instanceOf(handler.controller);
+    if (handler === undefined || instance === undefined) {
+      throw new ConfigurationError(
+        `parked message ${message.id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
+      );
+    }
+    await this.caller.call(instance, handler, payloadOf(message), new ParkedMessageContext(message));
+  }
+}
+
+/** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
+function payloadOf(message: ParkedMessage): unknown {
+  try {
+    return readMessage(message).payload;
+  } catch {
+    const text = message.body.toString('utf8');
+    const body = peekJson(text) ?? text;
+    return isNestPacket(body) ? body.data : body;
+  }
+}

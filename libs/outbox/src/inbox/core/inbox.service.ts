@@ -1,0 +1,187 @@
+import type { EntityManager } from 'typeorm';
+import {
+  ConnectionError,
+  InboxConflictError,
+  InboxUnavailableError,
+  NoActiveTransactionError,
+  NonRetryableError,
+  OutboxError,
+} from '../../errors/index.js';
+import { toPayloadJson } from '../../event/index.js';
+import { monotonicMs } from '../../runtime/index.js';
+import { isCanceled } from '../../store/db/index.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
+import type { InboxTelemetry } from '../../telemetry/index.js';
+import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
+import { runInEventContext } from './handler-context.js';
+import { InFlight } from './in-flight.js';
+import type { InboxMessage, InboxResult } from './inbox-message.js';
+import { skipsAsStale } from './order/stale-events.js';
+import { toProcessedEntry } from './processed-entry.js';
+import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+
+const MAX_RESULT_BYTES = 1_048_576;
+
+type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation' | 'aroundHandler'>;
+
+/** The work of one call, with the wait that is left for the record. */
+type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
+
+/** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
+export class InboxService {
+  private readonly inFlight = new InFlight();
+
+  constructor(
+    private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,
+    private readonly store: InboxStore,
+    private readonly limits: Limits,
+    private readonly telemetry: InboxTelemetry,
+  ) {}
+
+  /**
+   * Runs the handler unless this consumer has processed the event before. Injected repositories, `dataSource.manager`
+   * and emit() inside the handler join the same transaction: the ambient one or that of `manager` when there is one,
+   * else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message only
+   * after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
+   *
+   * What the handler writes through any other connection is not protected.
+   *
+   * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is
+   *   not JSON; InboxConflictError when the event was processed with different content; InboxUnavailableError when
+   *   another delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError
+   *   when the handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
+   */
+  process<T>(
+    message: InboxMessage,
+    handler: (manager: EntityManager) => Promise<T>,
+    options: { readonly manager?: EntityManager } = {},
+  ): Promise<InboxResult<T>> {
+    const work = async (): Promise<InboxResult<T>> => {
+      const entry = toProcessedEntry(message);
+      const apply: Apply<T> = (manager, waitMs) => this.apply(manager, entry, waitMs, message, handler);
+      const outer = this.outerManager(options.manager);
+      return outer === undefined
+        ? this.inOwnTransaction(message, entry, apply)
+        : this.inOuterTransaction(message, outer, apply);
+    };
+    return this.telemetry.processing(message, () => this.translating(message, work));
+  }
+
+  private async inOwnTransaction<T>(
+    message: InboxMessage,
+    entry: ProcessedEntry,
+    apply: Apply<T>,
+  ): Promise<InboxResult<T>> {
+    const deadlineMs = monotonicMs() + this.limits.waitMs;
+    const leave = await this.inFlight.enter(JSON.stringify([entry.consumer, entry.eventId]), deadlineMs);
+    if (leave === undefined) throw this.unavailable(message);
+    let opened: EntityManager | undefined;
+    try {
+      return await this.context.run(
+        (manager) => {
+          opened = manager;
+          return apply(manager, deadlineMs - monotonicMs());
+        },
+        { isolationIfOpened: this.limits.isolation },
+      );
+    } catch (error) {
+      // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
+      const isConnectionFailure = error instanceof ConnectionError || !(error instanceof OutboxError);
+      if (opened === undefined && isConnectionFailure) throw this.unavailable(message, error);
+      throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
+    } finally {
+      leave();
+    }
+  }
+
+  private async inOuterTransaction<T>(
+    message: InboxMessage,
+    outer: EntityManager,
+    apply: Apply<T>,
+  ): Promise<InboxResult<T>> {
+    const runner = outer.queryRunner;
+    try {
+      return await this.context.run((manager) => apply(manager, this.limits.waitMs), {
+        managers: [outer],
+        isolationIfOpened: this.limits.isolation,
+      });
+    } catch (error) {
+      throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
+    }
+  }
+
+  private async apply<T>(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    waitMs: number,
+    message: InboxMessage,
+    handler: (manager: EntityManager) => Promise<T>,
+  ): Promise<InboxResult<T>> {
+    const recorded = await this.store.record(manager, entry, waitMs).catch((error: unknown) => {
+      // Only here: a statement of the handler that times out may do so for this message every time.
+      throw isCanceled(error) ? this.unavailable(message, error) : error;
+    });
+    if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
+    if (message.onStale !== undefined && (await skipsAsStale(this.store, manager, message))) {
+      return { outcome: 'duplicate', result: undefined, isStale: true };
+    }
+    const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));
+    if (message.keepResult && result !== undefined) {
+      const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');
+      await this.store.keepResult(manager, entry.consumer, entry.eventId, text);
+    }
+    return { outcome: 'processed', result };
+  }
+
+  private async duplicate(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    seen: ProcessedEvent | undefined,
+  ): Promise<InboxResult<never>> {
+    const earlier = seen ?? (await this.store.find(manager, entry.consumer, entry.eventId));
+    if (earlier === undefined) {
+      throw new InboxUnavailableError(
+        `the record of event ${entry.eventId} was deleted during the duplicate check. Deliver the event again.`,
+        this.limits.retryAfterSeconds,
+      );
+    }
+    if (!earlier.contentDigest.equals(entry.contentDigest)) {
+      throw new InboxConflictError(entry.consumer, entry.eventId);
+    }
+    return { outcome: 'duplicate', result: earlier.result };
+  }
+
+  private outerManager(given: EntityManager | undefined): EntityManager | undefined {
+    const current = this.context.current();
+    if (given === undefined) return current;
+    if (!this.context.isActive(given)) {
+      this.context.rejectIfRolledBack();
+      throw new NoActiveTransactionError(
+        "process() was given a manager without an active transaction of this inbox's DataSource, so the event was not processed. Pass the manager of dataSource.transaction(), or none.",
+      );
+    }
+    if (current !== undefined && current.queryRunner !== given.queryRunner) {
+      throw new NoActiveTransactionError(
+        'process() was called inside one transaction and given the manager of another one, so the event was not processed. Omit the manager.',
+      );
+    }
+    return given;
+  }
+
+  private async translating<T>(message: InboxMessage, work: () => Promise<T>): Promise<T> {
+    try {
+      return await work();
+    } catch (error) {
+      if (error instanceof InboxUnavailableError || error instanceof NonRetryableError) throw error;
+      throw this.store.isTransient(error) ? this.unavailable(message, error) : error;
+    }
+  }
+
+  private unavailable({ consumer, event }: InboxMessage, cause?: unknown): InboxUnavailableError {
+    return new InboxUnavailableError(
+      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or reported a transient error. Deliver it again later.`,
+      this.limits.retryAfterSeconds,
+      cause,
+    );
+  }
+}

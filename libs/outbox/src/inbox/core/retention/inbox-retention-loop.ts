@@ -1,0 +1,36 @@
+import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { describeError } from '../../../errors/index.js';
+import { logLine, Recurrence, type ShutdownOrder, systemRandom } from '../../../runtime/index.js';
+import type { ResolvedInboxRetention } from '../resolve-inbox-options.js';
+import type { InboxRetentionService } from './inbox-retention.service.js';
+
+/** Prunes the inbox by itself, from the start of the application to its end. */
+export class InboxRetentionLoop implements OnApplicationBootstrap {
+  private readonly logger = new Logger('InboxRetention');
+  private readonly recurrence: Recurrence | undefined;
+
+  /** @param options undefined where somebody else prunes. */
+  constructor(
+    private readonly retention: InboxRetentionService,
+    options: ResolvedInboxRetention | undefined,
+    shutdown: ShutdownOrder,
+  ) {
+    if (options === undefined) return;
+    const events = {
+      onFailed: (error: unknown) =>
+        this.logger.error(logLine('retention failed, trying again', { error: describeError(error) })),
+      onRecovered: () => this.logger.log('retention recovered'),
+    };
+    this.recurrence = new Recurrence(options.everyMs, (signal) => this.prune(options, signal), events, systemRandom);
+    shutdown.stopFirst(async () => this.recurrence?.stop());
+  }
+
+  onApplicationBootstrap(): void {
+    this.recurrence?.start();
+  }
+
+  private async prune(options: ResolvedInboxRetention, signal: AbortSignal): Promise<void> {
+    const { records, failures } = await this.retention.prune(options, signal);
+    if (records + failures > 0) this.logger.log(logLine('retention', { records, failures }));
+  }
+}

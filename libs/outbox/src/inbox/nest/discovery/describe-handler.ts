@@ -1,0 +1,65 @@
+import { ConfigurationError } from '../../../errors/index.js';
+import { type EventClass, type EventDefinition, findEventDefinition } from '../../../event/index.js';
+import type { GuardedHandler } from '../../core/guarded-handler.js';
+import { type FindProvider, lazySource } from '../../sources/resolve-source.js';
+import { type ConsumerDeclaration, findConsumer } from '../consumer.decorator.js';
+import { inboxParametersOf } from '../parameter.decorators.js';
+import type { HandlerMethod } from './handler-method.js';
+
+/** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
+export function describeHandler(
+  handler: HandlerMethod,
+  takersOfItsPattern: number,
+  find: FindProvider,
+): GuardedHandler {
+  const declaration = requireConsumer(handler);
+  const classes = new Map<string, EventDefinition[]>();
+  for (const eventClass of inboxParametersOf(handler.controller.prototype, handler.name) ?? []) {
+    const definition = definitionOf(handler.where, eventClass);
+    const others = classes.get(definition.type)?.filter(({ version }) => version !== definition.version) ?? [];
+    classes.set(
+      definition.type,
+      [...others, definition].sort((one, other) => one.version - other.version),
+    );
+  }
+  const declared = declaration.events?.map((event) =>
+    typeof event === 'string' ? event : definitionOf(handler.where, event).type,
+  );
+  const surplus = classes.size === 0 ? undefined : declared?.find((type) => !classes.has(type));
+  if (surplus !== undefined) {
+    throw new ConfigurationError(
+      `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or receive the message with @InboxEnvelope().`,
+    );
+  }
+  const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
+  return {
+    where: handler.where,
+    consumer: declaration.consumer,
+    onStale: declaration.onStale,
+    keepResult: declaration.keepResult ?? false,
+    answersRequests: handler.isRoute || handler.isInProcess || (handler.subscription?.answersRequests ?? false),
+    takersOfItsPattern,
+    types: types && new Set(types),
+    classesOf: (type) => classes.get(type),
+    source: declaration.source && lazySource(handler.where, declaration.source, find),
+  };
+}
+
+/** The name on the method comes before the one on the class. */
+export function consumerOf({ method, controller }: HandlerMethod): ConsumerDeclaration | undefined {
+  return findConsumer(method) ?? findConsumer(controller);
+}
+
+function requireConsumer(handler: HandlerMethod): ConsumerDeclaration {
+  const declaration = consumerOf(handler);
+  if (declaration !== undefined) return declaration;
+  throw new ConfigurationError(
+    `${handler.where} is guarded by InboxGuard, but has no consumer name. Add @InboxConsumer('name'), or use @Inbox('name') for both.`,
+  );
+}
+
+function definitionOf(where: string, eventClass: EventClass): EventDefinition {
+  const definition = findEventDefinition(eventClass);
+  if (definition !== undefined) return definition;
+  throw new ConfigurationError(`${where} names ${eventClass.name} in "events", which has no @OutboxEvent.`);
+}

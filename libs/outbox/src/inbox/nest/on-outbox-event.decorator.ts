@@ -1,0 +1,39 @@
+import 'reflect-metadata';
+import { applyDecorators } from '@nestjs/common';
+import { ConfigurationError } from '../../errors/index.js';
+import type { EventClass } from '../../event/index.js';
+import { Inbox, type InboxConsumerOptions } from './consumer.decorator.js';
+
+const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
+
+/**
+ * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers.
+ * The event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in
+ * Nest.
+ *
+ * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
+ * @param parts The event types, optionally followed by `{ onStale }`.
+ * @throws ConfigurationError at class definition if no event is named.
+ */
+export function OnOutboxEvent(
+  consumer: string,
+  ...parts:
+    | readonly [EventClass, ...EventClass[]]
+    | readonly [EventClass, ...EventClass[], Pick<InboxConsumerOptions, 'onStale'>]
+): MethodDecorator {
+  const events = [...parts].filter((part): part is EventClass => typeof part !== 'object');
+  const options = parts.find((part) => typeof part === 'object');
+  if (events.length === 0) {
+    throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Pass at least one event class.`);
+  }
+  return applyDecorators(
+    Inbox(consumer, { ...options, events }),
+    (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
+      Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
+    },
+  );
+}
+
+export function isInProcessHandler(method: object): boolean {
+  return Reflect.hasMetadata(IN_PROCESS, method);
+}

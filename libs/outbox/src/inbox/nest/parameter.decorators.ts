@@ -1,0 +1,91 @@
+import 'reflect-metadata';
+import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
+import { ConfigurationError } from '../../errors/index.js';
+import { type EventClass, findEventDefinition } from '../../event/index.js';
+import { Delivery, findDelivery } from '../core/delivery.js';
+
+/** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
+const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
+
+const EventParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
+  requireDelivery(context).requireEventInstance(),
+);
+
+const EnvelopeParameter = createParamDecorator(
+  (_: unknown, context: ExecutionContext) => requireDelivery(context).event,
+);
+
+const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
+  requireDelivery(context).requireAttempt(context),
+);
+
+const TransactionParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
+  requireDelivery(context).requireManager(),
+);
+
+/**
+ * The event's payload as an instance of the class whose `@OutboxEvent` matches the type and version of the message,
+ * validated. A message of another type, or with fields that break the rules of class-validator, is rejected with 422
+ * and nothing is recorded. A property that the class does not declare stays on the instance.
+ *
+ * @throws ConfigurationError at class definition if an event class has no `@OutboxEvent`.
+ */
+export function InboxEvent(first: EventClass, ...others: EventClass[]): ParameterDecorator {
+  const classes = [first, ...others];
+  for (const eventClass of classes) {
+    if (typeof eventClass === 'function' && findEventDefinition(eventClass) !== undefined) continue;
+    throw new ConfigurationError(
+      `@InboxEvent(${eventClass?.name ?? String(eventClass)}): the class has no @OutboxEvent, so its event type is unknown.`,
+    );
+  }
+  return parameter('@InboxEvent', EventParameter(), classes);
+}
+
+/** The whole message as a ReceivedEvent: id, type, source, payload, headers, aggregate. */
+export function InboxEnvelope(): ParameterDecorator {
+  return parameter('@InboxEnvelope', EnvelopeParameter());
+}
+
+/** The attempt number and an abort signal, as a HandlerAttempt. */
+export function InboxAttempt(): ParameterDecorator {
+  return parameter('@InboxAttempt', AttemptParameter());
+}
+
+/** The EntityManager of the transaction in which the event is recorded and the handler runs. */
+export function InboxTransaction(): ParameterDecorator {
+  return parameter('@InboxTransaction', TransactionParameter());
+}
+
+/**
+ * The classes that `@InboxEvent` names on a method, an inherited one included; an empty list when it has only other
+ * parameters of the inbox; undefined when it has none.
+ */
+export function inboxParametersOf(prototype: object, member: string): readonly EventClass[] | undefined {
+  return Reflect.getMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
+}
+
+function parameter(name: string, decorate: ParameterDecorator, classes: EventClass[] = []): ParameterDecorator {
+  return (prototype, member, index) => {
+    if (member === undefined) {
+      throw new ConfigurationError(`${name} must decorate a handler parameter, not a constructor parameter.`);
+    }
+    const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
+    Reflect.defineMetadata(PARAMETERS, [...(earlier ?? []), ...classes], prototype, member);
+    decorate(prototype, member, index);
+    hideTypeFromPipes(prototype, member, index);
+  };
+}
+
+/** With `validateCustomDecorators`, a ValidationPipe would clone the EntityManager and transform the event a second time. */
+function hideTypeFromPipes(prototype: object, member: string | symbol, index: number): void {
+  const types: unknown[] | undefined = Reflect.getOwnMetadata('design:paramtypes', prototype, member);
+  if (types !== undefined) types[index] = Object;
+}
+
+function requireDelivery(context: ExecutionContext): Delivery {
+  const delivery = findDelivery(context);
+  if (delivery instanceof Delivery) return delivery;
+  throw new ConfigurationError(
+    `${context.getClass().name}.${context.getHandler().name} has an inbox parameter decorator, but InboxGuard does not guard it. Add @Inbox('consumer').`,
+  );
+}

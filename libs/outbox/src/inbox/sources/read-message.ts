@@ -1,0 +1,124 @@
+import { InboxRefusedError } from '../../errors/index.js';
+import {
+  declaredType,
+  isEventBridgeEvent,
+  isSnsNotification,
+  memberAt,
+  parseHeaders,
+  parseSequence,
+  parseTimestamp,
+  peekJson,
+  type ReceivedEvent,
+  snsAttributes,
+} from '../../event/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
+import { SECOND_ID_HEADER } from '../adapters/kafka/kafka-record.js';
+import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
+import { decodeBody, parseBody } from '../formats/json-body.js';
+import { mediaTypeOf } from '../formats/media-type.js';
+import { decodeHeaderValue, prefixedAttributes } from '../formats/prefixed-attributes.js';
+import { readCloudEvent, readStructuredEvent } from '../formats/read-cloud-event.js';
+import { requireSingleId } from '../formats/single-id.js';
+import { isNestPacket, nestClientSource } from './nest-client-source.js';
+import { NO_TYPE, readVerified, toSourceMessage } from './read-with-source.js';
+
+/** How the bindings mark attributes: AMQP (two spellings), Kafka, and NATS, which writes values as HTTP does. */
+const PREFIXES = [
+  { prefix: 'cloudEvents_', isEncoded: false },
+  { prefix: 'cloudEvents:', isEncoded: false },
+  { prefix: 'ce_', isEncoded: false },
+  { prefix: 'ce-', isEncoded: true },
+] as const;
+
+const JSON_TYPE = 'application/json';
+
+/** The type of a Debezium record that declares none. */
+const UNTYPED = 'debezium.outbox';
+
+/** Whether the sender named a type. Only then can a consumer know that a message is not meant for it. */
+export function isRealType(type: string | undefined): type is string {
+  return type !== undefined && type !== UNTYPED && type !== NO_TYPE && type.trim() !== '';
+}
+
+/**
+ * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet
+ * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an AMQP `messageId`.
+ *
+ * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
+ */
+export function readMessage(raw: RawMessage): ReceivedEvent {
+  const mediaType = mediaTypeOf(raw.contentType);
+  const attributes = attributesOf(raw);
+  const isStructured = mediaType.startsWith('application/cloudevents');
+  const body = decodeBody(raw.body);
+  const { headers } = raw;
+  if (isStructured || Object.keys(attributes).length > 0) {
+    if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
+    return readCloudEvent({ mediaType: mediaType || JSON_TYPE, body, attributesAre: '', attributes: () => attributes });
+  }
+  const parsed = parseIfJson(body);
+  // With the documented connector the body is always the payload, even if it looks like an envelope.
+  const embedded = headers.id !== undefined && 'eventHeaders' in headers ? undefined : embeddedEvent(parsed);
+  if (embedded !== undefined) return readStructuredEvent(embedded);
+  if (headers.id !== undefined) return routedEvent(raw, headers.id, parsed ?? parseBody(body));
+  if (isSnsNotification(parsed)) {
+    return readMessage({ ...raw, contentType: '', headers: snsAttributes(parsed), body: Buffer.from(parsed.Message) });
+  }
+  if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
+    return readVerified(nestClientSource(), toSourceMessage(raw));
+  if (parsed === undefined)
+    throw new InboxRefusedError('the message is not an event: its body is not valid JSON.', 400);
+  throw new InboxRefusedError(
+    'the message is not an event: it has no CloudEvents headers, no CloudEvent body and no Debezium "id" header. For other formats, give the handler a "source".',
+    400,
+  );
+}
+
+function attributesOf({ headers }: RawMessage): Record<string, string> {
+  for (const { prefix, isEncoded } of PREFIXES) {
+    const attributes = Object.entries(prefixedAttributes(Object.entries(headers), prefix));
+    if (attributes.length === 0) continue;
+    return Object.fromEntries(
+      attributes.map(([name, value]) => [name, isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value]),
+    );
+  }
+  return {};
+}
+
+function idsOf({ headers }: RawMessage): (string | undefined)[] {
+  return PREFIXES.map(({ prefix, isEncoded }) => {
+    const id = headers[`${prefix}id`];
+    return id !== undefined && isEncoded ? decodeHeaderValue(`${prefix}id`, id) : id;
+  });
+}
+
+function embeddedEvent(body: unknown): unknown {
+  const candidates = [body, isNestPacket(body) && body.data, isEventBridgeEvent(body) && body.detail];
+  return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
+}
+
+/** All headers but `id` depend on the connector's configuration; see docs/guides/debezium.md. */
+function routedEvent({ headers, source }: RawMessage, id: string, payload: unknown): ReceivedEvent {
+  requireSingleId([id, headers[SECOND_ID_HEADER]]);
+  return {
+    id,
+    source,
+    type: declaredType(headers, undefined) ?? UNTYPED,
+    payload,
+    headers: parseHeaders(headers.eventHeaders),
+    version: Number.parseInt(headers.eventVersion ?? '1', 10) || 1,
+    aggregateType: headers.aggregateType,
+    aggregateId: headers.aggregateId,
+    sequence: parseSequence(headers.aggregateSequence),
+    createdAt: parseTimestamp(headers.eventTime),
+  };
+}
+
+function parseIfJson(text: string): unknown {
+  try {
+    return parseBody(text);
+  } catch (error) {
+    if (peekJson(text) === undefined) return undefined;
+    throw error;
+  }
+}

@@ -1,3 +1,0 @@
-export type { ConsumedMessage, MessageContext, MessageServerHealth } from '../../consuming/index.js';
-export { RedisStreamsServer } from './redis-streams-server.js';
-export type { RedisStreamsServerOptions } from './redis-streams-server-options.js';
