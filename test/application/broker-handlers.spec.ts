@@ -6,7 +6,7 @@ import { Test } from '@nestjs/testing';
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { rabbitmqSource } from '../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-source.js';
+import { RabbitmqMessage } from '../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-message.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
@@ -74,7 +74,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
   });
 
   it('a message that a guard has settled itself is not settled again, which would close the channel', async () => {
-    const requeue = vi.spyOn(rabbitmqSource, 'deliverAgain');
+    const requeue = vi.spyOn(RabbitmqMessage.prototype, 'deliverAgain');
     onTestFinished(() => requeue.mockRestore());
     const channels = new Set();
     let first: object | undefined;
@@ -87,7 +87,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
           first ??= rmq;
           if (rmq === first) return false;
           await vi.waitUntil(() => requeue.mock.calls.length > 0, PATIENCE);
-          await setTimeout(requeue.mock.calls[0]?.[1]); // fires after the inbox's timer of the same length
+          await setTimeout(requeue.mock.calls[0]?.[0]); // fires after the inbox's timer of the same length
           await rmq.getChannelRef().checkExchange('amq.topic');
           return true;
         },

@@ -2,12 +2,12 @@ import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { describeError } from '../../libs/outbox/src/errors/index.js';
-import { reportRefusal } from '../../libs/outbox/src/inbox/core/report-refusal.js';
+import { logFailure } from '../../libs/outbox/src/inbox/core/failure.js';
 
 function logged(error: Error) {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
-  reportRefusal(error, { consumer: 'billing', where: 'Billing.paid' } as never);
+  logFailure({ error, handler: { consumer: 'billing', where: 'Billing.paid' }, event: undefined });
   return warn.mock.lastCall?.[0];
 }
 

@@ -1,41 +1,28 @@
 import type { InjectionToken, Provider } from '@nestjs/common';
-import { ModulesContainer } from '@nestjs/core';
+import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { outboxToken } from './config/index.js';
 import {
-  BrokerProtocol,
+  atMostOnceAdapter,
+  attachToGolevelup,
+  type BrokerAdapter,
   ConsumerHealth,
   FailedMessages,
-  GolevelupProtocol,
   InboxHandlers,
   InboxHealthService,
   InboxShutdown,
-  inProcessSource,
-  kafkaSource,
-  MessageHold,
-  natsSource,
-  parkedSource,
+  kafkaAdapter,
   type ResolvedInboxOptions,
-  rabbitmqSource,
-  redisSource,
-  ServerSupervisor,
-  settlingSource,
-  tcpSource,
+  rabbitmqAdapter,
+  settlingAdapter,
+  superviseServers,
 } from './inbox/index.js';
-import { DATABASE, OPTIONS } from './inbox-tokens.js';
+import { BROKER_ADAPTERS, DATABASE, OPTIONS } from './inbox-tokens.js';
 import { systemRandom } from './runtime/index.js';
 import type { InboxDatabase } from './store/inbox/index.js';
 import { InboxTelemetry } from './telemetry/index.js';
 
-const SOURCES = [
-  inProcessSource,
-  settlingSource,
-  rabbitmqSource,
-  kafkaSource,
-  natsSource,
-  redisSource,
-  tcpSource,
-  parkedSource,
-];
+/** The first adapter that recognizes a context provides its message. A custom context may extend one of Nest's. */
+const ADAPTERS: readonly BrokerAdapter[] = [settlingAdapter, rabbitmqAdapter, kafkaAdapter, atMostOnceAdapter];
 
 /** The providers of InboxModule that settle, retry and park broker messages. */
 export function brokerProviders(dataSource: InjectionToken): Provider[] {
@@ -55,11 +42,6 @@ export function brokerProviders(dataSource: InjectionToken): Provider[] {
       inject: [ConsumerHealth],
     },
     {
-      provide: MessageHold,
-      useFactory: (health: ConsumerHealth, { signal }: InboxShutdown) => new MessageHold(health, signal),
-      inject: [ConsumerHealth, InboxShutdown],
-    },
-    {
       provide: FailedMessages,
       useFactory: (
         { failed }: InboxDatabase,
@@ -71,31 +53,13 @@ export function brokerProviders(dataSource: InjectionToken): Provider[] {
       inject: [DATABASE, OPTIONS, InboxTelemetry, ConsumerHealth, InboxShutdown],
     },
     {
-      provide: BrokerProtocol,
-      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold, shutdown: InboxShutdown) =>
-        new BrokerProtocol(SOURCES, failures, health, hold, shutdown),
-      inject: [FailedMessages, ConsumerHealth, MessageHold, InboxShutdown],
-    },
-    {
-      provide: GolevelupProtocol,
-      useFactory: (failures: FailedMessages, health: ConsumerHealth, hold: MessageHold, shutdown: InboxShutdown) =>
-        new GolevelupProtocol(failures, health, hold, shutdown),
-      inject: [FailedMessages, ConsumerHealth, MessageHold, InboxShutdown],
-    },
-    {
-      provide: ServerSupervisor,
-      useFactory: async (
-        failures: FailedMessages,
-        health: ConsumerHealth,
-        hold: MessageHold,
-        modules: ModulesContainer,
-        handlers: InboxHandlers,
-      ) => {
-        const supervisor = new ServerSupervisor(SOURCES, failures, health, hold);
-        await supervisor.attach(modules, handlers);
-        return supervisor;
+      provide: BROKER_ADAPTERS,
+      useFactory: async (modules: ModulesContainer, creator: ExternalContextCreator, handlers: InboxHandlers) => {
+        attachToGolevelup(creator, handlers);
+        await superviseServers(modules, handlers, ADAPTERS);
+        return ADAPTERS;
       },
-      inject: [FailedMessages, ConsumerHealth, MessageHold, ModulesContainer, InboxHandlers],
+      inject: [ModulesContainer, ExternalContextCreator, InboxHandlers],
     },
   ];
 }

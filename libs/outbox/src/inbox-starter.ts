@@ -2,6 +2,7 @@ import type { OnModuleInit } from '@nestjs/common';
 import type { HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import {
+  type BrokerAdapter,
   type InboxHandlers,
   type ResolvedInboxOptions,
   refuseUnsafeServers,
@@ -12,9 +13,8 @@ import {
 import { checkInboxAtStart, examinedAt, examinedInbox } from './ops/index.js';
 import type { InboxDatabase } from './store/inbox/index.js';
 import { ensureSchema } from './store/migrations/index.js';
-import type { InboxTelemetry } from './telemetry/index.js';
 
-/** Prepares the handlers before Nest registers their routes, and refuses what the inbox could not keep its promise for. */
+/** Checks the handlers, the servers and the schema at startup. */
 export class InboxStarter implements OnModuleInit {
   constructor(
     private readonly handlers: InboxHandlers,
@@ -23,20 +23,26 @@ export class InboxStarter implements OnModuleInit {
     private readonly options: ResolvedInboxOptions,
     private readonly host: HttpAdapterHost,
     private readonly modules: ModulesContainer,
-    private readonly telemetry: InboxTelemetry,
-  ) {
-    handlers.putInterceptors();
-  }
+    private readonly adapters: readonly BrokerAdapter[],
+  ) {}
 
   /** Nothing is served yet. @throws ConfigurationError, SchemaVersionError, DatabaseUnreachableError */
   async onModuleInit(): Promise<void> {
-    this.handlers.takeHandlers();
-    this.telemetry.beginAtZero(this.handlers.consumers);
-    this.handlers.createSources();
-    refuseUnverifiableRoutes(this.handlers.routesWithoutVerifier, this.options);
-    if (this.handlers.routes.length > 0) warnAboutBodyParser(this.host);
-    await refuseUnsafeServers(this.modules, this.handlers.subscribed);
-    refuseUnsafeSubscribers(this.modules, this.handlers.subscribed);
+    this.handlers.register();
+    const { all, inbox } = this.handlers;
+    inbox.telemetry.beginAtZero([...new Set(all.map(({ handler }) => handler.consumer))]);
+    // A source that cannot be created fails now, and not with the first message.
+    for (const { handler } of all) handler.source?.();
+
+    const routes = all.filter(({ method }) => method.isRoute).map(({ handler }) => handler);
+    const routesWithoutVerifier = routes.filter(({ source }) => !source?.().verify).map(({ where }) => where);
+    refuseUnverifiableRoutes(routesWithoutVerifier, this.options);
+    if (routes.length > 0) warnAboutBodyParser(this.host);
+
+    const subscribed = all.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
+    await refuseUnsafeServers(this.modules, subscribed, this.adapters);
+    refuseUnsafeSubscribers(this.modules, subscribed);
+
     await ensureSchema(this.dataSource, this.database.component, this.options.migrate);
     await checkInboxAtStart(examinedAt(this.dataSource, undefined, examinedInbox(this.database, this.options)));
   }

@@ -2,3 +2,4 @@
 export const OPTIONS: symbol = Symbol('InboxModule:options');
 export const DATA_SOURCE: symbol = Symbol('InboxModule:data-source');
 export const DATABASE: symbol = Symbol('InboxModule:database');
+export const BROKER_ADAPTERS: symbol = Symbol('InboxModule:broker-adapters');

@@ -5,7 +5,6 @@ import {
   DiscoveryService,
   ExternalContextCreator,
   HttpAdapterHost,
-  MetadataScanner,
   ModulesContainer,
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
@@ -13,14 +12,12 @@ import { brokerProviders } from './broker-providers.js';
 import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
 import { EVENT_HANDLERS } from './event/index.js';
 import {
-  BrokerProtocol,
-  EnhancerWatch,
-  GolevelupProtocol,
+  type BrokerAdapter,
+  ConsumerHealth,
+  FailedMessages,
   HandlerCaller,
-  HttpProtocol,
-  type InboundProtocol,
+  HttpAdapter,
   InboxBacklogService,
-  InboxEntrance,
   InboxHandlers,
   InboxHealthService,
   type InboxModuleExtras,
@@ -32,12 +29,12 @@ import {
   InProcessHandlers,
   MAX_BODY_BYTES,
   ParkedMessageService,
+  RequestReceiver,
   type ResolvedInboxOptions,
   resolveInboxOptions,
-  WebhookVerifier,
 } from './inbox/index.js';
 import { InboxStarter } from './inbox-starter.js';
-import { DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
+import { BROKER_ADAPTERS, DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
 import { ShutdownOrder } from './runtime/index.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { applicationPoolSize } from './store/db/index.js';
@@ -129,9 +126,16 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: InboxHandlers,
-      useFactory: (discovery: DiscoveryService, scanner: MetadataScanner, { table }: InboxDatabase) =>
-        new InboxHandlers(discovery, scanner, dataSource, table),
-      inject: [DiscoveryService, MetadataScanner, DATABASE],
+      useFactory: (
+        discovery: DiscoveryService,
+        { table }: InboxDatabase,
+        inbox: InboxService,
+        failures: FailedMessages,
+        health: ConsumerHealth,
+        shutdown: InboxShutdown,
+        telemetry: InboxTelemetry,
+      ) => new InboxHandlers(discovery, { service: inbox, failures, health, shutdown, telemetry }, dataSource, table),
+      inject: [DiscoveryService, DATABASE, service, FailedMessages, ConsumerHealth, InboxShutdown, InboxTelemetry],
     },
     {
       provide: InboxStarter,
@@ -142,16 +146,20 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         options: ResolvedInboxOptions,
         host: HttpAdapterHost,
         modules: ModulesContainer,
-        telemetry: InboxTelemetry,
-      ) => new InboxStarter(handlers, source, database, options, host, modules, telemetry),
-      inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, InboxTelemetry],
+        adapters: readonly BrokerAdapter[],
+      ) => new InboxStarter(handlers, source, database, options, host, modules, adapters),
+      inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, BROKER_ADAPTERS],
     },
     { provide: MAX_BODY_BYTES, useFactory: (options: ResolvedInboxOptions) => options.maxBodyBytes, inject: [OPTIONS] },
     {
-      provide: EnhancerWatch,
-      useFactory: (entrance: InboxEntrance, config: ApplicationConfig, handlers: InboxHandlers) =>
-        new EnhancerWatch(entrance).install(config, handlers),
-      inject: [InboxEntrance, ApplicationConfig, InboxHandlers],
+      provide: RequestReceiver,
+      useFactory: (
+        handlers: InboxHandlers,
+        host: HttpAdapterHost,
+        options: ResolvedInboxOptions,
+        config: ApplicationConfig,
+      ) => new HttpAdapter(handlers, host, options).watchResponses(config),
+      inject: [InboxHandlers, HttpAdapterHost, OPTIONS, ApplicationConfig],
     },
     {
       provide: InboxShutdown,
@@ -163,36 +171,6 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       inject: [OPTIONS, ShutdownOrder],
     },
     ...brokerProviders(dataSource),
-    {
-      provide: InboxEntrance,
-      useFactory: (
-        handlers: InboxHandlers,
-        inbox: InboxService,
-        host: HttpAdapterHost,
-        options: ResolvedInboxOptions,
-        broker: BrokerProtocol,
-        golevelup: GolevelupProtocol,
-        telemetry: InboxTelemetry,
-        shutdown: InboxShutdown,
-      ) => {
-        const protocols = new Map<string, InboundProtocol>([
-          ['http', new HttpProtocol(host, new WebhookVerifier(options), options, shutdown)],
-          ['rpc', broker],
-          ['rmq', golevelup],
-        ]);
-        return new InboxEntrance(handlers, inbox, protocols, telemetry);
-      },
-      inject: [
-        InboxHandlers,
-        service,
-        HttpAdapterHost,
-        OPTIONS,
-        BrokerProtocol,
-        GolevelupProtocol,
-        InboxTelemetry,
-        InboxShutdown,
-      ],
-    },
     {
       provide: HandlerCaller,
       useFactory: (creator: ExternalContextCreator, modules: ModulesContainer, options: ResolvedInboxOptions) =>

@@ -3,8 +3,8 @@ import { type ConsumeMessage, connect } from 'amqplib';
 import { CloudEventDeserializer } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { InProcessHandlers } from '../../../libs/outbox/src/inbox/adapters/in-process/in-process-handlers.js';
-import { kafkaSource } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-source.js';
-import { rabbitmqSource } from '../../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-source.js';
+import { KafkaMessage } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-message.js';
+import { RabbitmqMessage } from '../../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-message.js';
 import {
   type ConsumedMessage,
   MessageServer,
@@ -26,18 +26,16 @@ it.skipIf(rabbitmq.mayLack)('RabbitMQ gets back the one message that failed, whe
   await channel.consume(queue, (message) => message !== null && arrivals.add(message));
   for (const body of ['first', 'second']) channel.sendToQueue(queue, Buffer.from(body));
   const [first, second] = await arrivals.take(2);
-  const contextOf = (message: ConsumeMessage | undefined): object => ({
-    getMessage: () => message,
-    getChannelRef: () => channel,
-  });
+  const received = (message: ConsumeMessage | undefined) =>
+    new RabbitmqMessage({ getMessage: () => message, getChannelRef: () => channel } as never);
   const failedAt = performance.now();
-  await rabbitmqSource.deliverAgain?.(contextOf(second), DELAY_MS);
+  received(second).deliverAgain(DELAY_MS);
   const again = await arrivals.take(1);
   expect(performance.now() - failedAt).toBeGreaterThan(DELAY_MS - 20);
   channel.sendToQueue(queue, Buffer.from('third')); // behind what else came back
   again.push(...(await arrivals.take(1)));
   expect(again.map(({ content }) => content.toString())).toEqual(['second', 'third']);
-  for (const message of [first, ...again]) await rabbitmqSource.accept?.(contextOf(message));
+  for (const message of [first, ...again]) received(message).accept();
   await connection.close();
 });
 
@@ -58,7 +56,7 @@ it('a partition of Kafka is put back and rests for as long as its message is to 
       getPartition: () => 2,
       getConsumer: () => consumer,
     };
-    void kafkaSource.deliverAgain?.(context, DELAY_MS);
+    new KafkaMessage(context as never).deliverAgain(DELAY_MS);
   });
   const startedAt = performance.now();
   expect(calls).toEqual(['seek 7', 'pause']);
@@ -77,12 +75,13 @@ it('a message of RabbitMQ that is no event comes to whoever parks it', () => {
 });
 
 it('a handler in the process that was called around the inbox does not count as done', async () => {
-  const method = { where: 'Shipping.onPlaced', controller: class {} };
+  const handler = { where: 'Shipping.onPlaced', consumer: 'shipping', types: new Set(['order.placed']) };
   const handlers = {
-    inProcess: [{ handler: { consumer: 'shipping', types: new Set(['order.placed']) }, method }],
+    register: () => undefined,
+    all: [{ handler, method: { isInProcess: true } }],
     instanceOf: () => ({}),
   };
-  const inProcess = new InProcessHandlers(handlers as never, { call: async () => undefined } as never, 1);
+  const inProcess = new InProcessHandlers(handlers as never, { prepare: () => async () => undefined } as never, 1);
   await expect(inProcess.handle('shipping', { type: 'order.placed', payload: {} } as never)).rejects.toThrow(
     /without its guard/,
   );

@@ -24,7 +24,7 @@ export class ConsumerHealth {
   private readonly logger = new Logger('Inbox');
   private readonly servers: { readonly name: string; readonly read: () => ServerState }[] = [];
   private readonly outages = new Map<string, Outage>();
-  private readonly stalls = new Set<{ readonly reason: string }>();
+  private readonly stalls = new Set<{ readonly handler: string }>();
   private ignoredByInbox = 0;
 
   constructor(private readonly stalledAfterMs: number) {}
@@ -34,19 +34,17 @@ export class ConsumerHealth {
     this.servers.push({ name, read });
   }
 
-  /** Reports the handler as stalled while `work` runs longer than `stalledAfterMs`. */
-  async timed<T>(handler: string, work: () => Promise<T>): Promise<T> {
-    const stall = { reason: `${handler} has not finished a message within ${this.stalledAfterMs} ms` };
+  /** Reports the handler as stalled after `stalledAfterMs`, until the returned function is called. */
+  watchForStall(handler: string): () => void {
+    const stall = { handler };
     const timer = setTimeout(() => {
       this.stalls.add(stall);
       this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
     }, this.stalledAfterMs).unref();
-    try {
-      return await work();
-    } finally {
+    return () => {
       clearTimeout(timer);
       this.stalls.delete(stall);
-    }
+    };
   }
 
   databaseFailed(consumer: string, reason: string, retryInMs: number): void {
@@ -81,7 +79,10 @@ export class ConsumerHealth {
     const outages = [...this.currentOutages()]
       .filter(([, { firstRetryAt, lastFailureAt }]) => lastFailureAt >= firstRetryAt)
       .map(([consumer, { reason }]) => `consumer "${consumer}" cannot use its database: ${reason}`);
-    return [...servers, ...outages, ...new Set([...this.stalls].map(({ reason }) => reason))];
+    const stalls = [...this.stalls].map(
+      ({ handler }) => `${handler} has not finished a message within ${this.stalledAfterMs} ms`,
+    );
+    return [...servers, ...outages, ...new Set(stalls)];
   }
 
   private currentOutages(): ReadonlyMap<string, Outage> {

@@ -1,27 +1,37 @@
 import type { EventDefinition } from '../../event/index.js';
+import type { InboxTelemetry } from '../../telemetry/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
+import type { ConsumerHealth } from './consumer-health.js';
+import type { InboxService } from './inbox.service.js';
+import type { InboxShutdown } from './inbox-shutdown.js';
+import type { FailedMessages } from './parking/failed-messages.js';
 
-/** What the decorators of one guarded handler say. */
+/** The services of one InboxModule that a message needs. */
+export interface InboxServices {
+  readonly service: InboxService;
+  readonly failures: FailedMessages;
+  readonly health: ConsumerHealth;
+  readonly shutdown: InboxShutdown;
+  readonly telemetry: InboxTelemetry;
+}
+
+/** A method that InboxGuard guards, as its decorators describe it. It is built once, at startup. */
 export interface GuardedHandler {
+  readonly inbox: InboxServices;
+  /** The class and the method. Subclasses that inherit a method are separate handlers. */
+  readonly controller: object;
+  readonly method: object;
   /** `ShippingController.onOrderPlaced`, for messages. */
   readonly where: string;
   readonly consumer: string;
   readonly keepResult: boolean;
   readonly onStale?: 'skip' | 'park' | undefined;
-  /** Somebody waits for its answer, and hears of its failure: a route, or a `@MessagePattern`. */
-  readonly answersRequests: boolean;
-  /** How many guarded handlers get each message that this one gets; 1 for a route. */
-  readonly takersOfItsPattern: number;
-  /** Types that it takes; undefined means all. */
+  /** The event types that it takes; undefined means all. */
   readonly types: ReadonlySet<string> | undefined;
   /** The classes that `@InboxEvent` names for a type, in ascending order of version. */
   classesOf(type: string): readonly EventDefinition[] | undefined;
   /** Absent for the default formats. @throws ConfigurationError if the source cannot be created. */
   readonly source?: (() => InboxSource) | undefined;
-}
-
-/** The handlers that belong to one inbox. */
-export interface GuardedHandlers {
-  /** Undefined until the application has started: what Nest loads later has no interceptor. */
-  find(controller: unknown, handler: object): GuardedHandler | undefined;
+  /** Throws if the handler's return value reports a failure, which rolls the transaction back. */
+  readonly checkResult?: ((result: unknown) => void) | undefined;
 }

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
 import { describeError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
 import { logLine, UnfinishedWork, waitFor } from '../../runtime/index.js';
-import type { Refusal } from './refusal.js';
+import type { Failure } from './failure.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
 /** Bounds the wait for other modules, in case one of them waits for the message that is being held. */
@@ -20,6 +20,7 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
   private readonly logger = new Logger('Inbox');
   private readonly stopping = new AbortController();
   private readonly modulesDestroyed = new AbortController();
+  private readonly combinedSignals = new WeakMap<AbortSignal, AbortSignal>();
 
   constructor(private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>) {
     setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal);
@@ -30,17 +31,23 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
     return this.stopping.signal;
   }
 
+  /** Aborts when shutdown begins, or with the given signal of a server or channel. */
+  signalWith(other: AbortSignal | undefined): AbortSignal {
+    if (other === undefined) return this.signal;
+    let combined = this.combinedSignals.get(other);
+    if (combined === undefined) {
+      combined = AbortSignal.any([this.signal, other]);
+      setMaxListeners(0, combined);
+      this.combinedSignals.set(other, combined);
+    }
+    return combined;
+  }
+
   /** Begins the shutdown, and waits up to `shutdownGraceMs` for running handlers and hooks. */
   async stop(): Promise<void> {
     this.stopping.abort();
     const count = await this.unfinished.finish(this.options.shutdownGraceMs);
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished handlers or hooks', { count }));
-  }
-
-  /** Makes `stop()` wait for an attempt, and returns the attempt. */
-  track<T>(attempt: Promise<T>): Promise<T> {
-    this.unfinished.add(attempt);
-    return attempt;
   }
 
   beforeApplicationShutdown(): void {
@@ -63,10 +70,10 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
    *
    * @param closing of the message's server, which a standalone microservice closes before its modules.
    */
-  excuse(refusal: Refusal, closing?: AbortSignal): Refusal {
-    const { error, handler, event, isFromHandler } = refusal;
+  excuse(failure: Failure, closing?: AbortSignal): Failure {
+    const { error, handler, event, isFromHandler } = failure;
     const isStopping = this.signal.aborted || closing?.aborted;
-    if (!isStopping || !isFromHandler || isDeliberate(error)) return refusal;
+    if (!isStopping || !isFromHandler || isDeliberate(error)) return failure;
     const fields = { consumer: handler.consumer, message: event?.id, error: describeError(error) };
     this.logger.warn(logLine('handler failed during shutdown, the attempt does not count', fields));
     const unavailable = new InboxUnavailableError(
@@ -74,7 +81,7 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
       this.options.retryAfterSeconds,
       error,
     );
-    return { ...refusal, error: unavailable };
+    return { ...failure, error: unavailable };
   }
 }
 

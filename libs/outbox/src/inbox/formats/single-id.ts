@@ -1,5 +1,8 @@
 import { InboxRefusedError } from '../../errors/index.js';
 
+/** Added to a Kafka record whose id header is repeated with another value, so that it is still rejected after parking. */
+export const SECOND_ID_HEADER = 'kafka-second-id';
+
 /** @throws InboxRefusedError (400) if the headers that carry the event id disagree. */
 export function requireSingleId(ids: readonly (string | undefined)[]): void {
   const first = ids.find((id) => id !== undefined);

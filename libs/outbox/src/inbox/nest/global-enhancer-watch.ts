@@ -1,24 +1,29 @@
-import { type CanActivate, type NestInterceptor, type PipeTransform, ValidationPipe } from '@nestjs/common';
+import {
+  type CanActivate,
+  ForbiddenException,
+  type NestInterceptor,
+  type PipeTransform,
+  ValidationPipe,
+} from '@nestjs/common';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
 import { ConfigurationError, describeError, OutboxError, UnexpectedStateError } from '../../errors/index.js';
+import { messagesOf } from './attached-messages.js';
 
-/** Wraps the global enhancers of one handler call, and records which of them made it fail. Errors pass unchanged. */
+/** Wraps global enhancers, and remembers which of them caused an error. The errors pass unchanged. */
 export class GlobalEnhancerWatch {
-  private culprit: string | undefined;
+  private readonly culprits = new WeakMap<object, string>();
 
-  constructor(
-    /** `Class.method`, for messages. */
-    private readonly where: string,
-    /** The value of `@Ctx()`. */
-    private readonly context: object,
-  ) {}
-
-  /** An error that names the enhancer; undefined if none failed. */
-  explain(cause?: unknown): ConfigurationError | undefined {
-    if (this.culprit === undefined) return undefined;
+  /**
+   * An error that names the enhancer; undefined if none caused this one.
+   *
+   * @param where `Class.method`.
+   */
+  explain(error: unknown, where: string): ConfigurationError | undefined {
+    const culprit = this.culprits.get(Object(error));
+    if (culprit === undefined) return undefined;
     return new ConfigurationError(
-      `The global ${this.culprit} in a call of ${this.where}, which has no HTTP request. Set "globalEnhancers: false" in InboxModule, or make it skip contexts of type "rpc".`,
-      cause,
+      `The global ${culprit} in a call of ${where}, which has no HTTP request. Set "globalEnhancers: false" in InboxModule, or make it skip contexts of type "rpc".`,
+      error,
     );
   }
 
@@ -27,9 +32,9 @@ export class GlobalEnhancerWatch {
       canActivate: (context) =>
         this.watching('guard', guard, async () => {
           const result = guard.canActivate(context);
-          const isAllowed = await (isObservable(result) ? lastValueFrom(result) : result);
-          if (!isAllowed) this.blame('guard', guard, 'denied access');
-          return isAllowed;
+          if (await (isObservable(result) ? lastValueFrom(result) : result)) return true;
+          // What Nest throws for a guard that returns false.
+          throw this.blame(new ForbiddenException('Forbidden resource'), 'guard', guard, 'denied access');
         }),
     };
   }
@@ -38,7 +43,7 @@ export class GlobalEnhancerWatch {
     return {
       transform: (value: unknown, metadata) => {
         // With `validateCustomDecorators` and `whitelist`, it would strip the context's fields.
-        if (pipe instanceof ValidationPipe && value === this.context) return value;
+        if (pipe instanceof ValidationPipe && messagesOf(value).length > 0) return value;
         return this.watching('pipe', pipe, async () => pipe.transform(value, metadata));
       },
     };
@@ -62,15 +67,15 @@ export class GlobalEnhancerWatch {
           );
         const onError = (error: unknown): void => {
           if (error instanceof OutboxError) return;
-          if (typeof inner === 'string') this.blame('interceptor', interceptor, 'failed');
+          if (typeof inner === 'string') this.blame(error, 'interceptor', interceptor, 'failed');
           else if (inner.error !== error)
-            this.blame('interceptor', interceptor, `replaced the error (${describeError(inner.error)})`);
+            this.blame(error, 'interceptor', interceptor, `replaced the error (${describeError(inner.error)})`);
         };
         const requireSuccess = defer(() => {
           if (inner === 'called') return EMPTY;
           if (inner !== 'not-called') throw inner.error;
-          this.blame('interceptor', interceptor, 'failed');
-          throw new UnexpectedStateError('The interceptor did not call the handler.');
+          const error = new UnexpectedStateError('The interceptor did not call the handler.');
+          throw this.blame(error, 'interceptor', interceptor, 'failed');
         });
         return defer(async () => interceptor.intercept(context, { handle })).pipe(
           mergeAll(),
@@ -86,12 +91,15 @@ export class GlobalEnhancerWatch {
       return await work();
     } catch (error) {
       // The library's errors select an outcome, such as a dead letter, and keep their class.
-      if (!(error instanceof OutboxError)) this.blame(kind, enhancer, 'failed');
+      if (!(error instanceof OutboxError)) this.blame(error, kind, enhancer, 'failed');
       throw error;
     }
   }
 
-  private blame(kind: string, enhancer: object, action: string): void {
-    this.culprit ??= `${kind} ${enhancer.constructor.name} ${action}`;
+  /** The innermost enhancer is blamed. Returns the error. */
+  private blame(error: unknown, kind: string, enhancer: object, action: string): unknown {
+    const key: object = Object(error);
+    if (!this.culprits.has(key)) this.culprits.set(key, `${kind} ${enhancer.constructor.name} ${action}`);
+    return error;
   }
 }

@@ -1,17 +1,15 @@
-import {
-  type CanActivate,
-  type InjectionToken,
-  Logger,
-  type NestInterceptor,
-  type PipeTransform,
-} from '@nestjs/common';
-import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from '@nestjs/common';
+import { GUARDS_METADATA, INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { UnexpectedStateError } from '../../errors/index.js';
+import type { InboundMessage } from '../core/inbound-message.js';
+import { attachMessages } from './attached-messages.js';
 import type { HandlerMethod } from './discovery/handler-method.js';
 import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
+import { InboxGuard, RequestReceiver } from './inbox.guard.js';
+import { InboxInterceptor, valuesOf } from './inbox.interceptor.js';
 
-/** `RpcParamtype` of `@nestjs/microservices`, which not everybody has installed. */
+/** `RpcParamtype` of `@nestjs/microservices`, which is optional. */
 const PAYLOAD = 3;
 const CONTEXT = 6;
 
@@ -26,37 +24,49 @@ const PARAMETERS = {
   },
 };
 
-/** Calls the handlers of messages as Nest would, with their guards, interceptors and pipes. */
-export class HandlerCaller {
-  private readonly creator: ExternalContextCreator;
+/** Takes a message through its handler. `data` and `context` are the values of `@Payload()` and `@Ctx()`. */
+export type HandlerCall = (message: InboundMessage, data: unknown, context: object) => Promise<unknown>;
 
-  /** Nest looks for what stands around a handler in the module of its class, but among the providers only. */
+/** One of the objects in which Nest collects the guards, interceptors or pipes of a handler. */
+interface EnhancerCreator<Enhancer> {
+  getGlobalMetadata(...args: unknown[]): Enhancer[];
+}
+
+/** Calls listeners and the handlers of redriven messages as Nest would, with their guards, interceptors and pipes. */
+export class HandlerCaller {
+  readonly watch = new GlobalEnhancerWatch();
+  private readonly creator: ExternalContextCreator;
+  private readonly guards: EnhancerCreator<CanActivate>;
+  private readonly interceptors: EnhancerCreator<NestInterceptor>;
+
+  /** Nest has no options for what differs here, so this derives an object from its creator and leaves the original alone. */
   constructor(
-    creator: ExternalContextCreator,
+    private readonly original: ExternalContextCreator,
     modules: ModulesContainer,
     private readonly options: { readonly globalEnhancers: boolean },
   ) {
-    const moduleOf = (controller: unknown): string => {
-      const entries = [...modules.entries()];
-      return entries.find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
-    };
-    this.creator = Object.create(creator, {
-      getContextModuleKey: {
-        value: (target: unknown) => creator.getContextModuleKey(target as never) || moduleOf(target),
-      },
+    const { watch } = this;
+    this.guards = this.withGlobals('guardsContextCreator', 'canActivate', (guard) => watch.guard(guard));
+    this.interceptors = this.withGlobals('interceptorsContextCreator', 'intercept', (one) => watch.interceptor(one));
+    const pipes = this.withGlobals<PipeTransform>('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
+    this.creator = Object.assign(Object.create(original), {
+      guardsContextCreator: this.guards,
+      interceptorsContextCreator: this.interceptors,
+      pipesContextCreator: pipes,
+      // Nest looks for the module of a class only among the providers.
+      getContextModuleKey: (target: unknown) =>
+        original.getContextModuleKey(target as never) || moduleOf(modules, target),
+      // Nest rejects an Observable that completes without a value.
+      transformToResult: async (result: unknown) => (await valuesOf(result)).at(-1),
     });
   }
 
-  async call(
-    instance: object,
-    { name, controller, where }: HandlerMethod,
-    data: unknown,
-    context: object,
-  ): Promise<void> {
+  /** Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages. */
+  prepare(instance: object, { name, controller, method: declared }: HandlerMethod): HandlerCall {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
-    const watch = new GlobalEnhancerWatch(where, context);
-    const call = this.creatorFor(watch).create(
+    const hasEnhancers = this.hasGlobalEnhancers() || [controller, declared, method].some(hasOwnEnhancers);
+    const call = this.creator.create(
       instance as Parameters<ExternalContextCreator['create']>[0],
       method,
       name,
@@ -64,31 +74,42 @@ export class HandlerCaller {
       PARAMETERS,
       undefined,
       undefined,
-      { guards: true, interceptors: true, filters: false },
+      { guards: hasEnhancers, interceptors: hasEnhancers, filters: false },
       'rpc',
     );
-    await call(data, context).catch((error: unknown) => {
-      throw watch.explain(error) ?? error;
-    });
-    // When a pipe fails, a redriven message is parked again and the call resolves.
-    const failure = watch.explain();
-    if (failure !== undefined) new Logger('Inbox').warn(failure.message);
+    return (message, data, context) => {
+      attachMessages(context, [message]);
+      // Without other enhancers, InboxGuard and InboxInterceptor would do no more than this.
+      return hasEnhancers ? call(data, context) : message.process(() => call(data, context));
+    };
   }
 
-  /** Nest has no option for global enhancers alone, so this overrides where its context creators read them. */
-  private creatorFor(watch: GlobalEnhancerWatch): ExternalContextCreator {
-    const creator = Object.create(this.creator);
-    const override = <T extends object>(field: string, method: keyof T, wrap: (enhancer: T) => T): void => {
-      const original: { getGlobalMetadata(...args: unknown[]): T[] } = creator[field];
-      creator[field] = Object.create(original);
-      creator[field].getGlobalMetadata = (...args: unknown[]): T[] => {
-        const enhancers = this.options.globalEnhancers ? original.getGlobalMetadata(...args) : [];
-        return enhancers.map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
-      };
-    };
-    override<CanActivate>('guardsContextCreator', 'canActivate', (guard) => watch.guard(guard));
-    override<NestInterceptor>('interceptorsContextCreator', 'intercept', (one) => watch.interceptor(one));
-    override<PipeTransform>('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
-    return creator;
+  private hasGlobalEnhancers(): boolean {
+    return this.guards.getGlobalMetadata().length + this.interceptors.getGlobalMetadata().length > 0;
   }
+
+  /** Leaves the global enhancers out or wraps them. The inbox's own global guard concerns only HTTP. */
+  private withGlobals<Enhancer extends object>(
+    field: string,
+    method: keyof Enhancer,
+    wrap: (enhancer: Enhancer) => Enhancer,
+  ): EnhancerCreator<Enhancer> {
+    const creator: EnhancerCreator<Enhancer> = Reflect.get(this.original, field);
+    const getGlobalMetadata = (...args: unknown[]): Enhancer[] =>
+      (this.options.globalEnhancers ? creator.getGlobalMetadata(...args) : [])
+        .filter((enhancer) => !(enhancer instanceof RequestReceiver))
+        .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
+    return Object.assign(Object.create(creator), { getGlobalMetadata });
+  }
+}
+
+/** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */
+function hasOwnEnhancers(target: object): boolean {
+  const guards: readonly unknown[] = Reflect.getMetadata(GUARDS_METADATA, target) ?? [];
+  const interceptors: readonly unknown[] = Reflect.getMetadata(INTERCEPTORS_METADATA, target) ?? [];
+  return guards.some((guard) => guard !== InboxGuard) || interceptors.some((one) => !(one instanceof InboxInterceptor));
+}
+
+function moduleOf(modules: ModulesContainer, controller: unknown): string {
+  return [...modules.entries()].find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
 }

@@ -2,42 +2,39 @@ import 'reflect-metadata';
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
 import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
-import { findDelivery } from '../core/delivery.js';
-import { rememberMethod } from './discovery/handler-identity.js';
-import { noteArrival } from './stopped-messages.js';
+import type { ReceivedEvent } from '../../event/index.js';
+import { messageOf, rememberMethod } from './attached-messages.js';
 
 /**
- * Runs the handler of a message that the guard let in inside the transaction that records it; the answer leaves after
- * the commit. It has no state and no settings: everything is with the delivery, so applications that share a controller
- * class in one process may share this, too. What the guard did not let in passes by: a method can be guarded in one
- * subclass and not in another.
+ * Runs the handler inside the transaction that records its message; the response leaves after the commit. It has no state,
+ * so applications that share a controller class can share it. A call without a message passes, because a method can be
+ * guarded in one subclass and not in another.
  */
 export class InboxInterceptor implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const delivery = findDelivery(context);
-    if (delivery === undefined) return next.handle();
+    const message = messageOf(context);
+    if (message === undefined) return next.handle();
     let values: readonly unknown[] = [];
     // Both the call and the subscription must happen inside the transaction, or the handler is not in its context.
     const callHandler = async (): Promise<unknown> => {
       // Nest passes on an Observable of another copy of rxjs as a value. Unsubscribed, its work would never run.
-      const results = next.handle().pipe(mergeMap((value) => (isObservable(value) ? value : of(value))));
-      values = await lastValueFrom(results.pipe(toArray()));
+      values = await valuesOf(next.handle().pipe(mergeMap((value) => (isObservable(value) ? value : of(value)))));
       return values.at(-1);
     };
-    // A request over a broker is answered with every value; the last of them is the one that is kept.
-    return defer(() => {
-      const decision = delivery.apply(context, callHandler);
-      noteArrival(context, decision);
-      return decision;
-    }).pipe(mergeMap((answer) => (context.getType() === 'rpc' && values.length > 1 ? from(values) : of(answer))));
+    // The reply to a request over a broker has every value. Only the last one is kept for duplicates.
+    return defer(() => message.process(callHandler)).pipe(
+      mergeMap((result) => (context.getType() === 'rpc' && values.length > 1 ? from(values) : of(result))),
+    );
   }
 }
 
-/**
- * Puts the interceptor in front of a method, once. It must be there when Nest registers the routes, which is before
- * `onModuleInit`; nothing ever takes it away.
- */
-export function putInboxInterceptor(method: object): void {
+/** Every value of an Observable, or the one value that a handler returned instead. */
+export function valuesOf(result: unknown): Promise<readonly unknown[]> {
+  return isObservable(result) ? lastValueFrom(result.pipe(toArray())) : Promise.resolve([result]);
+}
+
+/** Adds the interceptor to a method, once. It must be there when Nest registers the routes, before `onModuleInit`. */
+export function addInboxInterceptor(method: object): void {
   if (hasInboxInterceptor(method)) return;
   rememberMethod(method);
   Reflect.defineMetadata(INTERCEPTORS_METADATA, [new InboxInterceptor(), ...interceptorsOf(method)], method);
@@ -45,6 +42,15 @@ export function putInboxInterceptor(method: object): void {
 
 export function hasInboxInterceptor(method: object): boolean {
   return interceptorsOf(method).some((interceptor) => interceptor instanceof InboxInterceptor);
+}
+
+/**
+ * Returns the event that InboxGuard admitted, for use in interceptors. The event may be a duplicate.
+ *
+ * @returns undefined if the handler has no guard or the message is not one of its events.
+ */
+export function receivedEventOf(context: ExecutionContext): ReceivedEvent | undefined {
+  return messageOf(context)?.event;
 }
 
 function interceptorsOf(method: object): readonly unknown[] {

@@ -2,25 +2,26 @@ import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { ConfigurationError } from '../../errors/index.js';
 import { type EventClass, findEventDefinition } from '../../event/index.js';
-import { Delivery, findDelivery } from '../core/delivery.js';
+import type { InboundMessage } from '../core/inbound-message.js';
+import { messageOf } from './attached-messages.js';
 
 /** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 
 const EventParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireDelivery(context).requireEventInstance(),
+  requireMessage(context).requireEventInstance(),
 );
 
 const EnvelopeParameter = createParamDecorator(
-  (_: unknown, context: ExecutionContext) => requireDelivery(context).event,
+  (_: unknown, context: ExecutionContext) => requireMessage(context).event,
 );
 
 const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireDelivery(context).requireAttempt(context),
+  requireMessage(context).requireAttempt(),
 );
 
 const TransactionParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireDelivery(context).requireManager(),
+  requireMessage(context).requireManager(),
 );
 
 /**
@@ -82,9 +83,9 @@ function hideTypeFromPipes(prototype: object, member: string | symbol, index: nu
   if (types !== undefined) types[index] = Object;
 }
 
-function requireDelivery(context: ExecutionContext): Delivery {
-  const delivery = findDelivery(context);
-  if (delivery instanceof Delivery) return delivery;
+function requireMessage(context: ExecutionContext): InboundMessage {
+  const message = messageOf(context);
+  if (message !== undefined) return message;
   throw new ConfigurationError(
     `${context.getClass().name}.${context.getHandler().name} has an inbox parameter decorator, but InboxGuard does not guard it. Add @Inbox('consumer').`,
   );

@@ -12,13 +12,12 @@ import {
   snsAttributes,
 } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
-import { SECOND_ID_HEADER } from '../adapters/kafka/kafka-record.js';
 import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import { decodeBody, parseBody } from '../formats/json-body.js';
 import { mediaTypeOf } from '../formats/media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../formats/prefixed-attributes.js';
 import { readCloudEvent, readStructuredEvent } from '../formats/read-cloud-event.js';
-import { requireSingleId } from '../formats/single-id.js';
+import { requireSingleId, SECOND_ID_HEADER } from '../formats/single-id.js';
 import { isNestPacket, nestClientSource } from './nest-client-source.js';
 import { NO_TYPE, readVerified, toSourceMessage } from './read-with-source.js';
 

@@ -1,25 +1,19 @@
-import type { ExecutionContext, InjectionToken, Provider } from '@nestjs/common';
-import {
-  DiscoveryService,
-  ExternalContextCreator,
-  HttpAdapterHost,
-  MetadataScanner,
-  ModulesContainer,
-} from '@nestjs/core';
+import type { InjectionToken, Provider } from '@nestjs/common';
+import { DiscoveryService, ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import { outboxToken } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import {
+  ConsumerHealth,
   HandlerCaller,
-  HttpProtocol,
-  type InboundProtocol,
-  InboxEntrance,
+  HttpAdapter,
   InboxHandlers,
   InboxService,
-  InProcessContext,
+  type InboxServices,
+  InboxShutdown,
   InProcessHandlers,
   MAX_BODY_BYTES,
+  RequestReceiver,
   type ResolvedInboxOptions,
-  WebhookVerifier,
 } from '../../inbox/index.js';
 import { InboxTelemetry } from '../../telemetry/index.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
@@ -44,32 +38,19 @@ export function memoryInboxProviders(
     },
     ...dataSources.map((dataSource) => ({
       provide: outboxToken(InboxHandlers, dataSource),
-      useFactory: (discovery: DiscoveryService, scanner: MetadataScanner) =>
-        new InboxHandlers(discovery, scanner, dataSource, 'in memory'),
-      inject: [DiscoveryService, MetadataScanner],
+      useFactory: (discovery: DiscoveryService, service: InboxService, telemetry: InboxTelemetry) =>
+        new InboxHandlers(discovery, servicesOf(service, telemetry, options), dataSource, 'in memory'),
+      inject: [DiscoveryService, InboxService, InboxTelemetry],
     })),
     {
-      provide: InboxEntrance,
-      useFactory: (
-        service: InboxService,
-        host: HttpAdapterHost,
-        telemetry: InboxTelemetry,
-        ...inboxes: InboxHandlers[]
-      ) => {
+      provide: RequestReceiver,
+      useFactory: (host: HttpAdapterHost, ...inboxes: InboxHandlers[]): RequestReceiver => {
         // Not in a lifecycle hook, because most unit tests never call init().
-        for (const inbox of inboxes) {
-          inbox.putInterceptors();
-          inbox.takeHandlers();
-        }
-        const find = (controller: unknown, handler: object) =>
-          inboxes.map((inbox) => inbox.find(controller, handler)).find(Boolean);
-        const protocols = new Map<string, InboundProtocol>([
-          ['http', new HttpProtocol(host, new WebhookVerifier(options), options)],
-          ['rpc', listenerProtocol],
-        ]);
-        return new InboxEntrance({ find }, service, protocols, telemetry);
+        for (const inbox of inboxes) inbox.register();
+        const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, options));
+        return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };
       },
-      inject: [InboxService, HttpAdapterHost, InboxTelemetry, ...handlerTokens],
+      inject: [HttpAdapterHost, ...handlerTokens],
     },
     {
       provide: TestListeners,
@@ -85,23 +66,16 @@ export function memoryInboxProviders(
   ];
 }
 
-const listenerProtocol: InboundProtocol = {
-  refusesAtTheDoor: true,
-  read: (context) => callOf(context).event,
-  attempt: (context) => callOf(context).attempt,
-  settle(context, _handler, { outcome, result }) {
-    callOf(context).outcome = outcome;
-    return result;
-  },
-  refuse(_context, { error }) {
-    throw error;
-  },
-};
-
-function callOf(context: ExecutionContext): InProcessContext {
-  const call: unknown = context.switchToRpc().getContext();
-  if (call instanceof InProcessContext) return call;
-  throw new ConfigurationError(
-    'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
-  );
+function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: ResolvedInboxOptions): InboxServices {
+  return {
+    service,
+    telemetry,
+    health: new ConsumerHealth(options.stalledAfterMs),
+    shutdown: new InboxShutdown(options),
+    get failures(): never {
+      throw new ConfigurationError(
+        'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
+      );
+    },
+  };
 }

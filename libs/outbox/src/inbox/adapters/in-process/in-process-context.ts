@@ -1,5 +1,5 @@
 import type { HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
-import type { MessageSource } from '../../core/message-source.js';
+import type { Sender } from '../../core/inbound-message.js';
 
 /** The `@Ctx()` value for an event that is delivered in process. */
 export class InProcessContext {
@@ -13,20 +13,14 @@ export class InProcessContext {
   ) {}
 }
 
-/** Events of the outbox of the same application. Whoever calls hears of a failure, so that nothing is parked here. */
-export const inProcessSource: MessageSource = {
-  name: 'the outbox of the same application',
-  redelivers: true,
-  isSourceOf: (context) => context instanceof InProcessContext,
-  event: (context) => (context as InProcessContext).event,
-  attempt: (context) => (context as InProcessContext).attempt,
-  raw: (context) => ({
-    source: 'the outbox of the same application',
-    contentType: 'application/json',
-    headers: {},
-    body: Buffer.from(JSON.stringify((context as InProcessContext).event.payload ?? null)),
-  }),
-  settled(context, outcome) {
-    (context as InProcessContext).outcome = outcome;
-  },
-};
+/** The dispatcher as a sender. It gets every failure and decides about a retry, so nothing is parked. */
+export function dispatcherAsSender(context: InProcessContext): Sender {
+  return {
+    read: () => context.event,
+    attemptOf: async () => context.attempt,
+    succeed(outcome) {
+      if (outcome !== 'ignored') context.outcome = outcome;
+    },
+    fail: ({ error }) => Promise.reject(error),
+  };
+}

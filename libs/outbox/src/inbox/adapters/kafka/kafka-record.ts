@@ -1,5 +1,7 @@
 import { bodyOf } from '../../formats/body-of.js';
 import { headerTexts } from '../../formats/header-texts.js';
+import { SECOND_ID_HEADER } from '../../formats/single-id.js';
+import { wrapMethod } from '../../nest/wrap-method.js';
 
 export interface KafkaRecord {
   readonly key?: unknown;
@@ -11,20 +13,16 @@ export interface KafkaParser {
   parse(record: KafkaRecord): KafkaRecord;
 }
 
-/** Added to a record whose id header is repeated with another value, so that it is still rejected after parking. */
-export const SECOND_ID_HEADER = 'kafka-second-id';
-
 /** By the record that Nest passes on. `parsed` is a snapshot, which shows what a custom deserializer has replaced. */
 const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; readonly parsed: KafkaRecord }>();
 
 /** Nest parses every value and header that looks like JSON, which rounds numbers and replaces invalid UTF-8. */
 export function keepOriginalRecords(parser: KafkaParser): void {
-  const parse = parser.parse.bind(parser);
-  parser.parse = (original) => {
+  wrapMethod(parser, 'parse', (parse) => (original) => {
     const parsed = parse(original);
     ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
     return parsed;
-  };
+  });
 }
 
 /** The headers and body as they were sent, except for those that a custom deserializer has replaced. */

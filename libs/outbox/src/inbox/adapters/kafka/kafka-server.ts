@@ -40,6 +40,7 @@ export interface KafkaServer {
   readonly parser?: KafkaParser | null;
   readonly consumer: KafkaConsumer | null;
   readonly options: {
+    readonly run?: { readonly autoCommit?: boolean };
     readonly subscribe?: { readonly fromBeginning?: boolean };
     readonly consumer?: {
       readonly heartbeatInterval?: number;
@@ -53,8 +54,4 @@ export interface KafkaServer {
   bindEvents(consumer: KafkaConsumer): Promise<void>;
   handleMessage(delivery: KafkaDelivery): Promise<unknown>;
   close(): Promise<void>;
-}
-
-export function isKafkaServer(server: object): server is KafkaServer {
-  return ['groupId', 'brokers', 'bindEvents', 'handleMessage'].every((member) => member in server);
 }

@@ -7,23 +7,7 @@ import type { KafkaConsumer, KafkaCrash, KafkaServer } from './kafka-server.js';
 const RESTART_DELAY_MS = 2000;
 
 /** Logs and reports a crashed or stalled consumer of Nest's Kafka server, and restarts one that KafkaJS leaves stopped. */
-export function watchKafkaServer(server: KafkaServer): () => ServerState {
-  const bindEvents = server.bindEvents.bind(server);
-  const close = server.close.bind(server);
-  let watch: ConsumerWatch | undefined;
-  server.bindEvents = (consumer) => {
-    watch = new ConsumerWatch(server, consumer, () => bindEvents(consumer));
-    return bindEvents(consumer);
-  };
-  server.close = () => {
-    watch?.stop();
-    watch = undefined;
-    return close();
-  };
-  return () => watch?.state ?? { state: 'down', reason: 'not running' };
-}
-
-class ConsumerWatch {
+export class ConsumerWatch {
   state: ServerState = { state: 'down', reason: 'has not joined its group yet' };
   private readonly logger = new Logger('Inbox');
   private readonly stopping = new AbortController();

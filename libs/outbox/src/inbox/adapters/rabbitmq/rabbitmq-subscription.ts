@@ -1,15 +1,14 @@
 import { setMaxListeners } from 'node:events';
 import { Logger } from '@nestjs/common';
 import { describeError } from '../../../errors/index.js';
-import { logLine } from '../../../runtime/index.js';
-import type { ConsumerHealth } from '../../core/consumer-health.js';
-import type { MessageHold } from '../../core/message-hold.js';
-import { type SettlingChannel, settleOnce } from './settle-once.js';
+import { logLine, waitFor } from '../../../runtime/index.js';
+import type { GuardedServer } from '../../nest/servers/broker-adapter.js';
+import { wrapMethod } from '../../nest/wrap-method.js';
 
 const OUTAGE_POLL_MS = 250;
 
 /** The members of an amqplib channel that are used here. */
-interface Channel extends SettlingChannel {
+export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => void> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
 }
@@ -33,14 +32,13 @@ export function closingOf(channel: object): AbortSignal | undefined {
  * Keeps Nest's RabbitMQ server subscribed. Nest subscribes once per connection and does not notice when RabbitMQ cancels
  * the consumer or closes only the channel, as it does for a deleted queue or after `consumer_timeout`.
  */
-export function superviseSubscription(server: SubscribingServer, health: ConsumerHealth, hold: MessageHold): void {
+export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer): void {
   const logger = new Logger('Inbox');
-  const setUp = server.setupChannel.bind(server);
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
-  health.watch(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
+  guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
 
-  server.setupChannel = async (channel, onReady) => {
+  wrapMethod(server, 'setupChannel', (setUp) => async (channel, onReady) => {
     settleOnce(channel);
     const connection = server.server?.connection;
     const closed = new AbortController();
@@ -65,8 +63,7 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
       return;
     }
     channel.on('error', onError);
-    // Each lost channel counts as a delivery, so a long outage would reach the limit by `consumer_timeout` alone.
-    while (!closed.signal.aborted && health.isWaitingForDatabase) if (!(await hold.wait(OUTAGE_POLL_MS))) return;
+    if (!(await untilDatabaseIsBack(guarded, closed.signal))) return;
     try {
       // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
       const { noAssert = server.options.queueOptions?.noAssert } = server.options;
@@ -76,5 +73,30 @@ export function superviseSubscription(server: SubscribingServer, health: Consume
     } catch (error) {
       if (!closed.signal.aborted) onError(error);
     }
-  };
+  });
+}
+
+/**
+ * Each lost channel counts as a delivery, so a long outage would reach the delivery limit by `consumer_timeout` alone.
+ * Resolves with false if the application closes first.
+ */
+async function untilDatabaseIsBack({ inboxes }: GuardedServer, channelClosed: AbortSignal): Promise<boolean> {
+  for (const { health, shutdown } of inboxes) {
+    while (health.isWaitingForDatabase && !channelClosed.aborted) {
+      await waitFor(OUTAGE_POLL_MS, shutdown.signal);
+      if (shutdown.signal.aborted) return false;
+    }
+  }
+  return true;
+}
+
+/** Ignores a second settlement, for which RabbitMQ would close the channel. A guard may settle a message before the inbox. */
+function settleOnce(channel: Channel): void {
+  const settled = new WeakSet<object>();
+  for (const method of ['ack', 'nack', 'reject'] as const) {
+    wrapMethod(channel, method, (settle) => (message, ...flags) => {
+      if (!settled.has(message)) settle(message, ...flags);
+      settled.add(message);
+    });
+  }
 }

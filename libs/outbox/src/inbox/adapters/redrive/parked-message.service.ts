@@ -1,7 +1,5 @@
 import { Logger } from '@nestjs/common';
 import { wholeNumber } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
-import { peekJson } from '../../../event/index.js';
 import { runDetached } from '../../../runtime/index.js';
 import type { ManualChange, Operation } from '../../../store/audit/index.js';
 import type {
@@ -13,9 +11,7 @@ import type {
 } from '../../../store/inbox/index.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
-import { isNestPacket } from '../../sources/nest-client-source.js';
-import { readMessage } from '../../sources/read-message.js';
-import { ParkedMessageContext } from './parked-message-context.js';
+import { redriveMessage } from './redrive-message.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -67,13 +63,12 @@ export class ParkedMessageService {
     const messages = await this.list(filter);
     const work = async (): Promise<number> => {
       for (const message of messages) {
-        await runDetached(() => this.process(message));
-        const [still] = await this.store.list({ ids: [message.id] }, 1);
-        // Failing again parks it again.
-        if (still !== undefined && still.parkedAt.getTime() === message.parkedAt.getTime()) {
+        if (await runDetached(() => redriveMessage(message, this.handlers, this.caller))) {
           await this.store.remove({ ids: [message.id] });
           processed.push(message.id);
-        } else failed.push(message.id);
+        } else {
+          failed.push(message.id);
+        }
       }
       return processed.length;
     };
@@ -91,28 +86,5 @@ export class ParkedMessageService {
   /** The audit log of redrives and discards, newest first. @param options.limit 1 to 10,000, default 100. */
   async operations(options: { readonly limit?: number } = {}): Promise<readonly Operation[]> {
     return this.audit.list(wholeNumber('limit', options.limit, 100, 1, 10_000), this.warn);
-  }
-
-  private async process(message: ParkedMessage): Promise<void> {
-    const { consumer, eventType, source } = message;
-    const handler = this.handlers.takerOf(consumer, eventType);
-    const instance = handler === undefined ? undefined : this.handlers.instanceOf(handler.controller);
-    if (handler === undefined || instance === undefined) {
-      throw new ConfigurationError(
-        `parked message ${message.id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
-      );
-    }
-    await this.caller.call(instance, handler, payloadOf(message), new ParkedMessageContext(message));
-  }
-}
-
-/** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
-function payloadOf(message: ParkedMessage): unknown {
-  try {
-    return readMessage(message).payload;
-  } catch {
-    const text = message.body.toString('utf8');
-    const body = peekJson(text) ?? text;
-    return isNestPacket(body) ? body.data : body;
   }
 }

@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import {
   ConfigurationError,
   describeError,
@@ -7,28 +8,21 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../../errors/index.js';
-import { detachHooks, fullJitterMs, logLine, type Random, type UnfinishedWork } from '../../../runtime/index.js';
+import {
+  detachHooks,
+  fullJitterMs,
+  logLine,
+  monotonicMs,
+  type Random,
+  type UnfinishedWork,
+} from '../../../runtime/index.js';
 import type { FailedMessageStore, MessageFailure, RawMessage } from '../../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../../telemetry/index.js';
 import { canBeHeld } from '../../formats/amqp-message.js';
 import type { ConsumerHealth } from '../consumer-health.js';
-import type { HandlerCall } from '../inbound-protocol.js';
+import type { Failure, Retry } from '../failure.js';
 import type { InboxHooks } from '../inbox-options.js';
-import type { Refusal } from '../refusal.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
-
-/** What is to become of a message that failed: it was parked, or it comes again. */
-export type Verdict = { readonly kind: 'parked' } | Again;
-
-export interface Again {
-  readonly kind: 'again';
-  readonly delayMs: number;
-  /** In an `outage` the inbox's database is at fault; a `deferral` was requested with RetryLaterError. */
-  readonly reason: 'failure' | 'outage' | 'deferral';
-}
-
-/** A message can fail before a handler is chosen, so only the consumer's name is required. */
-type Failed = Omit<Refusal, 'handler'> & { readonly handler: { readonly consumer: string } };
 
 export interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
@@ -40,8 +34,8 @@ export interface RedeliveryLimits {
 }
 
 /**
- * Decides about messages that failed. Nothing is swallowed: a message comes again, or it is kept with its reason for
- * somebody who decides. What can never be processed is kept at once, so that it is not delivered without end.
+ * Decides whether a broker message that failed is retried or parked with its reason. It is never dropped. A message that can
+ * never be processed is parked at once.
  */
 export class FailedMessages {
   private readonly logger = new Logger('Inbox');
@@ -59,97 +53,98 @@ export class FailedMessages {
   }
 
   /**
-   * @param redelivers false where nobody would deliver the message again; then it is parked whatever the reason.
-   * @throws what the database says when the message could neither be parked nor will it come again: it is lost then.
+   * @param redelivers false if the message cannot be delivered again. It is then parked whatever the reason.
+   * @returns the retry, or undefined if the message was parked.
+   * @throws the database's error if the message can be neither parked nor delivered again.
    */
-  async decide(refusal: Failed, message: RawMessage, redelivers: boolean): Promise<Verdict> {
-    const failure = failureOf(refusal, message);
-    const deferral = redelivers && refusal.error instanceof RetryLaterError ? refusal.error : undefined;
-    if (redelivers && deferral === undefined && isPassing(refusal.error)) {
-      return refusal.error instanceof InboxUnavailableError && !refusal.isFromHandler
-        ? this.outage(failure.consumer, refusal.error.cause ?? refusal.error)
-        : this.again(this.limits.retryAfterSeconds * 1000, 'failure');
+  async decide(failure: Failure, message: RawMessage, redelivers: boolean): Promise<Retry | undefined> {
+    const { error, isFromHandler } = failure;
+    const row = toRow(failure, message);
+    const deferral = redelivers && error instanceof RetryLaterError ? error : undefined;
+    if (redelivers && deferral === undefined && isTemporary(error)) {
+      return error instanceof InboxUnavailableError && !isFromHandler
+        ? this.outage(row.consumer, error.cause ?? error)
+        : retryIn(this.limits.retryAfterSeconds * 1000, 'failure');
     }
     try {
-      const again = await (deferral ? this.defer(failure, deferral) : this.count(refusal, failure));
-      if (redelivers && again !== undefined && canBeHeld(message)) return again;
-      await this.park(failure, message);
-      this.health.databaseResponded(failure.consumer);
-      this.telemetry.parked(failure.consumer);
-      this.logger.error(logLine('message parked', { ...fieldsOf(failure), source: message.source }));
-      this.hooks.onParked?.({ ...failure, error: refusal.error });
-      return { kind: 'parked' };
-    } catch (error) {
-      const fields = { ...fieldsOf(failure), source: message.source, reason: failure.error };
+      const retry = await (deferral ? this.defer(row, deferral) : this.count(row, error));
+      if (redelivers && retry !== undefined && canBeHeld(message)) return retry;
+      await this.park(row, message);
+      this.health.databaseResponded(row.consumer);
+      this.telemetry.parked(row.consumer);
+      this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
+      this.hooks.onParked?.({ ...row, error });
+      return undefined;
+    } catch (databaseError) {
+      const fields = { ...fieldsOf(row), source: message.source, reason: row.error };
       if (!redelivers) {
         this.logger.error(logLine('message lost: it failed, could not be parked and will not be redelivered', fields));
-        throw error;
+        throw databaseError;
       }
-      this.logger.error(logLine('could not record a failed attempt', { ...fields, cause: describeError(error) }));
-      return this.outage(failure.consumer, error);
+      this.logger.error(
+        logLine('could not record a failed attempt', { ...fields, cause: describeError(databaseError) }),
+      );
+      return this.outage(row.consumer, databaseError);
     }
   }
 
-  async attemptNumber({ handler, event, manager }: HandlerCall): Promise<number> {
-    return (await this.store.countOf(manager, { consumer: handler.consumer, messageId: event.id })) + 1;
+  async attemptNumber(manager: EntityManager, consumer: string, messageId: string): Promise<number> {
+    return (await this.store.countOf(manager, { consumer, messageId })) + 1;
   }
 
   /** Undefined when the message has no attempt left. */
-  private async count(refusal: Failed, failure: MessageFailure): Promise<Again | undefined> {
-    if (isFinal(refusal.error)) return undefined;
+  private async count(row: MessageFailure, error: unknown): Promise<Retry | undefined> {
+    if (isFinal(error)) return undefined;
     const { parkAfter, redeliveryBaseMs, redeliveryCapMs } = this.limits;
-    const attempts = await this.store.count(failure);
-    this.health.databaseResponded(failure.consumer);
-    this.report(refusal, failure, attempts);
+    const attempts = await this.store.count(row);
+    this.health.databaseResponded(row.consumer);
+    if (!(error instanceof ConfigurationError)) {
+      this.logger.error(logLine('handler failed', { ...fieldsOf(row), attempts, error: row.error }));
+    }
     if (attempts >= parkAfter) return undefined;
-    return this.again(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random), 'failure');
+    return retryIn(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random), 'failure');
   }
 
   /** Undefined when the message has waited too long. */
-  private async defer(failure: MessageFailure, { delayMs }: RetryLaterError): Promise<Again | undefined> {
-    const remainingMs = this.limits.maxDeferAgeMs - (await this.store.defer(failure));
-    this.health.databaseResponded(failure.consumer);
+  private async defer(row: MessageFailure, { delayMs }: RetryLaterError): Promise<Retry | undefined> {
+    const remainingMs = this.limits.maxDeferAgeMs - (await this.store.defer(row));
+    this.health.databaseResponded(row.consumer);
     if (remainingMs <= 0) return undefined;
-    return this.again(Math.min(delayMs, remainingMs), 'deferral');
+    return retryIn(Math.min(delayMs, remainingMs), 'deferral');
   }
 
   /** When another body is already parked under this id, both are kept. */
-  private async park(failure: MessageFailure, message: RawMessage): Promise<void> {
+  private async park(row: MessageFailure, message: RawMessage): Promise<void> {
     const storable = storableMessage(message);
-    if (await this.store.park(failure, storable)) return;
-    if (await this.store.park({ ...failure, messageId: contentId(message) }, storable)) return;
-    throw new InboxConflictError(failure.consumer, failure.messageId);
+    if (await this.store.park(row, storable)) return;
+    if (await this.store.park({ ...row, messageId: contentId(message) }, storable)) return;
+    throw new InboxConflictError(row.consumer, row.messageId);
   }
 
-  private outage(consumer: string, cause: unknown): Again {
-    const again = this.again(this.limits.retryAfterSeconds * 1000, 'outage');
-    this.health.databaseFailed(consumer, describeError(cause), again.delayMs);
-    return again;
-  }
-
-  private again(delayMs: number, reason: Again['reason']): Again {
-    return { kind: 'again', delayMs: Math.max(1, Math.round(delayMs)), reason };
-  }
-
-  /** What the inbox itself decided is reported already. */
-  private report({ error }: Failed, failure: MessageFailure, attempts: number): void {
-    if (error instanceof ConfigurationError) return;
-    this.logger.error(logLine('handler failed', { ...fieldsOf(failure), attempts, error: failure.error }));
+  private outage(consumer: string, cause: unknown): Retry {
+    const retry = retryIn(this.limits.retryAfterSeconds * 1000, 'outage');
+    this.health.databaseFailed(consumer, describeError(cause), retry.delayMs);
+    return retry;
   }
 }
 
-/** Not the message's fault: another delivery is being processed, the database is away, or the application is set up wrongly. */
-function isPassing(error: unknown): boolean {
+function retryIn(exactMs: number, reason: Retry['reason']): Retry {
+  const delayMs = Math.max(1, Math.round(exactMs));
+  return { delayMs, dueAtMs: monotonicMs() + delayMs, reason };
+}
+
+/** Not the message's fault: another delivery is running, the database is unavailable, or the application is misconfigured. */
+function isTemporary(error: unknown): boolean {
   return error instanceof InboxUnavailableError || error instanceof ConfigurationError;
 }
 
-/** No second try can help. */
+/** No retry can help. */
 function isFinal(error: unknown): boolean {
   return error instanceof InboxRefusedError || error instanceof InboxConflictError;
 }
 
 /** A redriven message keeps the id of its row. */
-function failureOf({ error, handler, event }: Failed, message: RawMessage & { messageId?: string }): MessageFailure {
+function toRow({ error, handler, event }: Failure, message: RawMessage & { messageId?: string }): MessageFailure {
   const parkedId = 'parkedAt' in message ? message.messageId : undefined;
   const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
   return { consumer: handler.consumer, messageId, eventType: storableName(event?.type), error: describeError(error) };

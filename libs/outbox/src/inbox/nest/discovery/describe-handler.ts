@@ -1,17 +1,14 @@
 import { ConfigurationError } from '../../../errors/index.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../../event/index.js';
-import type { GuardedHandler } from '../../core/guarded-handler.js';
+import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.js';
 import { type FindProvider, lazySource } from '../../sources/resolve-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../consumer.decorator.js';
 import { inboxParametersOf } from '../parameter.decorators.js';
+import { throwIfNack } from './golevelup-handler.js';
 import type { HandlerMethod } from './handler-method.js';
 
 /** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
-export function describeHandler(
-  handler: HandlerMethod,
-  takersOfItsPattern: number,
-  find: FindProvider,
-): GuardedHandler {
+export function describeHandler(handler: HandlerMethod, inbox: InboxServices, find: FindProvider): GuardedHandler {
   const declaration = requireConsumer(handler);
   const classes = new Map<string, EventDefinition[]>();
   for (const eventClass of inboxParametersOf(handler.controller.prototype, handler.name) ?? []) {
@@ -33,15 +30,17 @@ export function describeHandler(
   }
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
   return {
+    inbox,
+    controller: handler.controller,
+    method: handler.method,
     where: handler.where,
     consumer: declaration.consumer,
     onStale: declaration.onStale,
     keepResult: declaration.keepResult ?? false,
-    answersRequests: handler.isRoute || handler.isInProcess || (handler.subscription?.answersRequests ?? false),
-    takersOfItsPattern,
     types: types && new Set(types),
     classesOf: (type) => classes.get(type),
     source: declaration.source && lazySource(handler.where, declaration.source, find),
+    checkResult: handler.golevelup && throwIfNack,
   };
 }
 

@@ -1,4 +1,5 @@
 import 'reflect-metadata';
+import { DeliveryError } from '../../../errors/index.js';
 
 /** What `@RabbitSubscribe` and `@RabbitRPC` of `@golevelup/nestjs-rabbitmq` say, as far as it is looked at. */
 export interface GolevelupHandler {
@@ -22,4 +23,17 @@ const HANDLER_METADATA = 'Symbol(RABBIT_HANDLER)';
 export function findGolevelupHandler(method: object): GolevelupHandler | undefined {
   const key: unknown = Reflect.getMetadataKeys(method).find((one) => String(one) === HANDLER_METADATA);
   return key === undefined ? undefined : (Reflect.getMetadata(key, method) as GolevelupHandler);
+}
+
+/** Rolls back the transaction of a handler that returned golevelup's `Nack`. */
+export class NackError extends DeliveryError {
+  constructor(readonly nack: { readonly requeue: unknown }) {
+    super('the handler returned a Nack');
+  }
+}
+
+export function throwIfNack(result: unknown): void {
+  if (typeof result === 'object' && result?.constructor?.name === 'Nack' && 'requeue' in result) {
+    throw new NackError(result);
+  }
 }

@@ -1,156 +1,110 @@
 import type { InjectionToken } from '@nestjs/common';
-import { type DiscoveryService, type MetadataScanner, ModuleRef } from '@nestjs/core';
+import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../../config/index.js';
 import { ConfigurationError } from '../../../errors/index.js';
-import type { GuardedHandler, GuardedHandlers } from '../../core/guarded-handler.js';
-import { isRealType } from '../../sources/read-message.js';
-import { putInboxInterceptor } from '../inbox.interceptor.js';
-import { refuseHalfSharedPatterns } from '../startup/refuse-half-shared-patterns.js';
+import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.js';
+import { methodOf } from '../attached-messages.js';
+import { addBrokerErrorFilter } from '../broker-error.filter.js';
+import { addInboxInterceptor } from '../inbox.interceptor.js';
 import { refuseSharedEvents } from '../startup/refuse-shared-events.js';
 import { refuseUnsafeMethods } from '../startup/refuse-unsafe-methods.js';
-import { putStoppedMessageFilter } from '../stopped-messages.js';
 import { chooseInbox } from './choose-inbox.js';
 import { consumerOf, describeHandler } from './describe-handler.js';
-import { methodOf } from './handler-identity.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
 
-/** Finds the guarded handlers of the application and prepares those that belong to this inbox. */
-export class InboxHandlers implements GuardedHandlers {
+export interface RegisteredHandler {
+  readonly method: HandlerMethod;
+  readonly handler: GuardedHandler;
+}
+
+/** Finds the guarded handlers of the application, and describes those that belong to this inbox. */
+export class InboxHandlers {
   /** Tells this inbox from others also where Nest has put a proxy around it, as instrumentation does. */
   private readonly identity = Symbol('inbox');
   private readonly methods: readonly HandlerMethod[];
-  private called: readonly { readonly method: HandlerMethod; readonly handler: GuardedHandler }[] = [];
-  private readonly handlers = new Map<unknown, Map<unknown, GuardedHandler>>();
-  private isTaken = false;
-  private hasServer = false;
+  /** By class, then by method. Empty until `register()`. */
+  private readonly byClass = new Map<unknown, Map<unknown, GuardedHandler>>();
+  private registered: readonly RegisteredHandler[] | undefined;
 
+  /** It adds the interceptors at once, because Nest registers routes before any lifecycle hook. */
   constructor(
     private readonly discovery: DiscoveryService,
-    scanner: MetadataScanner,
+    readonly inbox: InboxServices,
     /** Token of this inbox's DataSource. */
     readonly dataSource: InjectionToken,
     /** Quoted name of this inbox's table, for messages. */
     private readonly table: string,
   ) {
-    this.methods = discoverMethods(discovery, scanner);
-  }
-
-  /** Must be called while the module is constructed: routes are registered before any lifecycle hook. */
-  putInterceptors(): void {
-    for (const { method, where, isGuarded, isRoute, subscription } of this.methods) {
-      if (!isGuarded) continue;
-      putInboxInterceptor(method);
-      if (!isRoute && subscription?.answersRequests === false) putStoppedMessageFilter(method, where);
+    this.methods = discoverMethods(discovery, new MetadataScanner());
+    for (const { method, where, isRoute, subscription } of this.guardedMethods) {
+      addInboxInterceptor(method);
+      if (!isRoute && subscription?.isRequest === false) addBrokerErrorFilter(method, where);
     }
   }
 
-  /** Whether any inbox of the application has an HTTP route. Known before `takeHandlers()`. */
-  get hasRoutes(): boolean {
-    return this.methods.some(({ isGuarded, isRoute }) => isGuarded && isRoute);
+  /** The guarded methods of the whole application, whichever inbox they belong to. */
+  get guardedMethods(): readonly HandlerMethod[] {
+    return this.methods.filter(({ isGuarded }) => isGuarded);
   }
 
-  /** The same for broker handlers. */
-  get hasSubscriptions(): boolean {
-    return this.methods.some(({ isGuarded, subscription }) => isGuarded && subscription !== undefined);
+  /** The routes, listeners and broker handlers of this inbox. Empty until `register()`. */
+  get all(): readonly RegisteredHandler[] {
+    return this.registered ?? [];
   }
 
   /**
-   * Called when every module is there and nothing is served yet.
+   * Checks and describes the handlers, once. Call it when every module has been created.
    *
-   * @throws ConfigurationError when a handler could not keep what the inbox promises.
+   * @throws ConfigurationError if the inbox could not protect a handler.
    */
-  takeHandlers(): void {
+  register(): void {
+    if (this.registered !== undefined) return;
     const inboxes = this.allInboxes();
-    this.refuseTwin(inboxes);
+    this.refuseSecondInbox(inboxes);
     refuseUnsafeMethods(this.methods);
     const tokens = inboxes.map((inbox) => inbox.dataSource);
-    const own = this.methods.filter(
-      (method) =>
-        method.isGuarded &&
-        (method.isRoute || method.subscription !== undefined || consumerOf(method) !== undefined) &&
-        chooseInbox(method.where, consumerOf(method)?.dataSource, tokens) === this.dataSource,
-    );
-    const handlers = own.map((method) => ({
-      method,
-      handler: describeHandler(method, takersOf(method, this.methods), (token) => this.providerFor(method, token)),
-    }));
-    this.called = handlers.filter(
-      ({ method }) => method.isRoute || method.isInProcess || method.subscription !== undefined,
-    );
-    refuseSharedEvents(this.called.map(({ handler }) => handler));
-    refuseHalfSharedPatterns(this.subscribed);
-    for (const { method, handler } of handlers) {
-      const ofClass = this.handlers.get(method.controller) ?? new Map<unknown, GuardedHandler>();
-      this.handlers.set(method.controller, ofClass.set(method.method, handler));
+    const own = this.guardedMethods
+      .filter((method) => isCalled(method) || consumerOf(method) !== undefined)
+      .filter((method) => chooseInbox(method.where, consumerOf(method)?.dataSource, tokens) === this.dataSource)
+      .map((method) => ({
+        method,
+        handler: describeHandler(method, this.inbox, (token) => this.providerFor(method, token)),
+      }));
+    const called = own.filter(({ method }) => isCalled(method));
+    refuseSharedEvents(called.map(({ handler }) => handler));
+    for (const { method, handler } of own) {
+      const ofClass = this.byClass.get(method.controller) ?? new Map<unknown, GuardedHandler>();
+      this.byClass.set(method.controller, ofClass.set(method.method, handler));
     }
-    this.isTaken = true;
+    this.registered = called;
   }
 
-  /** A server was connected after `putInterceptors()`. In a hybrid application it delivers before `onModuleInit`. */
-  expectMessages(): void {
-    this.hasServer = true;
+  /** Undefined if the method belongs to another inbox, or its module was loaded after startup. */
+  find(controller: unknown, method: object): GuardedHandler | undefined {
+    return this.byClass.get(controller)?.get(methodOf(method));
   }
 
-  /** Everybody who processes events here. */
-  get consumers(): readonly string[] {
-    return [...new Set(this.called.map(({ handler }) => handler.consumer))];
+  /** The inbox of a guarded method. Unlike `find`, it works before `register()`, which reports a wrong DataSource. */
+  inboxOf(method: HandlerMethod): InboxHandlers {
+    const token = consumerOf(method)?.dataSource ?? DataSource;
+    return this.allInboxes().find(({ dataSource }) => dataSource === token) ?? this;
   }
 
-  /** Those that messages of brokers come to. */
-  get subscribed(): readonly HandlerMethod[] {
-    return this.called.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
+  /**
+   * The handler for a guarded method of any inbox. A hybrid application needs it before `onModuleInit`.
+   *
+   * @throws ConfigurationError
+   */
+  require(method: HandlerMethod): GuardedHandler {
+    const owner = this.inboxOf(method);
+    owner.register();
+    const handler = owner.find(method.controller, method.method);
+    if (handler !== undefined) return handler;
+    throw new ConfigurationError(`${method.where} is guarded by InboxGuard, but has no consumer name.`);
   }
 
-  /** The broker handlers of this inbox. Unlike `subscribed`, it is known before `takeHandlers()`. */
-  get candidates(): readonly HandlerMethod[] {
-    const unnamed = this.allInboxes().length > 1 ? DataSource : this.dataSource;
-    return this.methods.filter(
-      (method) =>
-        method.isGuarded &&
-        method.subscription !== undefined &&
-        (consumerOf(method)?.dataSource ?? unnamed) === this.dataSource,
-    );
-  }
-
-  /** Those that are called with events of the outbox of the same application. */
-  get inProcess(): readonly { readonly method: HandlerMethod; readonly handler: GuardedHandler }[] {
-    return this.called.filter(({ method }) => method.isInProcess);
-  }
-
-  /** Those that answer HTTP requests, for messages. */
-  get routes(): readonly string[] {
-    return this.called.filter(({ method }) => method.isRoute).map(({ method }) => method.where);
-  }
-
-  /** The routes that depend on the module's secret. */
-  get routesWithoutVerifier(): readonly string[] {
-    const routes = this.called.filter(({ method, handler }) => method.isRoute && !handler.source?.().verify);
-    return routes.map(({ method }) => method.where);
-  }
-
-  /** Makes a misconfigured source fail at startup. @throws ConfigurationError */
-  createSources(): void {
-    for (const { handler } of this.called) handler.source?.();
-  }
-
-  find(controller: unknown, handler: object): GuardedHandler | undefined {
-    if (this.hasServer && !this.isTaken) this.takeHandlers();
-    return this.handlers.get(controller)?.get(methodOf(handler));
-  }
-
-  /** The handler of messages that would get an event of this type for this consumer; undefined when there is none. */
-  takerOf(consumer: string, eventType: string | undefined): HandlerMethod | undefined {
-    const takes = ({ types, consumer: own }: GuardedHandler): boolean =>
-      own === consumer && (types === undefined || (eventType !== undefined && types.has(eventType)));
-    const subscribed = this.called.filter(({ method }) => method.subscription !== undefined);
-    const taker = subscribed.find(({ handler }) => takes(handler));
-    if (taker !== undefined || isRealType(eventType)) return taker?.method;
-    // Any event handler of the consumer parks a message without a type again.
-    return subscribed.find(({ handler }) => handler.consumer === consumer && !handler.answersRequests)?.method;
-  }
-
-  /** The instance that Nest made of a class; undefined when there is one for each request, or none. */
+  /** The instance that Nest made of a class. Undefined if there is one for each request, or none. */
   instanceOf(controller: unknown): object | undefined {
     const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
     const instances = wrappers.filter(({ metatype, isNotMetatype }) => metatype === controller && !isNotMetatype);
@@ -171,25 +125,19 @@ export class InboxHandlers implements GuardedHandlers {
     return instances.filter((instance) => instance instanceof InboxHandlers);
   }
 
-  private refuseTwin(inboxes: readonly InboxHandlers[]): void {
-    const twin = inboxes.find(
+  private refuseSecondInbox(inboxes: readonly InboxHandlers[]): void {
+    const other = inboxes.find(
       ({ identity, dataSource }) => identity !== this.identity && dataSource === this.dataSource,
     );
-    if (twin === undefined) return;
-    const tables = twin.table === this.table ? `table ${this.table}` : `tables ${this.table} and ${twin.table}`;
+    if (other === undefined) return;
+    const tables = other.table === this.table ? `table ${this.table}` : `tables ${this.table} and ${other.table}`;
     throw new ConfigurationError(
       `InboxModule is registered twice for the DataSource ${nameOfToken(this.dataSource)} (${tables}), so the inbox of a handler is ambiguous. Import it once; it is global by default.`,
     );
   }
 }
 
-/** How many guarded handlers of the application get the messages of this one, whichever inbox they belong to. */
-function takersOf({ subscription }: HandlerMethod, methods: readonly HandlerMethod[]): number {
-  // Of several @MessagePattern with one pattern Nest calls one.
-  if (subscription === undefined || subscription.answersRequests) return 1;
-  const sharesTopic = (other: HandlerMethod): boolean =>
-    other.isGuarded &&
-    other.subscription?.answersRequests === false &&
-    other.subscription.topics.some((topic) => subscription.topics.includes(topic));
-  return methods.filter(sharesTopic).length;
+/** A guard on a class also covers its other methods, which nothing calls with a message. */
+function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolean {
+  return isRoute || isInProcess || subscription !== undefined;
 }

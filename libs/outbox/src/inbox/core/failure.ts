@@ -8,10 +8,28 @@ import {
 } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
-import type { GuardedHandler } from './guarded-handler.js';
+
+/** Why a handler did not process a message. */
+export interface Failure {
+  readonly error: unknown;
+  readonly handler: { readonly consumer: string; readonly where: string };
+  /** Undefined if the message could not be read. */
+  readonly event: ReceivedEvent | undefined;
+  /** Whether the handler threw the error, and not the inbox. */
+  readonly isFromHandler?: boolean;
+}
+
+/** When and why a handler gets a broker message again. */
+export interface Retry {
+  readonly delayMs: number;
+  /** The end of the delay, on the monotonic clock. */
+  readonly dueAtMs: number;
+  /** In an `outage` the inbox's database is at fault; a `deferral` was requested with RetryLaterError. */
+  readonly reason: 'failure' | 'outage' | 'deferral';
+}
 
 /** Logs what the inbox itself decided. An error of the handler is left to the application. */
-export function reportRefusal(error: unknown, handler: GuardedHandler, event?: ReceivedEvent): void {
+export function logFailure({ error, handler, event }: Failure): void {
   const logger = new Logger('Inbox');
   const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type };
   if (error instanceof InboxConflictError) {

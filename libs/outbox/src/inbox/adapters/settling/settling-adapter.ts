@@ -1,0 +1,43 @@
+import type { RawMessage } from '../../../store/inbox/index.js';
+import type { ServerState } from '../../core/consumer-health.js';
+import type { BrokerAdapter } from '../../nest/servers/broker-adapter.js';
+
+/** What the contexts of this library's own servers have in common; a custom server may bring the same. */
+export interface SettlingContext {
+  /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
+  readonly signal?: AbortSignal;
+  /** Lets another message use this one's concurrency slot until `wait` resolves. */
+  idle?(wait: Promise<unknown>): Promise<void>;
+  getMessage(): RawMessage;
+  accept(): Promise<void>;
+  deliverAgain(delayMs: number): Promise<void>;
+}
+
+/** Servers whose context can settle a message: Redis Streams, JetStream, SQS and custom ones. Nothing is wrapped. */
+export const settlingAdapter: BrokerAdapter = {
+  messageOf(context) {
+    if (!isSettlingContext(context)) return undefined;
+    return {
+      broker: 'a server whose context has accept() and deliverAgain()',
+      redelivers: true,
+      canWait: context.signal !== undefined,
+      closing: context.signal,
+      raw: () => context.getMessage(),
+      idle: (wait) => context.idle?.(wait),
+      accept: () => context.accept(),
+      deliverAgain: (delayMs) => context.deliverAgain(delayMs),
+    };
+  },
+
+  attach(server, guarded) {
+    if (reportsHealth(server)) guarded.reportHealth(server.constructor.name, () => server.health());
+  },
+};
+
+function isSettlingContext(context: object): context is SettlingContext {
+  return 'accept' in context && 'deliverAgain' in context && 'getMessage' in context;
+}
+
+function reportsHealth(server: object): server is { health(): ServerState } {
+  return 'health' in server && typeof server.health === 'function';
+}
