@@ -82,6 +82,41 @@ const subjectRules = Object.entries(STORE_SUBJECTS).map(([folder, subjects]) => 
   },
 }));
 
+/** The layers of inbox/, and the layers that each may import. */
+const INBOX_LAYERS = {
+  formats: [],
+  sources: ['formats'],
+  core: ['sources', 'formats'],
+  nest: ['core', 'sources', 'formats'],
+};
+
+const inboxRules = [
+  ...Object.entries(INBOX_LAYERS).map(([layer, mayImport]) => ({
+    name: `inbox-layer-${layer}`,
+    severity: 'error',
+    comment: `Of the inbox, ${layer}/ may import ${mayImport.join(', ') || 'nothing else'}.`,
+    from: { path: `${SOURCE}inbox/${layer}/` },
+    to: { path: `${SOURCE}inbox/`, pathNot: `${SOURCE}inbox/(${[layer, ...mayImport].join('|')})/` },
+  })),
+  {
+    name: 'inbox-adapters-are-independent',
+    severity: 'error',
+    comment: 'An adapter may import the layers, but no other adapter.',
+    from: { path: `${SOURCE}inbox/adapters/([^/]+)/` },
+    to: { path: `${SOURCE}inbox/`, pathNot: `${SOURCE}inbox/(adapters/$1|${Object.keys(INBOX_LAYERS).join('|')})/` },
+  },
+  {
+    name: 'inbox-known-layers-only',
+    severity: 'error',
+    comment: 'A new folder below inbox/ is a layer or an adapter.',
+    from: {
+      path: `${SOURCE}inbox/[^/]+/`,
+      pathNot: `${SOURCE}inbox/(adapters|${Object.keys(INBOX_LAYERS).join('|')})/`,
+    },
+    to: {},
+  },
+];
+
 const REPLICATION_CLIENT = 'pg-logical-replication';
 
 const onlyIn = (name, folders, client) => ({
@@ -105,6 +140,7 @@ module.exports = {
   forbidden: [
     ...roomRules,
     ...subjectRules,
+    ...inboxRules,
     ...clientRules,
     {
       name: 'room-inbox-servers',

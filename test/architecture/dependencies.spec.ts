@@ -50,6 +50,22 @@ const PLANTED: Readonly<Record<string, Sources>> = {
       { [`store/${subject}/planted.ts`]: importing(`../${subject === 'replay' ? 'testing' : 'replay'}/index.js`) },
     ]),
   ),
+  ...Object.fromEntries(
+    [
+      ['formats', 'sources'],
+      ['sources', 'core'],
+      ['core', 'nest'],
+      ['nest', 'adapters/http'],
+    ].map(([layer, above]) => [
+      `inbox-layer-${layer}`,
+      { [`inbox/${layer}/planted.ts`]: importing(`../${above}/part.js`), [`inbox/${above}/part.ts`]: 'export {};\n' },
+    ]),
+  ),
+  'inbox-adapters-are-independent': {
+    'inbox/adapters/golevelup/planted.ts': importing('../rabbitmq/part.js'),
+    'inbox/adapters/rabbitmq/part.ts': 'export {};\n',
+  },
+  'inbox-known-layers-only': { 'inbox/pipeline/planted.ts': importing('../../errors/index.js') },
   'inbox-never-reaches-the-relay': {
     'inbox/planted.ts': importing('../store/migrations/index.js'),
     'store/migrations/index.ts': importing('../table-names.js'),
