@@ -14,6 +14,7 @@ import { EVENT_HANDLERS } from './event/index.js';
 import {
   type BrokerAdapter,
   ConsumerHealth,
+  CrashGuard,
   FailedMessages,
   HandlerCaller,
   HttpAdapter,
@@ -128,13 +129,16 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       provide: InboxHandlers,
       useFactory: (
         discovery: DiscoveryService,
-        { table }: InboxDatabase,
+        { table, failed }: InboxDatabase,
         inbox: InboxService,
         failures: FailedMessages,
         health: ConsumerHealth,
         shutdown: InboxShutdown,
         telemetry: InboxTelemetry,
-      ) => new InboxHandlers(discovery, { service: inbox, failures, health, shutdown, telemetry }, dataSource, table),
+      ) => {
+        const services = { service: inbox, failures, crashes: new CrashGuard(failed), health, shutdown, telemetry };
+        return new InboxHandlers(discovery, services, dataSource, table);
+      },
       inject: [DiscoveryService, DATABASE, service, FailedMessages, ConsumerHealth, InboxShutdown, InboxTelemetry],
     },
     {

@@ -22,8 +22,10 @@ export interface BrokerMessage {
   readonly redelivers: boolean;
   /** Whether it can wait in this process without being given to another one, and without blocking its connection. */
   readonly canWait: boolean;
+  /** Whether a process may have died while it handled this message. */
+  readonly mayHaveRunBefore?: boolean | undefined;
   /** Whether further redeliveries could make the broker drop it. */
-  readonly isNearDeliveryLimit?: boolean;
+  readonly isNearDeliveryLimit?: boolean | undefined;
   /** Aborts when its server starts closing. */
   readonly closing?: AbortSignal | undefined;
   /** Aborts when this process can no longer settle it. Default: `closing`. */

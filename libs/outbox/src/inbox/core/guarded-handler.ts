@@ -2,6 +2,7 @@ import type { EventDefinition } from '../../event/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import type { ConsumerHealth } from './consumer-health.js';
+import type { CrashGuard } from './crash-watch.js';
 import type { InboxService } from './inbox.service.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { FailedMessages } from './parking/failed-messages.js';
@@ -10,6 +11,7 @@ import type { FailedMessages } from './parking/failed-messages.js';
 export interface InboxServices {
   readonly service: InboxService;
   readonly failures: FailedMessages;
+  readonly crashes: CrashGuard;
   readonly health: ConsumerHealth;
   readonly shutdown: InboxShutdown;
   readonly telemetry: InboxTelemetry;

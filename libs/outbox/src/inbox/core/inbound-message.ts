@@ -81,6 +81,7 @@ export class InboundMessage {
 
   private verification: Promise<void> | undefined;
   private isVerified = false;
+  private abandonedWith: Error | undefined;
   private processing: Promise<unknown> | undefined;
   private running: { readonly manager: EntityManager; readonly eventInstance: object | undefined } | undefined;
 
@@ -130,6 +131,12 @@ export class InboundMessage {
   process(callHandler: () => Promise<unknown>): Promise<unknown> {
     this.processing ??= this.processOnce(callHandler);
     return this.processing;
+  }
+
+  /** Like `process()`, but an event that is not a duplicate fails with this error, before its upcast and validation. */
+  abandon(error: Error): Promise<unknown> {
+    this.abandonedWith = error;
+    return this.process(() => Promise.reject(error));
   }
 
   arriveAgain(): void {
@@ -202,6 +209,7 @@ export class InboundMessage {
     let applied: InboxResult<unknown>;
     try {
       applied = await inbox.service.process({ consumer, event, keepResult, onStale }, async (manager) => {
+        if (this.abandonedWith !== undefined) throw this.abandonedWith;
         // Validation follows the record, so that a duplicate stays one when the rules have become stricter.
         const classes = this.handler.classesOf(event.type);
         this.running = { manager, eventInstance: classes && (await toEventInstance(classes, event)) };

@@ -6,6 +6,7 @@ import type { InboxSource } from '../sources/inbox-source.js';
 import { readMessage } from '../sources/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
 import { copyInput } from './copy-input.js';
+import { CrashWatch } from './crash-watch.js';
 import type { Failure, Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import { InboundMessage, type Sender } from './inbound-message.js';
@@ -22,7 +23,7 @@ type CallHandlers<T> = (data: unknown) => Promise<T>;
  * Takes one broker message through all of its handlers, and then settles it with the broker. Each round has three steps:
  *
  * 1. Wait until a retry is due and, for an ordered event, until the earlier events of its aggregate have finished.
- * 2. Call the handlers. A handler that a guard or interceptor kept from running counts as failed.
+ * 2. Call the handlers under a CrashWatch. A handler that a guard or interceptor kept from running counts as failed.
  * 3. Accept the message if every handler has settled it. Otherwise return it to the broker, or go back to step 1.
  *
  * It goes back to step 1 when a redelivery would do harm: it would reorder an aggregate, or count toward the broker's
@@ -36,6 +37,7 @@ export class RetryLoop implements Sender {
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
   private readonly stopping: AbortSignal;
+  private readonly crashWatch: CrashWatch;
   private place: Place | undefined;
   /** Resolves with whether the current round may run. */
   private turn: Promise<boolean> | undefined;
@@ -48,6 +50,7 @@ export class RetryLoop implements Sender {
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
+    this.crashWatch = new CrashWatch(this.inbox.crashes, broker, handlers[0].consumer);
   }
 
   /**
@@ -58,15 +61,14 @@ export class RetryLoop implements Sender {
   async run<T>(data: unknown, callHandlers: CallHandlers<T>): Promise<T | undefined> {
     const { broker } = this;
     const endWork = this.inbox.shutdown.unfinished.begin();
-    let lastCall: Promise<T> | undefined;
+    let lastCall: PromiseSettledResult<T> | undefined;
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       // The place is taken on arrival, because an asynchronous guard could reorder messages before the inbox sees them.
       if (broker.canWait) this.joinQueue(peekEvent(broker));
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(data) : data;
-        lastCall = runIsolated(() => callHandlers(input));
-        await this.finishRound(lastCall);
+        lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
       }
       if (decision === 'accept') await this.accept();
@@ -76,7 +78,8 @@ export class RetryLoop implements Sender {
     }
     if (decision === 'deliver-again') await tellBroker(broker, () => broker.deliverAgain?.(this.longestDelayMs()));
     if (decision === 'wait') await tellBroker(broker, () => this.handOver());
-    return lastCall;
+    if (lastCall?.status === 'rejected') throw lastCall.reason;
+    return lastCall?.value;
   }
 
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
@@ -85,7 +88,9 @@ export class RetryLoop implements Sender {
 
   /** The position of an event that needs a source is not known before now. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
-    if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) this.turn = this.takeTurn();
+    if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
+      this.turn = this.takeTurn((turn) => this.crashWatch.suspendDuring(() => this.idle(turn)));
+    }
     const hasTurn = (await this.turn) ?? true;
     const isClosing = this.broker.redelivers && this.inbox.shutdown.signal.aborted;
     if (hasTurn && !isClosing) return undefined;
@@ -142,9 +147,9 @@ export class RetryLoop implements Sender {
   }
 
   /** Later events see the same signal, so none of them runs after this one has gone back to the broker. */
-  private async takeTurn(): Promise<boolean> {
+  private async takeTurn(wait = (turn: Promise<void>): Promise<void> => this.idle(turn)): Promise<boolean> {
     const turn = this.place?.takeTurn();
-    if (turn !== undefined) await this.idle(turn);
+    if (turn !== undefined) await wait(turn);
     return !(this.broker.redelivers && this.stopping.aborted);
   }
 
@@ -156,10 +161,20 @@ export class RetryLoop implements Sender {
    * Step 2. The call can end before its handlers, as under a timeout interceptor, or without reaching them. `process()` joins
    * the first kind and fails the second, so that duplicates and events of other types are still acknowledged.
    */
-  private async finishRound(call: Promise<unknown>): Promise<void> {
-    const [result] = await Promise.allSettled([call]);
-    const cause = result.status === 'rejected' ? result.reason : 'the handler was not called';
-    await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
+  private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
+    const culpritError = await this.crashWatch.begin();
+    try {
+      if (culpritError !== undefined) {
+        await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
+        return undefined;
+      }
+      const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
+      const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
+      await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
+      return call;
+    } finally {
+      await this.crashWatch.end();
+    }
   }
 
   /** Step 3. */

@@ -4,7 +4,7 @@ import { headerTexts } from './header-texts.js';
 /** What is used of a message of amqplib. */
 export interface AmqpMessage {
   readonly content: Buffer;
-  readonly fields: { readonly exchange?: string; readonly routingKey?: string };
+  readonly fields: { readonly exchange?: string; readonly routingKey?: string; readonly redelivered?: boolean };
   readonly properties: {
     readonly contentType?: string;
     readonly messageId?: string;

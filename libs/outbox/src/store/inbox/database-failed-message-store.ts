@@ -16,6 +16,8 @@ import {
   countFailureSql,
   deferMessageOnSqliteSql,
   deferMessageSql,
+  forgetFailureOnSqliteSql,
+  forgetFailureSql,
   listParkedErrorsSql,
   listParkedKeysOnSqliteSql,
   listParkedKeysSql,
@@ -35,6 +37,7 @@ interface Dialect {
   readonly count: (names: InboxNames) => string;
   readonly defer: (names: InboxNames) => string;
   readonly countOf: (names: InboxNames) => string;
+  readonly forget: (names: InboxNames) => string;
   readonly park: (names: InboxNames) => string;
   readonly list: (names: InboxNames) => string;
   readonly keys: (names: InboxNames) => string;
@@ -50,6 +53,7 @@ const POSTGRES: Dialect = {
   count: countFailureSql,
   defer: deferMessageSql,
   countOf: readFailureCountSql,
+  forget: forgetFailureSql,
   park: parkMessageSql,
   list: listParkedSql,
   keys: listParkedKeysSql,
@@ -65,6 +69,7 @@ const SQLITE: Dialect = {
   count: (names) => withQuestionMarks(countFailureSql(names)),
   defer: (names) => withQuestionMarks(deferMessageOnSqliteSql(names)),
   countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
+  forget: forgetFailureOnSqliteSql,
   park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
   list: listParkedOnSqliteSql,
   keys: listParkedKeysOnSqliteSql,
@@ -110,6 +115,15 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
     const rows: SqlRow[] = await manager.query(this.dialect.countOf(this.names), [consumer, messageId]);
     return Number(rows[0]?.attempts ?? 0);
+  }
+
+  async attemptsOf({ consumer, messageId }: FailedMessageKey): Promise<number> {
+    const rows = await this.query(this.dialect.countOf(this.names), [consumer, messageId]);
+    return Number(rows[0]?.attempts ?? 0);
+  }
+
+  async forget({ consumer, messageId }: FailedMessageKey): Promise<number> {
+    return (await this.query(this.dialect.forget(this.names), [consumer, messageId])).length;
   }
 
   async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {

@@ -57,6 +57,10 @@ export interface FailedMessageStore {
   defer(failure: MessageFailure): Promise<number>;
   /** How many failures were counted. Unlike the other calls, it uses the handler's connection. */
   countOf(manager: EntityManager, key: FailedMessageKey): Promise<number>;
+  /** The same outside a handler. */
+  attemptsOf(key: FailedMessageKey): Promise<number>;
+  /** Removes the count of a message that is not parked. @returns 1, or 0 if there was none. */
+  forget(key: FailedMessageKey): Promise<number>;
   /** Keeps the message. @returns false, and changes nothing, when another body is parked under its id. */
   park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
   /** Oldest first. */

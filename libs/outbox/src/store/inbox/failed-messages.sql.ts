@@ -28,6 +28,18 @@ export function readFailureCountSql({ failed }: InboxNames): string {
   return `select attempts from ${failed} where consumer_name = $1 and message_id = $2`;
 }
 
+/** Removes the count of a message that is not parked. $1 consumer, $2 message id. Locks that row. One row if there was one. */
+export function forgetFailureSql({ failed }: InboxNames): string {
+  return `with removed as (
+  delete from ${failed} where consumer_name = $1 and message_id = $2 and parked_at is null returning 1 as removed
+)
+select removed from removed`;
+}
+
+export function forgetFailureOnSqliteSql({ failed }: InboxNames): string {
+  return `delete from ${failed} where consumer_name = ? and message_id = ? and parked_at is null returning 1 as removed`;
+}
+
 const PARKED_COLUMNS =
   'id, consumer_name, message_id, event_type, attempts, last_error, parked_at, source, content_type, headers, body';
 const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $1) and ($2::bigint[] is null or id = any ($2::bigint[]))`;

@@ -1,5 +1,6 @@
 export { type InboxDatabase, inboxDatabaseOf } from './choose-inbox-database.js';
 export type {
+  FailedMessageKey,
   FailedMessageStore,
   MessageFailure,
   ParkedGroup,

@@ -73,9 +73,16 @@ function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: R
     health: new ConsumerHealth(options.stalledAfterMs),
     shutdown: new InboxShutdown(options),
     get failures(): never {
-      throw new ConfigurationError(
-        'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
-      );
+      return rejectBrokers();
+    },
+    get crashes(): never {
+      return rejectBrokers();
     },
   };
+}
+
+function rejectBrokers(): never {
+  throw new ConfigurationError(
+    'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
+  );
 }

@@ -27,6 +27,10 @@ export class GolevelupMessage implements BrokerMessage {
     private readonly shutdown: InboxShutdown,
   ) {}
 
+  get mayHaveRunBefore(): boolean {
+    return this.message.fields.redelivered === true;
+  }
+
   get isNearDeliveryLimit(): boolean {
     return isNearDeliveryLimit(this.message);
   }

@@ -50,6 +50,12 @@ export class DurableConsumer {
     return millis(Math.min(config?.ack_wait ?? this.initialAckWait, ...(config?.backoff ?? [])));
   }
 
+  /** Whether this delivery is the last that `max_deliver` allows, or in the last quarter of them. */
+  isNearDeliveryLimit(deliveryCount: number): boolean {
+    const limit = this.known?.config.max_deliver ?? -1;
+    return limit > 0 && limit - deliveryCount < Math.max(1, Math.floor(limit / 4));
+  }
+
   /** A pull request for up to `count` messages, within the consumer's limits. */
   pullRequest(count: number, waitMs: number = PULL_MS): { max_messages: number; expires: number } {
     const config = this.known?.config;

@@ -186,6 +186,8 @@ export class JetStreamServer extends MessageServer {
   private takeMessage(message: JsMsg): void {
     const consumed = toConsumedMessage(message);
     void this.take(consumed, readParts(consumed, percentDecode(consumed.headers['ce-type'] ?? ''), message.subject), {
+      isRedelivered: message.redelivered,
+      isNearDeliveryLimit: this.durable.isNearDeliveryLimit(message.info.deliveryCount),
       accept: () => this.settle(message, '+ACK'),
       deliverAgain: (delayMs) =>
         this.settle(message, delayMs > 0 ? `-NAK {"delay":${nanos(Math.ceil(delayMs))}}` : '-NAK'),

@@ -12,11 +12,16 @@ export interface KafkaContext {
   getConsumer(): KafkaConsumer;
 }
 
+/** By consumer: the partitions from which it has received a record since it last joined its group. */
+const STARTED_PARTITIONS = new WeakMap<KafkaConsumer, Set<string>>();
+
 /** A record of Nest's Kafka server with `run: { autoCommit: false }`. Its partition keeps the order, so it never waits here. */
 export class KafkaMessage implements BrokerMessage {
   readonly broker = 'Kafka';
   readonly redelivers = true;
   readonly canWait = false;
+  /** Kafka counts no deliveries. Offsets are committed one by one, so only the first record after a join can have run. */
+  readonly mayHaveRunBefore: boolean;
   private readonly position: KafkaPosition;
 
   constructor(private readonly context: KafkaContext) {
@@ -25,6 +30,7 @@ export class KafkaMessage implements BrokerMessage {
       partition: context.getPartition(),
       offset: context.getMessage().offset,
     };
+    this.mayHaveRunBefore = startsPartition(context.getConsumer(), this.position);
   }
 
   raw(): RawMessage {
@@ -63,4 +69,18 @@ export class KafkaMessage implements BrokerMessage {
       }
     }, delayMs).unref();
   }
+}
+
+function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPosition): boolean {
+  let started = STARTED_PARTITIONS.get(consumer);
+  if (started === undefined) {
+    started = new Set();
+    STARTED_PARTITIONS.set(consumer, started);
+    // A custom server may pass the consumer of another client, which has no such event.
+    if ('events' in consumer) consumer.on('consumer.group_join', () => STARTED_PARTITIONS.get(consumer)?.clear());
+  }
+  const name = `${topic} ${partition}`;
+  const isFirst = !started.has(name);
+  started.add(name);
+  return isFirst;
 }

@@ -24,6 +24,10 @@ export class RabbitmqMessage implements BrokerMessage {
     this.revoked = closingOf(this.channel);
   }
 
+  get mayHaveRunBefore(): boolean {
+    return this.message.fields.redelivered === true;
+  }
+
   get isNearDeliveryLimit(): boolean {
     return isNearDeliveryLimit(this.message);
   }

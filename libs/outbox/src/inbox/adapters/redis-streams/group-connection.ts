@@ -19,6 +19,8 @@ return 1`;
 /** Redis 6.2 returns null in place of a deleted entry. */
 type EntryReply = readonly [id: Buffer, fields: Buffer[] | null] | null;
 
+type PendingReply = readonly [id: string, consumer: string, idleMs: number, deliveries: number];
+
 export interface Claimed {
   readonly entries: readonly StreamEntry[];
   /** Pending entries that are no longer in the stream. */
@@ -89,7 +91,7 @@ export class GroupConnection {
     return this.request(async (client) => {
       const page = await client.xautoclaim(stream, group, consumer, takeOverAfterMs, from, 'COUNT', count, 'JUSTID');
       const [cursor, ids, removed = []] = page as [string, string[], string[]?]; // the third came with Redis 7
-      const { entries, deletedIds } = await this.claim(client, stream, ids);
+      const { entries, deletedIds } = await this.claim(client, stream, ids, new Set(ids));
       return { cursor, entries, deletedIds: [...removed, ...deletedIds] };
     }, signal);
   }
@@ -98,8 +100,11 @@ export class GroupConnection {
   claimOldest(stream: string, known: ReadonlySet<string>, count: number, signal: AbortSignal): Promise<Claimed> {
     return this.request(async (client) => {
       const pending = await client.xpending(stream, this.settings.group, '-', '+', known.size + count);
-      const ids = (pending as [string][]).map(([id]) => id).filter((id) => !known.has(id)); // as in read()
-      return this.claim(client, stream, ids.slice(0, count));
+      const rows = (pending as PendingReply[]).filter(([id]) => !known.has(id)).slice(0, count); // as in read()
+      const ids = rows.map(([id]) => id);
+      // Reading has counted the first delivery, and each claim counts another.
+      const redelivered = rows.filter(([, , , deliveries]) => deliveries > 1).map(([id]) => id);
+      return this.claim(client, stream, ids, new Set(redelivered));
     }, signal);
   }
 
@@ -125,10 +130,16 @@ export class GroupConnection {
     return this.link.close();
   }
 
-  private async claim(client: Redis | Cluster, stream: string, ids: readonly string[]): Promise<Claimed> {
+  private async claim(
+    client: Redis | Cluster,
+    stream: string,
+    ids: readonly string[],
+    redelivered: ReadonlySet<string>,
+  ): Promise<Claimed> {
     const { group, consumer } = this.settings;
     const reply = ids.length === 0 ? [] : await client.callBuffer('xclaim', stream, group, consumer, 0, ...ids);
-    const entries = toEntries(stream, reply as EntryReply[]); // as in read()
+    const claimed = toEntries(stream, reply as EntryReply[]); // as in read()
+    const entries = claimed.map((entry) => ({ ...entry, isRedelivered: redelivered.has(entry.id) }));
     const found = new Set(entries.map(({ id }) => id));
     return { entries, deletedIds: ids.filter((id) => !found.has(id)) };
   }

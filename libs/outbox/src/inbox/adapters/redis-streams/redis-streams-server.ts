@@ -149,6 +149,7 @@ export class RedisStreamsServer extends MessageServer {
   private takeEntry(key: string, entry: StreamEntry): void {
     const message = toConsumedMessage(entry);
     void this.take(message, readParts(message, message.headers.ce_type, entry.stream), {
+      isRedelivered: entry.isRedelivered ?? false,
       // If the acknowledgement fails, the entry is no longer renewed and is taken over.
       accept: () => this.commands.acknowledge(entry.stream, [entry.id]).finally(() => this.unsettled.delete(key)),
       deliverAgain: async (delayMs) => {

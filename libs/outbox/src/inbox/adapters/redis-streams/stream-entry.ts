@@ -5,6 +5,8 @@ export interface StreamEntry {
   readonly id: string;
   /** Names and values, alternating. */
   readonly fields: readonly Buffer[];
+  /** Whether a consumer has had it before. */
+  readonly isRedelivered?: boolean;
 }
 
 export function toConsumedMessage({ stream, id, fields }: StreamEntry): ConsumedMessage {

@@ -6,6 +6,10 @@ import type { BrokerAdapter } from '../../nest/servers/broker-adapter.js';
 export interface SettlingContext {
   /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
   readonly signal?: AbortSignal;
+  /** Whether the broker has delivered the message before. It lets the inbox find a message that kills the process. */
+  readonly isRedelivered?: boolean;
+  /** Whether the broker will soon stop redelivering the message. The inbox then retries it in the process. */
+  readonly isNearDeliveryLimit?: boolean;
   /** Lets another message use this one's concurrency slot until `wait` resolves. */
   idle?(wait: Promise<unknown>): Promise<void>;
   getMessage(): RawMessage;
@@ -21,6 +25,8 @@ export const settlingAdapter: BrokerAdapter = {
       broker: 'a server whose context has accept() and deliverAgain()',
       redelivers: true,
       canWait: context.signal !== undefined,
+      mayHaveRunBefore: context.isRedelivered,
+      isNearDeliveryLimit: context.isNearDeliveryLimit,
       closing: context.signal,
       raw: () => context.getMessage(),
       idle: (wait) => context.idle?.(wait),

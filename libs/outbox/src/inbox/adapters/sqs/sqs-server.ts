@@ -98,7 +98,8 @@ export class SqsServer extends MessageServer {
       VisibilityTimeout: this.visibilitySeconds,
       MessageAttributeNames: ['All'],
       // Older SDK versions and emulators know only the first of these parameters.
-      ...(this.isFifo ? { AttributeNames: ['All'], MessageSystemAttributeNames: ['All'] } : {}),
+      AttributeNames: ['All'],
+      MessageSystemAttributeNames: ['All'],
     });
     const received = await this.request((options) => this.client.send(command, options), waitSeconds, this.closing);
     // One response can contain several messages of a group. SQS returns no more of it until all of them are settled.
@@ -113,6 +114,7 @@ export class SqsServer extends MessageServer {
   private takeMessage(message: Message, predecessor: Promise<boolean> | undefined): Promise<boolean> {
     const consumed = toConsumedMessage(this.queue, message);
     const settlement = {
+      isRedelivered: Number(message.Attributes?.ApproximateReceiveCount) > 1,
       accept: async () => {
         await this.stopRenewing(message);
         const command = new DeleteMessageCommand({ QueueUrl: this.queueUrl, ReceiptHandle: message.ReceiptHandle });

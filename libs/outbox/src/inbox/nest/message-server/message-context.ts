@@ -9,8 +9,10 @@ export interface ConsumedMessage {
   readonly body: Buffer;
 }
 
-/** What a broker is told of a message; one of the two, once. */
+/** What a broker knows of one delivery, and how it is settled. Only one of the two methods is called, once. */
 export interface Settlement {
+  readonly isRedelivered?: boolean;
+  readonly isNearDeliveryLimit?: boolean;
   accept(): Promise<void>;
   /** Somebody has to see it once more, after `delayMs` or later. */
   deliverAgain(delayMs: number): Promise<void>;
@@ -38,6 +40,16 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   /** Returns the original message. */
   getMessage(): ConsumedMessage {
     return this.getArgByIndex(0);
+  }
+
+  /** Whether the broker has delivered the message before. */
+  get isRedelivered(): boolean {
+    return this.settlement.isRedelivered ?? false;
+  }
+
+  /** Whether the broker will soon stop redelivering the message. False if its limit is not known. */
+  get isNearDeliveryLimit(): boolean {
+    return this.settlement.isNearDeliveryLimit ?? false;
   }
 
   /** Whether the message was already acknowledged or released for redelivery. */
