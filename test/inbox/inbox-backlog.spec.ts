@@ -31,8 +31,11 @@ async function readBacklog(
   const dataSource = module.get<DataSource>(getDataSourceToken());
   await dataSource.query(`update processed_events set processed_at = ${longAgo} where event_id = 'old'`);
   await dataSource.query(`${FAILURE} values
-    ('shipping', 'm1', 'no', null, null, null, null, null), ('stock', 'm1', 'no', null, null, null, null, null),
+    ('shipping', 'm1', 'no', null, null, null, null, null), ('stock', 'new', 'no', null, null, null, null, null),
     ('stock', 'm2', 'no', ${now}, 'queue', 'text/plain', '{}', 'x')`);
+  // Failures of events that were processed afterwards, or of their duplicates, do not count.
+  await dataSource.query(`insert into processed_events_failed (consumer_name, message_id, last_error, attempts)
+    values ('shipping', 'old', 'no', 1), ('shipping', 'new', 'later', 0)`);
   const backlog = await module.get(InboxBacklogService).read({ windowMs: 60_000 });
   await module.close();
   return backlog;

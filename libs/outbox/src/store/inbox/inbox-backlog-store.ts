@@ -7,7 +7,7 @@ export interface ConsumerBacklog {
   readonly consumer: string;
   /** Events processed within the requested window. */
   readonly processed: number;
-  /** Failed messages that will be redelivered. */
+  /** Messages that failed or were deferred, and are neither processed nor parked yet. */
   readonly failing: number;
   /** Messages parked for an operator. */
   readonly parked: number;
