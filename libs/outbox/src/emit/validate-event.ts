@@ -36,12 +36,13 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  */
 export async function validateAsReceived(event: object, json: string, definition: EventDefinition): Promise<void> {
   if (!Object.values(event).some(isComposite)) return;
-  const received = readBack(definition, json)?.instance;
+  const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
   if (received === undefined) return;
   const differences: Differences = { changed: new Set(), hasNewInstances: false };
   compare(event, received, '', differences);
   const { changed, hasNewInstances } = differences;
-  if (hasNewInstances) {
+  // Earlier versions accepted the nested objects of a class that requires arguments, so only its handlers check them.
+  if (hasNewInstances && !requiresArguments) {
     const violations = await findViolations(received);
     rejectViolations(
       definition.type,
@@ -63,7 +64,7 @@ function readBack({ eventClass }: EventDefinition, json: string): Instantiated |
   try {
     return instantiate(eventClass, JSON.parse(json));
   } catch {
-    return undefined; // A class that is only emitted may require constructor arguments.
+    return undefined; // A class that is only emitted need not be readable.
   }
 }
 

@@ -1,7 +1,14 @@
 import 'reflect-metadata';
-import { type ClassTransformOptions, plainToInstance, TransformationType, Type } from 'class-transformer';
+import {
+  type ClassTransformOptions,
+  plainToClassFromExist,
+  plainToInstance,
+  TransformationType,
+  Type,
+} from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { TransformOperationExecutor } from 'class-transformer/cjs/TransformOperationExecutor.js';
+import { blankFactoryOf } from './blank-instance.js';
 import { reviveDates } from './declared-dates.js';
 import type { EventClass } from './event-definition.js';
 import { copyJson, isObject, isPlainObject, type JsonObject } from './json-object.js';
@@ -17,20 +24,21 @@ const KEYS_PER_CALL = 128;
 
 /**
  * Applies class-transformer's decorators without its defects: it drops keys that are named like members of `Object`,
- * fails on a key `constructor`, and takes quadratic time in the number of keys.
+ * fails on a key `constructor` and on a constructor that requires arguments, and takes quadratic time in the number of keys.
  */
 class LosslessExecutor extends Executor {
   readonly withheld: [instance: object, key: string, value: unknown][] = [];
+  requiresArguments = false;
 
   constructor() {
     super(TransformationType.PLAIN_TO_CLASS, { exposeUnsetFields: true });
   }
 
-  override transform(source: unknown, value: unknown, type: unknown, arrayType?: unknown, isMap?: boolean): unknown {
-    if (!isPlainObject(value)) return super.transform(source, value, type, arrayType, isMap);
+  override transform(_source: unknown, value: unknown, type: unknown, arrayType?: unknown, isMap?: boolean): unknown {
+    if (!isPlainObject(value)) return super.transform(undefined, value, type, arrayType, isMap);
     if (isMap) return new Map(Object.entries(value).map(([key, item]) => [key, this.transform(undefined, item, type)]));
     if (type === undefined || type === Object) return copyJson(value);
-    const instance = super.transform(source, value, type, arrayType, isMap);
+    const instance = super.transform(this.blankFor(type), value, type, arrayType, isMap);
     if (isObject(instance) && Object.keys(value).some(isBuiltInName)) {
       for (const key of this.getKeys(type, value)) {
         if (isDropped(instance, key)) this.withheld.push([instance, key, copyJson(value[key])]);
@@ -47,6 +55,14 @@ class LosslessExecutor extends Executor {
       keys.push(...super.getKeys(type, Object.fromEntries(entries.slice(start, start + KEYS_PER_CALL)), isMap));
     }
     return [...new Set(keys)];
+  }
+
+  /** Undefined where class-transformer creates the value itself. It uses `Buffer.from`, because `new Buffer` is deprecated. */
+  private blankFor(type: unknown): object | undefined {
+    if (typeof type !== 'function' || type === Buffer) return undefined;
+    const factory = blankFactoryOf(type as EventClass); // `@Type` names classes
+    this.requiresArguments ||= factory.requiresArguments;
+    return factory.requiresArguments ? factory.create() : undefined;
   }
 }
 
@@ -72,6 +88,8 @@ const IS_EXECUTOR_USABLE = seesDecorators();
 
 export interface Instantiated {
   readonly instance: object;
+  /** Whether the constructor of the class, or of a nested one, requires arguments. */
+  readonly requiresArguments: boolean;
   /** Adds the keys that shadow members of `Object`. Call it after validation, which finds its rules by `constructor`. */
   complete(): object;
 }
@@ -79,9 +97,12 @@ export interface Instantiated {
 /** Builds the instance that a handler receives for a payload. */
 export function instantiate(eventClass: EventClass, payload: object): Instantiated {
   const executor = new LosslessExecutor();
+  const { requiresArguments, create } = blankFactoryOf(eventClass);
+  const transformWithoutExecutor = (): object =>
+    requiresArguments ? plainToClassFromExist(create(), payload) : plainToInstance(eventClass, payload);
   const instance: object = IS_EXECUTOR_USABLE
     ? Object(executor.transform(undefined, payload, eventClass))
-    : plainToInstance(eventClass, payload);
+    : transformWithoutExecutor();
   reviveDates(instance);
   const complete = (): object => {
     for (const [target, key, value] of executor.withheld) {
@@ -89,5 +110,5 @@ export function instantiate(eventClass: EventClass, payload: object): Instantiat
     }
     return instance;
   };
-  return { instance, complete };
+  return { instance, complete, requiresArguments: requiresArguments || executor.requiresArguments };
 }

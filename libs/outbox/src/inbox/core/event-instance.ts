@@ -1,7 +1,6 @@
-import { ConfigurationError, InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../../errors/index.js';
+import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../../errors/index.js';
 import {
   chooseVersion,
-  type EventClass,
   type EventDefinition,
   findViolations,
   type Instantiated,
@@ -38,7 +37,6 @@ export async function toEventInstance(classes: readonly EventDefinition[], event
 async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
   const { payload, type } = event;
   if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
-  requireConstructible(definition.eventClass);
   const { instance, complete } = await transform(definition, event);
   const violations = await findViolations(instance);
   if (violations.length === 0) return complete();
@@ -56,17 +54,5 @@ async function transform({ eventClass, upcast, type }: EventDefinition, event: R
     throw new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, {
       cause: error,
     });
-  }
-}
-
-/** The class is at fault then, not the message, which must not be refused for good. */
-function requireConstructible(eventClass: EventClass): void {
-  try {
-    new eventClass();
-  } catch (error) {
-    throw new ConfigurationError(
-      `${eventClass.name} cannot be constructed without arguments, which class-transformer requires. Make its constructor accept undefined.`,
-      error,
-    );
   }
 }
