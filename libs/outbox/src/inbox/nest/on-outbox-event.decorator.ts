@@ -3,13 +3,14 @@ import { applyDecorators } from '@nestjs/common';
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
 import { Inbox, type InboxConsumerOptions } from './consumer.decorator.js';
+import { addDefaultParameters } from './listener-parameters.js';
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
 
 /**
  * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers.
  * The event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in
- * Nest.
+ * Nest. A first parameter without a decorator receives the validated event, as with `@InboxEvent`.
  *
  * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
  * @param parts The event types, optionally followed by `{ onStale }`.
@@ -28,8 +29,9 @@ export function OnOutboxEvent(
   }
   return applyDecorators(
     Inbox(consumer, { ...options, events }),
-    (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
+    (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) => {
       Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
+      addDefaultParameters(prototype, member, descriptor.value, events);
     },
   );
 }

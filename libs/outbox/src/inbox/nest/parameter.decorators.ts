@@ -8,6 +8,9 @@ import { messageOf } from './attached-messages.js';
 /** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 
+/** Called at startup, when every class is defined. */
+type EventClasses = () => readonly EventClass[];
+
 const EventParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
   requireMessage(context).requireEventInstance(),
 );
@@ -39,6 +42,11 @@ export function InboxEvent(first: EventClass, ...others: EventClass[]): Paramete
       `@InboxEvent(${eventClass?.name ?? String(eventClass)}): the class has no @OutboxEvent, so its event type is unknown.`,
     );
   }
+  return InboxEventOf(() => classes);
+}
+
+/** `@InboxEvent` for the decorators that add it themselves. The classes are checked at startup. */
+export function InboxEventOf(classes: EventClasses): ParameterDecorator {
   return parameter('@InboxEvent', EventParameter(), classes);
 }
 
@@ -62,23 +70,28 @@ export function InboxTransaction(): ParameterDecorator {
  * parameters of the inbox; undefined when it has none.
  */
 export function inboxParametersOf(prototype: object, member: string): readonly EventClass[] | undefined {
-  return Reflect.getMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
+  return (Reflect.getMetadata(PARAMETERS, prototype, member) as EventClasses | undefined)?.();
 }
 
-function parameter(name: string, decorate: ParameterDecorator, classes: EventClass[] = []): ParameterDecorator {
+/** Adds to the method's own classes, which hide those of a method that it overrides. */
+export function addEventClasses(prototype: object, member: string | symbol, classes: EventClasses): void {
+  const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as EventClasses | undefined;
+  Reflect.defineMetadata(PARAMETERS, () => [...(earlier?.() ?? []), ...classes()], prototype, member);
+}
+
+function parameter(name: string, decorate: ParameterDecorator, classes: EventClasses = () => []): ParameterDecorator {
   return (prototype, member, index) => {
     if (member === undefined) {
       throw new ConfigurationError(`${name} must decorate a handler parameter, not a constructor parameter.`);
     }
-    const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as readonly EventClass[] | undefined;
-    Reflect.defineMetadata(PARAMETERS, [...(earlier ?? []), ...classes], prototype, member);
+    addEventClasses(prototype, member, classes);
     decorate(prototype, member, index);
     hideTypeFromPipes(prototype, member, index);
   };
 }
 
 /** With `validateCustomDecorators`, a ValidationPipe would clone the EntityManager and transform the event a second time. */
-function hideTypeFromPipes(prototype: object, member: string | symbol, index: number): void {
+export function hideTypeFromPipes(prototype: object, member: string | symbol, index: number): void {
   const types: unknown[] | undefined = Reflect.getOwnMetadata('design:paramtypes', prototype, member);
   if (types !== undefined) types[index] = Object;
 }
