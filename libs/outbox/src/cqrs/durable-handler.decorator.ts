@@ -1,23 +1,21 @@
-import 'reflect-metadata';
 import type { Type } from '@nestjs/common';
 import { ConfigurationError } from '../errors/index.js';
-import { type EventClass, findEventDefinition } from '../event/index.js';
-import { InboxEvent, OnOutboxEvent } from '../inbox/index.js';
+import type { EventClass } from '../event/index.js';
+import { InboxEventOf, Listener } from '../inbox/index.js';
+import { handledEvents, namedEvents } from './handled-events.js';
 
-/** Set by `@EventsHandler`; `@nestjs/cqrs` does not export the key. */
-const EVENTS_HANDLER_METADATA = '__eventsHandler__';
 const LISTENER = 'handleOutboxEvent';
 
 /**
  * Delivers outbox events to an `@EventsHandler` class. `handle()` runs in an inbox transaction and is retried if it fails.
+ * Subclasses of the named events are delivered as the EventBus would deliver them.
  *
  * @param consumer Names the handler's destination and inbox records. Keep it stable.
- * @throws ConfigurationError unless it is placed above an `@EventsHandler` that names an `@OutboxEvent` class.
+ * @throws ConfigurationError unless it is placed above an `@EventsHandler`; at startup if none of its events has `@OutboxEvent`.
  */
 export function DurableHandler(consumer: string): (target: Type<{ handle(event: object): unknown }>) => void {
   return (target) => {
-    const [first, ...others] = handledEvents(target).filter((event) => findEventDefinition(event) !== undefined);
-    if (first === undefined) {
+    if (namedEvents(target).length === 0) {
       throw new ConfigurationError(
         `@DurableHandler on ${target.name} must be placed above an @EventsHandler that names at least one @OutboxEvent class.`,
       );
@@ -31,13 +29,17 @@ export function DurableHandler(consumer: string): (target: Type<{ handle(event: 
       },
     };
     Object.defineProperty(target.prototype, LISTENER, descriptor);
-    InboxEvent(first, ...others)(target.prototype, LISTENER, 0);
-    OnOutboxEvent(consumer, first, ...others)(target.prototype, LISTENER, descriptor);
+    InboxEventOf(() => requireEvents(target))(target.prototype, LISTENER, 0);
+    Listener(consumer)(target.prototype, LISTENER, descriptor);
   };
 }
 
-export function handledEvents(provider: Type): readonly EventClass[] {
-  return Reflect.getMetadata(EVENTS_HANDLER_METADATA, provider) ?? [];
+function requireEvents(handler: Type): readonly EventClass[] {
+  const events = handledEvents(handler);
+  if (events.length > 0) return events;
+  throw new ConfigurationError(
+    `@DurableHandler on ${handler.name} would receive no events. Add @OutboxEvent to a class that its @EventsHandler names, or to a subclass.`,
+  );
 }
 
 export function isDurable(provider: Type): boolean {

@@ -4,7 +4,8 @@ import type { EntityManager } from 'typeorm';
 import { type EmitOptions, OutboxService } from '../emit/index.js';
 import { ConfigurationError, InvalidEventError } from '../errors/index.js';
 import { findEventDefinition } from '../event/index.js';
-import { handledEvents, isDurable } from './durable-handler.decorator.js';
+import { isDurable } from './durable-handler.decorator.js';
+import { busIdOf, namedEvents } from './handled-events.js';
 
 const SAGA_METADATA = '__saga__';
 
@@ -27,7 +28,7 @@ export interface CommitOptions extends EmitOptions {
 /** Commits the events of a `@nestjs/cqrs` aggregate through the outbox. List it in a module's `providers`. */
 @Injectable()
 export class OutboxEventPublisher implements OnModuleInit {
-  /** By event class: the name of a handler that only the EventBus reaches. */
+  /** By the EventBus's id of an event class: the name of a handler that only the EventBus reaches. */
   private readonly busHandlers = new Map<unknown, string>();
 
   constructor(
@@ -40,7 +41,8 @@ export class OutboxEventPublisher implements OnModuleInit {
     for (const { instance } of [...this.modules.values()].flatMap(({ providers }) => [...providers.values()])) {
       const provider: Type | undefined = Object.getPrototypeOf(instance ?? {})?.constructor;
       if (typeof provider !== 'function') continue;
-      for (const event of handledEvents(provider)) if (!isDurable(provider)) this.busHandlers.set(event, provider.name);
+      for (const event of isDurable(provider) ? [] : namedEvents(provider))
+        this.busHandlers.set(busIdOf(event), provider.name);
       if (!Reflect.hasMetadata(SAGA_METADATA, provider)) continue;
       new Logger('Outbox').warn(
         `The sagas of ${provider.name} do not receive events committed through the outbox. Execute their commands from a @DurableHandler.`,
@@ -78,7 +80,7 @@ export class OutboxEventPublisher implements OnModuleInit {
     if (findEventDefinition(eventClass) === undefined) {
       throw new InvalidEventError(`${eventClass.name} has no @OutboxEvent, so nothing was stored. Add the decorator.`);
     }
-    const handler = this.busHandlers.get(eventClass);
+    const handler = this.busHandlers.get(busIdOf(eventClass));
     if (handler === undefined) return;
     throw new ConfigurationError(
       `${handler} would miss ${eventClass.name}, so nothing was stored. Add @DurableHandler('name') above its @EventsHandler.`,

@@ -23,10 +23,24 @@ export interface EventDefinition {
 }
 
 const DEFINITION = Symbol('nestjs-transactional-outbox:event');
+const DESCENDANTS = Symbol('nestjs-transactional-outbox:descendants');
 const AGGREGATE_ID = Symbol('nestjs-transactional-outbox:aggregate-id');
 
 export function setEventDefinition(definition: EventDefinition): void {
-  Reflect.defineMetadata(DEFINITION, definition, definition.eventClass);
+  const { eventClass } = definition;
+  Reflect.defineMetadata(DEFINITION, definition, eventClass);
+  for (
+    let base = Object.getPrototypeOf(eventClass);
+    base?.prototype !== undefined;
+    base = Object.getPrototypeOf(base)
+  ) {
+    Reflect.defineMetadata(DESCENDANTS, [...eventSubclassesOf(base), eventClass], base);
+  }
+}
+
+/** The `@OutboxEvent` classes defined so far that extend a class, directly or not. */
+export function eventSubclassesOf(base: EventClass): readonly EventClass[] {
+  return Reflect.getOwnMetadata(DESCENDANTS, base) ?? [];
 }
 
 export function setAggregateIdProperty(prototype: object, property: string | symbol): void {

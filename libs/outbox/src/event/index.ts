@@ -8,6 +8,7 @@ export {
   aggregateIdProperty,
   type EventClass,
   type EventDefinition,
+  eventSubclassesOf,
   findEventDefinition,
   type OnDead,
   requireEventDefinition,

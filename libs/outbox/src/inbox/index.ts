@@ -41,8 +41,14 @@ export { InboxHandlers } from './nest/discovery/inbox-handlers.js';
 export { HandlerCaller } from './nest/handler-caller.js';
 export { InboxGuard, RequestReceiver } from './nest/inbox.guard.js';
 export { receivedEventOf } from './nest/inbox.interceptor.js';
-export { OnOutboxEvent } from './nest/on-outbox-event.decorator.js';
-export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './nest/parameter.decorators.js';
+export { Listener, OnOutboxEvent } from './nest/on-outbox-event.decorator.js';
+export {
+  InboxAttempt,
+  InboxEnvelope,
+  InboxEvent,
+  InboxEventOf,
+  InboxTransaction,
+} from './nest/parameter.decorators.js';
 export type { BrokerAdapter } from './nest/servers/broker-adapter.js';
 export { superviseServers } from './nest/servers/supervised-server.js';
 export { refuseUnsafeServers } from './nest/startup/refuse-unsafe-servers.js';

@@ -28,12 +28,17 @@ export function OnOutboxEvent(
     throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Pass at least one event class.`);
   }
   return applyDecorators(
-    Inbox(consumer, { ...options, events }),
-    (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) => {
-      Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
-      addDefaultParameters(prototype, member, descriptor.value, events);
-    },
+    Listener(consumer, { ...options, events }),
+    (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) =>
+      addDefaultParameters(prototype, member, descriptor.value, events),
   );
+}
+
+/** Marks a listener. Without `events`, it takes the classes of its event parameter. */
+export function Listener(consumer: string, options?: InboxConsumerOptions): MethodDecorator {
+  return applyDecorators(Inbox(consumer, options), (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
+    Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
+  });
 }
 
 export function isInProcessHandler(method: object): boolean {

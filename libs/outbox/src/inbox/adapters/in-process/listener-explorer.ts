@@ -5,6 +5,7 @@ import { ConfigurationError } from '../../../errors/index.js';
 import { logLine } from '../../../runtime/index.js';
 import { findConsumer } from '../../nest/consumer.decorator.js';
 import { isInProcessHandler } from '../../nest/on-outbox-event.decorator.js';
+import { inboxParametersOf } from '../../nest/parameter.decorators.js';
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
@@ -73,9 +74,10 @@ export class ListenerExplorer implements OnModuleInit {
       const method: object = candidate.prototype[name];
       const declaration = isInProcessHandler(method) ? findConsumer(method) : undefined;
       if (declaration === undefined) return [];
+      const events = declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? [];
       return {
         consumer: declaration.consumer,
-        events: (declaration.events ?? []).filter((event) => typeof event !== 'string'),
+        events: events.filter((event) => typeof event !== 'string'),
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),
       };
