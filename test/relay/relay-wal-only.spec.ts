@@ -100,6 +100,17 @@ describe('events that stand in the WAL alone until they are read', () => {
     expect((await queuedSteps(app)).map(({ sequence }) => sequence)).toEqual([1, 2]);
   });
 
+  it('have times that follow their sequences when their transactions committed in reverse order', async () => {
+    await app.dataSource.transaction(async (manager) => {
+      await app.outbox.emit(manager, step('a', 2));
+      await emit(step('a', 1));
+      await hasQueued(app, 1);
+    });
+    await hasQueued(app, 2);
+    const inTimeOrder = 'select sequence::int from outbox_event order by created_at, sequence';
+    expect(await app.database.query(inTimeOrder)).toEqual([{ sequence: 1 }, { sequence: 2 }]);
+  });
+
   it('are stored once, each of 2,000 in one transaction, although the reader ends in the middle of it', async () => {
     let batches = 0;
     const original = PostgresReadingStore.prototype.queue;

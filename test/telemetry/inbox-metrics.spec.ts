@@ -28,6 +28,7 @@ describe('what an inbox counts', () => {
     for (const outcome of ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'])
       expect(await messages(outcome), outcome).toBe(0);
     expect(await telemetry.value('inbox.parked.messages', shipping)).toBe(0);
+    expect(await telemetry.value('inbox.reused.sequences', shipping)).toBe(0);
   });
 
   it('is each message once, by what became of it', async () => {
@@ -57,6 +58,24 @@ describe('what an inbox counts', () => {
     expect((await telemetry.points('messaging.client.consumed.messages')).map(({ value }) => value)).toEqual(
       expect.arrayContaining([2, 1]),
     );
+  });
+
+  it('includes a new event that reuses a sequence', async () => {
+    const inbox = receiver.app.app.get(InboxService);
+    for (const [sequence, ms] of [
+      [2, 10],
+      [1, 20],
+    ] as const) {
+      const event = {
+        ...orderPlacedEvent(),
+        aggregateType: 'order',
+        aggregateId: 'a',
+        sequence,
+        createdAt: new Date(ms),
+      };
+      await inbox.process({ consumer: 'shipping', event, onStale: 'skip' }, async () => undefined);
+    }
+    expect(await telemetry.value('inbox.reused.sequences', shipping)).toBe(1);
   });
 
   it('happens inside a span, which the handler finds active', async () => {

@@ -1,40 +1,23 @@
 import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { TypeOrmModule } from '@nestjs/typeorm';
-import Database from 'libsql';
 import {
   Inbox,
   type InboxMessage,
-  InboxModule,
   InboxService,
   OnOutboxEvent,
   ParkedMessageService,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
-import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { EVENT_HANDLERS, type EventHandlers } from '../../../libs/outbox/src/event/index.js';
-import { createMigratedDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { closedAfterTest, PATIENT } from '../brokers/server-harness.js';
-import { inboxImports, OrderPlaced, startInboxApp } from '../inbox-app.js';
+import { OrderPlaced, startInboxApp } from '../inbox-app.js';
 import { REDIS } from './brokers.js';
 import { eventOf, openLedger, publish } from './ledger.js';
+import { STORES } from './stores.js';
 
 const received = (step: string, source = '/orders'): ReceivedEvent => ({ ...eventOf(step).envelope, source });
-
-const STORES = {
-  async PostgreSQL() {
-    const database = await createMigratedDatabase();
-    onTestFinished(() => database.drop());
-    return inboxImports(database) ?? [];
-  },
-  SQLite: async () => [
-    TypeOrmModule.forRoot({ type: 'better-sqlite3', driver: Database, database: ':memory:', retryAttempts: 0 }),
-    InboxModule.forRoot({ migrate: 'auto' }),
-  ],
-  memory: async () => [OutboxTestingModule],
-};
 
 describe('onStale', () => {
   it.each(Object.entries(STORES))(

@@ -41,7 +41,7 @@ export interface InboxNames {
   readonly processed: string;
   /** Messages that failed, parked ones among them. */
   readonly failed: string;
-  /** The highest applied sequence of each aggregate, for `onStale`. */
+  /** The applied position of each aggregate, for `onStale`. */
   readonly sequence: string;
   /** The audit log of redrives and discards. */
   readonly audit: string;

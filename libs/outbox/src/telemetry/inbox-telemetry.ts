@@ -22,6 +22,7 @@ export class InboxTelemetry {
   private readonly consumed: Counter;
   private readonly messages: Counter;
   private readonly parkedMessages: Counter;
+  private readonly reusedSequences: Counter;
   private stopObserving: (() => void) | undefined;
 
   constructor() {
@@ -43,6 +44,11 @@ export class InboxTelemetry {
       unit: '{message}',
       description: 'Messages parked for an operator to redrive or discard.',
     });
+    this.reusedSequences = meter.createCounter('inbox.reused.sequences', {
+      unit: '{message}',
+      description:
+        'New events with a sequence that the consumer had already reached, as after a restore of the producer.',
+    });
   }
 
   /** A counter that comes into being with its first 1 never was seen to grow: an alert on its growth would be silent. */
@@ -50,6 +56,7 @@ export class InboxTelemetry {
     for (const consumer of consumers) {
       for (const outcome of OUTCOMES) this.messages.add(0, attributesOf(consumer, outcome));
       this.parkedMessages.add(0, { [ATTRIBUTES.consumer]: consumer });
+      this.reusedSequences.add(0, { [ATTRIBUTES.consumer]: consumer });
     }
   }
 
@@ -103,6 +110,10 @@ export class InboxTelemetry {
 
   onApplicationShutdown(): void {
     this.stopObserving?.();
+  }
+
+  reusedSequence(consumer: string): void {
+    this.reusedSequences.add(1, { [ATTRIBUTES.consumer]: consumer });
   }
 
   parked(consumer: string): void {

@@ -16,7 +16,7 @@ import { isLostToOutage, type TransactionContext } from '../../transaction/index
 import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
-import { skipsAsStale } from './order/stale-events.js';
+import { StaleEvents } from './order/stale-events.js';
 import { toProcessedEntry } from './processed-entry.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
@@ -30,13 +30,16 @@ type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
   private readonly inFlight = new InFlight();
+  private readonly staleEvents: StaleEvents;
 
   constructor(
     private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,
     private readonly store: InboxStore,
     private readonly limits: Limits,
     private readonly telemetry: InboxTelemetry,
-  ) {}
+  ) {
+    this.staleEvents = new StaleEvents(store, telemetry);
+  }
 
   /**
    * Runs the handler unless this consumer has processed the event before. Injected repositories, `dataSource.manager`
@@ -122,7 +125,7 @@ export class InboxService {
       throw isCanceled(error) ? this.unavailable(message, error) : error;
     });
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
-    if (message.onStale !== undefined && (await skipsAsStale(this.store, manager, message))) {
+    if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };
     }
     const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));

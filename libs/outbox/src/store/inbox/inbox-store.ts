@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import type { AppliedPosition, PositionKey } from './applied-position.js';
 
 /** What is written when a consumer takes an event for the first time. */
 export interface ProcessedEntry {
@@ -45,8 +46,11 @@ export interface InboxStore {
   /** Adds the handler's result, as JSON text, to the record that this transaction has made. */
   keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void>;
 
-  /** Raises the applied sequence of an aggregate, after any transaction that does the same. False if it is already higher. */
-  advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean>;
+  /** Reads the position of an aggregate, after any transaction that has locked it. Sequence 0 if nothing was applied. */
+  lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition>;
+
+  /** Replaces a position that this transaction has locked. */
+  savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void>;
 
   /** True for an error after which the same transaction may succeed as a whole: a conflict, a timeout, a lost server. */
   isTransient(error: unknown): boolean;

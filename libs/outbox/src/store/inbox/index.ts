@@ -1,3 +1,4 @@
+export type { AppliedPosition, PositionKey } from './applied-position.js';
 export { type InboxDatabase, inboxDatabaseOf } from './choose-inbox-database.js';
 export type {
   FailedMessageKey,

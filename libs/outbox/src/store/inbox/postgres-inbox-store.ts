@@ -4,7 +4,14 @@ import { byteaText } from '../db/pg-native.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import { isTransientError } from '../db/transient-error.js';
 import type { InboxNames } from '../table-names.js';
-import { advanceSequenceSql } from './advance-sequence.sql.js';
+import {
+  type AppliedPosition,
+  type PositionKey,
+  type PositionRow,
+  positionFromRows,
+  positionValues,
+} from './applied-position.js';
+import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
 import { findProcessedEventSql } from './find-processed-event.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 import { keepProcessedResultSql } from './keep-processed-result.sql.js';
@@ -28,14 +35,16 @@ type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly 
 /** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
 export class PostgresInboxStore implements InboxStore {
   private readonly recordStatement: Statement;
-  private readonly advanceSql: string;
+  private readonly lockPositionSql: string;
+  private readonly savePositionSql: string;
   private readonly findSql: string;
   private readonly keepResultSql: string;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
   constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
     this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
-    this.advanceSql = advanceSequenceSql(names);
+    this.lockPositionSql = lockPositionSql(names);
+    this.savePositionSql = savePositionSql(names);
     this.findSql = findProcessedEventSql(names);
     this.keepResultSql = keepProcessedResultSql(names);
   }
@@ -59,10 +68,15 @@ export class PostgresInboxStore implements InboxStore {
     await manager.query(this.keepResultSql, [consumer, eventId, resultJson]);
   }
 
-  async advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
-    const values = [consumer, byteaText(aggregateDigest), String(sequence)];
-    const { rows } = await ticketOf(manager).query(() => ({ text: this.advanceSql, values }));
-    return rows.length === 1;
+  async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
+    const values = positionValues(key, { sequence: 0n }).map(bindable);
+    const { rows } = await ticketOf(manager).query(() => ({ text: this.lockPositionSql, values }));
+    return positionFromRows(key, rows as unknown as PositionRow[]); // the columns of the statement
+  }
+
+  async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
+    const values = positionValues(key, position).map(bindable);
+    await ticketOf(manager).query(() => ({ text: this.savePositionSql, values }));
   }
 
   isTransient(error: unknown): boolean {
@@ -72,4 +86,8 @@ export class PostgresInboxStore implements InboxStore {
 
 function toProcessedEvent(row: ProcessedRow): ProcessedEvent {
   return { contentDigest: row.content_digest, result: row.result ?? undefined };
+}
+
+function bindable(value: string | Buffer): string {
+  return typeof value === 'string' ? value : byteaText(value);
 }

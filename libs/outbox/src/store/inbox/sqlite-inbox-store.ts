@@ -1,7 +1,14 @@
 import type { EntityManager } from 'typeorm';
 import { isTransientError } from '../db/transient-error.js';
 import type { InboxNames } from '../table-names.js';
-import { advanceSequenceSql } from './advance-sequence.sql.js';
+import {
+  type AppliedPosition,
+  type PositionKey,
+  type PositionRow,
+  positionFromRows,
+  positionValues,
+} from './applied-position.js';
+import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
 import { withQuestionMarks } from './database-failed-message-store.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 
@@ -46,10 +53,14 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
     ]);
   }
 
-  async advance(manager: EntityManager, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
-    const sql = withQuestionMarks(advanceSequenceSql(this.names));
-    const rows: unknown[] = await manager.query(sql, [consumer, aggregateDigest, String(sequence)]);
-    return rows.length === 1;
+  async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
+    const sql = withQuestionMarks(lockPositionSql(this.names));
+    const rows: PositionRow[] = await manager.query(sql, positionValues(key, { sequence: 0n }));
+    return positionFromRows(key, rows);
+  }
+
+  async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
+    await manager.query(withQuestionMarks(savePositionSql(this.names)), positionValues(key, position));
   }
 
   isTransient(error: unknown): boolean {

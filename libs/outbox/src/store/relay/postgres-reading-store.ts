@@ -20,11 +20,14 @@ interface ProgressFacts {
   readonly destinations: readonly string[];
   readonly gone?: readonly string[] | null;
   readonly doubles?: readonly string[];
+  readonly newestAt?: string | null;
 }
 
 export class PostgresReadingStore implements ReadingStore {
   private readonly queueingRead: Statement;
   private readonly queueingSent: Statement;
+  /** The time of the last ordered event that was stored from a message. */
+  private newestAt = '-infinity';
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
@@ -73,7 +76,9 @@ export class PostgresReadingStore implements ReadingStore {
         JSON.stringify(
           unreadable.map(({ problem, content }) => ({ problem, content: Buffer.from(content).toString('base64') })),
         ),
+        this.newestAt,
       ]);
+      this.newestAt = facts.newestAt ?? this.newestAt;
       const problems = unreadable.map(({ problem }) => problem);
       return toAnswer(facts, problems);
     } catch (error) {

@@ -11,6 +11,10 @@ const COLUMNS = `id uuid, xid xid8, created_at timestamptz, aggregatetype varcha
  * those of an ordered aggregate on. As queue-read-events.sql.ts, it moves the position of epoch $1 on ($2 to $6) in the
  * same commit, and answers `isVisible`, `isPublished`, `isHeld`, and the `destinations` that have something new.
  *
+ * A transaction that emitted first may commit last, but consumers take a later time with a lower sequence for a restore.
+ * So an ordered event is not dated before an ordered event that committed earlier, in this batch or up to $9, the
+ * `newestAt` of the previous batch.
+ *
  * An id that is in the log already is not stored again. Such an event, and what could not be read ($8: problem, content,
  * in base64), is written into the record of operations, where it stays; `doubles` are those ids.
  *
@@ -46,13 +50,16 @@ export function queueSentEventsSql(names: OutboxNames): string {
     (array(select sequence from counted order by aggregatetype, aggregateid))[
       dense_rank() over (partition by f.ordering_key is null order by f.aggregatetype, f.aggregateid)]
     + 1 - row_number() over (partition by f.aggregatetype, f.aggregateid, f.ordering_key is null order by f.place desc)
-    end as sequence
+    end as sequence,
+    case when f.ordering_key is not null then
+      least(greatest($9::timestamptz, max(f.created_at) over (partition by f.ordering_key is null order by f.place)), now())
+    end as not_before
   from fresh f
   order by f.place
 ), stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations, created_at)
   select n.id, n.aggregatetype, n.aggregateid, n.type, coalesce(n.payload, 'null'), coalesce(n.headers, '{}'), n.version, n.sequence,
-    n.destinations, n.created_at
+    n.destinations, greatest(n.created_at, n.not_before)
   from numbered n
   on conflict (id) do nothing
   returning id
@@ -75,7 +82,7 @@ export function queueSentEventsSql(names: OutboxNames): string {
     select 'its id is in the log already', encode(convert_to(d.message::text, 'UTF8'), 'base64') from doubled d
   ) p
 )
-select json_build_object(${PROGRESS_FACTS},
+select json_build_object(${PROGRESS_FACTS}, 'newestAt', (select max(not_before) from numbered),
   'destinations', array(select distinct destination::text from queued), 'doubles', array(select id::text from doubled))`;
 }
 

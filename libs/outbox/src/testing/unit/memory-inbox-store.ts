@@ -1,10 +1,16 @@
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
+import type {
+  AppliedPosition,
+  InboxStore,
+  PositionKey,
+  ProcessedEntry,
+  ProcessedEvent,
+} from '../../store/inbox/index.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 /** The processed events of a unit test. */
 export class MemoryInboxStore implements InboxStore {
   private readonly records = new Map<string, ProcessedEvent>();
-  private readonly sequences = new Map<string, bigint>();
+  private readonly positions = new Map<string, AppliedPosition>();
 
   constructor(private readonly transactions: MemoryTransactions) {}
 
@@ -31,11 +37,18 @@ export class MemoryInboxStore implements InboxStore {
     });
   }
 
-  async advance(_manager: unknown, consumer: string, aggregateDigest: Buffer, sequence: bigint): Promise<boolean> {
-    const key = keyOf(consumer, aggregateDigest.toString('hex'));
-    const isNewest = (): boolean => (this.sequences.get(key) ?? sequence) <= sequence;
-    this.transactions.onCommit(() => isNewest() && this.sequences.set(key, sequence));
-    return isNewest();
+  async lockPosition(_manager: unknown, { consumer, aggregate }: PositionKey): Promise<AppliedPosition> {
+    return this.positions.get(keyOf(consumer, aggregate)) ?? { sequence: 0n };
+  }
+
+  async savePosition(_manager: unknown, { consumer, aggregate }: PositionKey, next: AppliedPosition): Promise<void> {
+    const key = keyOf(consumer, aggregate);
+    const read = this.positions.get(key);
+    this.transactions.onCommit(() => {
+      // Nothing is locked here, so a concurrent transaction may have gone further.
+      const current = this.positions.get(key);
+      if (current === read || (current?.sequence ?? 0n) <= next.sequence) this.positions.set(key, next);
+    });
   }
 
   isTransient(): boolean {

@@ -1,11 +1,18 @@
-import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../../../errors/index.js';
-import { logLine } from '../../../runtime/index.js';
+import { logLine, wallClockMs } from '../../../runtime/index.js';
 import type { InboxStore } from '../../../store/inbox/index.js';
+import type { InboxTelemetry } from '../../../telemetry/index.js';
 import type { InboxMessage } from '../inbox-message.js';
+import { ageOf, type EventAge, positionAfter } from './event-age.js';
 import { type Position, positionOf } from './position.js';
+
+const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
+  older: 'is stale',
+  reused: 'is new but reuses a sequence, as if its producer was restored',
+  unknown: 'may be stale, or its producer was restored',
+};
 
 /** @throws ConfigurationError */
 export function requireStalePolicy(consumer: string, onStale: unknown): void {
@@ -15,30 +22,53 @@ export function requireStalePolicy(consumer: string, onStale: unknown): void {
   );
 }
 
-/**
- * Records the event's sequence in the handler's transaction, and returns whether to skip the event.
- *
- * @throws NonRetryableError for a stale event that must be parked.
- */
-export async function skipsAsStale(
-  store: InboxStore,
-  manager: EntityManager,
-  { consumer, event, onStale }: InboxMessage,
-): Promise<boolean> {
-  requireStalePolicy(consumer, onStale);
-  const position = requirePosition(event);
-  if (position === undefined) return false;
-  const { aggregate, sequence } = position;
-  if (await store.advance(manager, consumer, createHash('sha256').update(aggregate).digest(), sequence)) return false;
-  if (onStale === 'park') {
+/** Applies `onStale`. Only an event that is older than an applied one is skipped; any other is applied or parked. */
+export class StaleEvents {
+  private readonly logger = new Logger('Inbox');
+  private readonly startedAtMs = wallClockMs();
+
+  constructor(
+    private readonly store: InboxStore,
+    private readonly telemetry: InboxTelemetry,
+  ) {}
+
+  /**
+   * Records the event's position in the handler's transaction, and returns whether to skip the event.
+   *
+   * @throws NonRetryableError for an event that must be parked.
+   */
+  async skips(manager: EntityManager, { consumer, event, onStale }: InboxMessage): Promise<boolean> {
+    requireStalePolicy(consumer, onStale);
+    const position = requirePosition(event);
+    if (position === undefined) return false;
+    const { aggregate, sequence } = position;
+    const stamp = { sequence, createdAtMs: timeOf(event) };
+    const applied = await this.store.lockPosition(manager, { consumer, aggregate });
+    const age = ageOf(stamp, applied, this.startedAtMs);
+    const fields = { consumer, id: event.id, type: event.type, sequence: String(sequence) };
+
+    if (age === 'reused') {
+      this.telemetry.reusedSequence(consumer);
+      this.logger.warn(logLine('producer reused a sequence', { ...fields, applied: String(applied.sequence) }));
+    }
+    if (age === 'next' || (age === 'reused' && (onStale === 'skip' || sequence === applied.sequence))) {
+      await this.store.savePosition(manager, { consumer, aggregate }, positionAfter(stamp, applied));
+      return false;
+    }
+    if (age === 'older' && onStale === 'skip') {
+      this.logger.warn(logLine('stale event skipped', fields));
+      return true;
+    }
     throw new NonRetryableError(
-      `Event ${event.id} (sequence ${sequence}) is stale: consumer "${consumer}" has applied a later event of ${event.aggregateType} ${event.aggregateId}. Reconcile it manually, then discard it.`,
+      `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. Reconcile it manually, then discard it.`,
     );
   }
-  new Logger('Inbox').warn(
-    logLine('stale event skipped', { consumer, id: event.id, type: event.type, sequence: String(sequence) }),
-  );
-  return true;
+}
+
+/** Undefined for a missing or invalid time. A caller of `process()` may pass the text of a parsed message. */
+function timeOf({ createdAt }: InboxMessage['event']): number | undefined {
+  const ms = new Date(createdAt ?? Number.NaN).getTime();
+  return Number.isNaN(ms) ? undefined : ms;
 }
 
 /** Callers of `process()` pass their own objects, whose ids and sequences may be numbers or text. */

@@ -1,0 +1,59 @@
+import { createHash } from 'node:crypto';
+
+/** One aggregate of one consumer. */
+export interface PositionKey {
+  readonly consumer: string;
+  readonly aggregate: string;
+}
+
+/** How far a consumer has applied the events of an aggregate. */
+export interface AppliedPosition {
+  readonly sequence: bigint;
+  /** When the newest applied event was created. Absent if no event told, or an earlier version applied the last one. */
+  readonly createdAtMs?: number | undefined;
+  /** Absent unless the producer's numbering went back. */
+  readonly restore?: Restore | undefined;
+}
+
+/** The last time that the numbering of an aggregate went back. */
+export interface Restore {
+  /** The highest sequence that was applied before it. */
+  readonly lostSequence: bigint;
+  /** When the last event that was applied before it was created. */
+  readonly afterMs: number;
+  /** When the first event that was applied after it was created. */
+  readonly beforeMs: number;
+}
+
+/** A row of the sequence table. */
+export interface PositionRow {
+  readonly aggregate_digest: Uint8Array;
+  readonly sequence: string;
+}
+
+/**
+ * The values of the two rows that hold a position. The first has only the sequence, because earlier versions read and
+ * raise it. The second has the whole position as JSON, under a digest that they never use. Unlike new columns, this
+ * needs no migration.
+ */
+export function positionValues(key: PositionKey, position: AppliedPosition): (string | Buffer)[] {
+  const json = JSON.stringify(position, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
+  const { consumer, aggregate } = key;
+  return [consumer, digestOf(aggregate), String(position.sequence), consumer, digestOf(`${aggregate} times`), json];
+}
+
+/** Reads both rows, in any order. The times are outdated if an earlier version has raised the sequence since. */
+export function positionFromRows({ aggregate }: PositionKey, rows: readonly PositionRow[]): AppliedPosition {
+  const digest = digestOf(aggregate);
+  const isFirst = (row: PositionRow): boolean => digest.equals(Buffer.from(row.aggregate_digest));
+  const sequence = BigInt(rows.find(isFirst)?.sequence ?? 0);
+  const json = rows.find((row) => !isFirst(row))?.sequence ?? '{}';
+  const saved: AppliedPosition = JSON.parse(json, (_, value: unknown) =>
+    typeof value === 'string' ? BigInt(value) : value,
+  );
+  return saved.sequence === sequence ? saved : { sequence, restore: saved.restore };
+}
+
+function digestOf(text: string): Buffer {
+  return createHash('sha256').update(text).digest();
+}
