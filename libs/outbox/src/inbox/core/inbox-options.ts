@@ -35,7 +35,7 @@ export interface InboxModuleOptions {
   readonly allowUnsigned?: boolean;
   /** Allowed clock skew in either direction, which also limits how long a captured request can be replayed; default 300. */
   readonly signatureToleranceSeconds?: number;
-  /** Largest HTTP body, including the envelope; default 2 MiB. `enableInboxRoutes` gives the parser the same limit. */
+  /** Largest HTTP body after decompression, including the envelope; default 2 MiB. `enableInboxRoutes` gives the parser the same limit. */
   readonly maxBodyBytes?: number;
   /** How long a delivery waits for a concurrent delivery of the same event; default 5,000 ms. */
   readonly waitMs?: number;

@@ -1,5 +1,4 @@
-import { timingSafeEqual } from 'node:crypto';
-import { Webhook } from 'standardwebhooks';
+import { createHmac, timingSafeEqual } from 'node:crypto';
 import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
 import { wallClockMs } from '../../runtime/index.js';
 
@@ -15,12 +14,12 @@ export interface WebhookVerifierOptions {
 
 /** Lets a message pass only if a holder of one of the secrets has signed these very bytes a short time ago. */
 export class WebhookVerifier {
-  readonly #keys: readonly Webhook[];
+  readonly #keys: readonly Buffer[];
   readonly #options: WebhookVerifierOptions;
 
   /** @throws ConfigurationError, which never contains the secret, unless each is 24 to 64 bytes in base64. */
   constructor(options: WebhookVerifierOptions, owner = 'InboxModule') {
-    this.#keys = options.secrets.map((secret, index) => new Webhook(requireKey(secret, index, owner)));
+    this.#keys = options.secrets.map((secret, index) => requireKey(secret, index, owner));
     this.#options = options;
   }
 
@@ -30,7 +29,7 @@ export class WebhookVerifier {
    *
    * @throws InboxRefusedError (401)
    */
-  verify(headers: Readonly<Record<string, string | undefined>>, body: string): void {
+  verify(headers: Readonly<Record<string, string | undefined>>, body: string | Buffer): void {
     const id = headers['webhook-id'];
     const timestamp = headers['webhook-timestamp'];
     const signatures = headers['webhook-signature'];
@@ -46,7 +45,10 @@ export class WebhookVerifier {
     if (Math.abs(wallClockMs() - signedAtMs) > this.#options.signatureToleranceSeconds * 1000) {
       throw unsigned('webhook-timestamp is too far from the time of this server');
     }
-    const expected = this.#keys.map((key) => Buffer.from(key.sign(id, new Date(signedAtMs), body)));
+    const head = `${id}.${Number(timestamp)}.`;
+    const expected = this.#keys.map((key) =>
+      Buffer.from(`v1,${createHmac('sha256', key).update(head).update(body).digest('base64')}`),
+    );
     const given = signatures.split(' ').map((signature) => Buffer.from(signature));
     if (given.some((one) => expected.some((other) => equals(one, other)))) return;
     throw unsigned('no signature matches the body');
@@ -61,7 +63,7 @@ function unsigned(reason: string): InboxRefusedError {
   return new InboxRefusedError(`the signature was not accepted: ${reason}.`, 401);
 }
 
-function requireKey(secret: unknown, index: number, owner: string): string {
+function requireKey(secret: unknown, index: number, owner: string): Buffer {
   const base64 = typeof secret !== 'string' ? '' : secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
   const key = Buffer.from(base64, 'base64');
   // Buffer skips what is no base64; only a text that comes back unchanged was base64 throughout.
@@ -70,5 +72,5 @@ function requireKey(secret: unknown, index: number, owner: string): string {
       `${owner}: secret ${index + 1} is not ${MIN_KEY_BYTES} to ${MAX_KEY_BYTES} bytes in padded base64, with or without the prefix "${PREFIX}". Generate one: openssl rand -base64 32.`,
     );
   }
-  return base64;
+  return key;
 }

@@ -5,8 +5,10 @@ import type { ReceivedEvent } from '../../event/index.js';
 export interface SourceMessage {
   /** By name in lower case. */
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** The body exactly as it was sent. */
+  /** The body as text. Reading it rejects a message that is neither UTF-8 nor valid in its declared charset. */
   readonly body: string;
+  /** The body as bytes, after HTTP decompression. The inbox always sets it; a message built in a test may omit it. */
+  readonly bytes?: Buffer;
   /** The parsed body. Reading it rejects a message that is not JSON. */
   // biome-ignore lint/suspicious/noExplicitAny: like the result of JSON.parse, so that a source needs no casts.
   readonly json: any;

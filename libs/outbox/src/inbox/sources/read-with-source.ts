@@ -1,7 +1,8 @@
 import { InboxRefusedError, OutboxError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
-import { decodeBody, parseBody } from '../formats/json-body.js';
+import { decodeText } from '../formats/decode-text.js';
+import { parseBody } from '../formats/json-body.js';
 import type { InboxSource, SourceEvent, SourceMessage } from './inbox-source.js';
 
 /** The type of an event in which its source found none. */
@@ -26,14 +27,25 @@ export function readWithSource(source: InboxSource, raw: RawMessage): ReceivedEv
 }
 
 export function toSourceMessage(raw: RawMessage): SourceMessage {
-  const body = decodeBody(raw.body);
+  let text: string | undefined;
   let json: unknown;
+  const body = (): string => {
+    text ??= decodeText(raw.body, raw.contentType);
+    if (text !== undefined) return text;
+    throw new InboxRefusedError(
+      'the body is not encoded in UTF-8 or in the charset of its content type. A source can read "bytes" instead.',
+      400,
+    );
+  };
   return {
     headers: Object.fromEntries(Object.entries(raw.headers).map(([name, value]) => [name.toLowerCase(), value])),
-    body,
+    bytes: raw.body,
     origin: raw.source,
+    get body(): string {
+      return body();
+    },
     get json(): unknown {
-      json ??= parseBody(body);
+      json ??= parseBody(body());
       return json;
     },
   };

@@ -17,8 +17,8 @@ export function standardWebhooksSource(options: TimestampedSourceOptions): Inbox
     NAME,
   );
   return {
-    verify({ headers, body }) {
-      verifier.verify(standardHeaders(headers), body);
+    verify(message) {
+      verifier.verify(standardHeaders(message.headers), message.bytes ?? message.body);
       return true;
     },
     read: mapped(options, ({ headers, json }) => {

@@ -6,8 +6,8 @@ const MIN_KEY_BYTES = 24;
 const MAX_KEY_BYTES = 64;
 
 /**
- * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret that it was given. By Node's own HMAC: the one
- * of the package `standardwebhooks` is written in JavaScript and holds the event loop six times as long.
+ * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret. It uses Node's HMAC, because that of the
+ * package `standardwebhooks` is written in JavaScript and blocks the event loop six times as long.
  */
 export class WebhookSigner {
   readonly #keys: readonly KeyObject[];

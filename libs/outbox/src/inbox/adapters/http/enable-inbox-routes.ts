@@ -11,8 +11,8 @@ export const MAX_BODY_BYTES = Symbol('InboxModule:max-body-bytes');
 const ENABLED = new WeakSet<object>();
 
 /**
- * Gives the HTTP routes of the inbox their own body parser, on Express or Fastify. It keeps the raw body, accepts the
- * CloudEvents media types and allows `maxBodyBytes`. Other routes keep their parsers and limits.
+ * Gives the HTTP routes of the inbox their own body parser, on Express or Fastify. It keeps and decompresses a body of
+ * any content type, up to `maxBodyBytes`. Other routes keep their parsers and limits.
  *
  * @throws ConfigurationError after `app.init()` or `app.listen()`, and on other platforms.
  */

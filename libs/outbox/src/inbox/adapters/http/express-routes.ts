@@ -1,9 +1,9 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { withholdAcknowledgement } from './acknowledgement.js';
+import { bodyParser, type Middleware } from './express-parser.js';
 
-type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
 type Method = 'post' | 'put' | 'patch' | 'all';
+type RegisterRoute = (register: () => unknown, method: Method, path: unknown) => void;
 
 interface Router {
   readonly stack: { readonly name: string }[];
@@ -16,22 +16,18 @@ interface Express extends Record<Method, (path: unknown, ...middleware: Middlewa
 }
 
 /** Returns a function that registers an inbox route and puts its parser ahead of the application's parsers. */
-export function expressRoutes(adapter: AbstractHttpAdapter, limit: number) {
+export function expressRoutes(adapter: AbstractHttpAdapter, limit: number): RegisterRoute {
   const express = adapter.getInstance<Express>();
-  const parsers: Middleware[] = [];
-  // Obtains the parser of the application's own Express version without installing it globally.
-  const collector = Object.create(adapter, { use: { value: (parser: Middleware) => parsers.push(parser) } });
-  collector.useBodyParser('json', true, { type: ['application/json', 'text/json', '+json'], limit, strict: false });
-  collector.useBodyParser('urlencoded', true, { limit, extended: true });
+  const parser = bodyParser(adapter, limit);
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
   const { stack } = express._router ?? express.router;
   const marker = stack.at(-1);
 
-  return (register: () => unknown, method: Method, path: unknown): void => {
+  return (register, method, path) => {
     const position = stack.findIndex(
       (layer) => layer === marker || /^(json|raw|text|urlencoded)Parser$/.test(layer.name),
     );
-    express[method](path, watchResponse, ...parsers);
+    express[method](path, watchResponse, parser);
     stack.splice(position, 0, ...stack.splice(-1));
     register();
   };

@@ -1,32 +1,38 @@
+import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import type { PlatformResponse } from '../../../runtime/index.js';
+import { decodeText } from '../../formats/decode-text.js';
 import { isJson } from '../../formats/media-type.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
-import { type InboundRequest, mediaTypeOfRequest } from './inbound-request.js';
+import { decompress } from './decompress.js';
+import { headerOf, type InboundRequest, mediaTypeOfRequest } from './inbound-request.js';
 
-type Parser = (request: InboundRequest, body: Buffer, done: (error: Error | null, body?: unknown) => void) => void;
+type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
+type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
 
 interface Fastify {
   register(plugin: (scope: Fastify) => Promise<void>): unknown;
   removeAllContentTypeParsers(): void;
   addContentTypeParser(type: string, options: object, parser: Parser): void;
-  getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): Parser;
+  getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): JsonParser;
+  addHook(name: 'onRequest', hook: (request: { readonly raw: IncomingMessage }) => Promise<void>): void;
   addHook(name: 'onError', hook: (request: unknown, reply: PlatformResponse) => Promise<void>): void;
 }
 
-/** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
-export function fastifyRoutes(adapter: AbstractHttpAdapter, bodyLimit: number) {
-  const root = adapter.getInstance<Fastify>();
-  // This affects only `request.body`. The inbox reads the raw bytes.
-  const parseJson = root.getDefaultJsonParser('remove', 'remove');
+const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
 
-  return (register: () => unknown): void => {
+/** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
+export function fastifyRoutes(adapter: AbstractHttpAdapter, bodyLimit: number): (register: () => unknown) => void {
+  const root = adapter.getInstance<Fastify>();
+  const parser = bodyParser(root.getDefaultJsonParser('remove', 'remove'), bodyLimit);
+
+  return (register) => {
     root.register(async (scope) => {
       scope.removeAllContentTypeParsers();
-      scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, (request, rawBody, done) => {
-        Object.assign(request, { rawBody });
-        if (rawBody.length > 0 && isJson(mediaTypeOfRequest(request))) parseJson(request, rawBody, done);
-        else done(null, rawBody);
+      scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, parser);
+      // Fastify responds 415 to a malformed content type before it looks for a parser.
+      scope.addHook('onRequest', async ({ raw: { headers } }) => {
+        if (!MEDIA_TYPE.test(headers['content-type'] ?? '')) delete headers['content-type'];
       });
       // Errors of the parser reach the global filters before any guard runs.
       scope.addHook('onError', async (_request, reply) => withholdAcknowledgement(reply));
@@ -36,6 +42,22 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter, bodyLimit: number) {
       } finally {
         adapter.setInstance(root);
       }
+    });
+  };
+}
+
+/** Keeps any body in `rawBody`. It also returns `body`, which the inbox does not read, and never fails because of it. */
+function bodyParser(parseJson: JsonParser, limit: number): Parser {
+  return async (request, bytes) => {
+    const rawBody = await decompress(bytes, headerOf(request, 'content-encoding'), limit);
+    Object.assign(request, { rawBody });
+    if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
+    const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
+    return new Promise((resolve) => {
+      parseJson(request, text, (error, json) => {
+        Object.assign(request, { hasMalformedJson: Boolean(error) });
+        resolve(error ? rawBody : json);
+      });
     });
   };
 }

@@ -1,11 +1,13 @@
 import { InboxRefusedError, InboxUnavailableError } from '../../../errors/index.js';
-import { FORM, isJson, mediaTypeOf } from '../../formats/media-type.js';
+import { isJson, mediaTypeOf } from '../../formats/media-type.js';
 
-/** What Express and Fastify requests have in common, as far as it matters here. */
+/** The members of Express and Fastify requests that the inbox reads. */
 export interface InboundRequest {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
-  /** The very bytes of the body; Nest keeps them when it is created with `rawBody: true`. */
+  /** The bytes of the body, kept by `enableInboxRoutes` or by Nest's option `rawBody`. */
   readonly rawBody?: unknown;
+  /** Set by the parser of `enableInboxRoutes` if the content type is JSON and the body is not. */
+  readonly hasMalformedJson?: boolean;
   /** Names and values, alternating. Fastify has them under `raw`. */
   readonly rawHeaders?: readonly string[];
   readonly raw?: InboundRequest;
@@ -34,7 +36,7 @@ export interface RawBodyLimits {
 }
 
 /**
- * The bytes that a signature covers. The parsed body is never written back into bytes: they could be others.
+ * The bytes that a signature covers. The parsed body is never serialized again, because the result could differ.
  *
  * @throws InboxRefusedError 415, 413 or 400; InboxUnavailableError when the application was not set up to keep the
  *   bytes, because then the message may be fine and must not be lost.
@@ -48,7 +50,7 @@ export function requireRawBody(
   const { rawBody } = request;
   const mediaType = mediaTypeOfRequest(request);
   if (hasNoBody(request)) return Buffer.alloc(0);
-  if (!isJson(mediaType) && !(formats === 'any' && (mediaType === FORM || Buffer.isBuffer(rawBody)))) {
+  if (formats === 'json' && !isJson(mediaType)) {
     throw new InboxRefusedError(
       `content-type is ${JSON.stringify(mediaType)}; send events as application/cloudevents+json, or as application/json with ce- headers.`,
       415,
@@ -60,6 +62,7 @@ export function requireRawBody(
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
   }
+  if (formats === 'json' && request.hasMalformedJson) throw new InboxRefusedError('the body is not valid JSON.', 400);
   return rawBody;
 }
 
@@ -70,11 +73,12 @@ function hasNoBody({ headers, rawBody }: InboundRequest): boolean {
 }
 
 function howToKeepRawBody(platform: string, mediaType: string): string {
-  return `this application does not keep the raw body of ${mediaType} requests, which is required to verify them. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
+  return `this application does not keep the raw body of ${mediaType || 'untyped'} requests, which is required to verify them. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
 }
 
 function parserFor(platform: string, mediaType: string): string {
   if (platform !== 'fastify') {
+    if (!isJson(mediaType)) return ` and call app.useBodyParser('raw', { type: () => true }) before it listens`;
     return ` and call app.useBodyParser('json', { type: ['application/json', 'application/*+json'] }) before it listens`;
   }
   // Nest has a parser of its own for this one, which must not be replaced by one that leaves the body unparsed.

@@ -37,16 +37,26 @@ export function readRequest(
   { platform, verifier, limits }: ReadSettings,
 ): ReceivedEvent | Promise<ReceivedEvent> {
   const bytes = requireRawBody(request, platform, limits, source ? 'any' : 'json');
-  const body = decodeBody(bytes);
+  if (source === undefined) return readCloudEventRequest(request, bytes, verifier);
   const headers = headerTexts(request.headers);
-  if (!source?.verify) verifier.verify(headers, body);
-  for (const name of ID_HEADERS) {
-    if (request.headers[name]?.includes(',')) requireSingleId(occurrencesOf(request, name));
-  }
-  if (source !== undefined) return readWithSource(source, { source: 'HTTP', contentType: '', headers, body: bytes });
+  if (!source.verify) verifier.verify(headers, bytes);
+  requireUnambiguousIds(request);
+  return readWithSource(source, { source: 'HTTP', contentType: headers['content-type'] ?? '', headers, body: bytes });
+}
+
+function readCloudEventRequest(request: InboundRequest, bytes: Buffer, verifier: WebhookVerifier): ReceivedEvent {
+  const body = decodeBody(bytes);
+  verifier.verify(headerTexts(request.headers), bytes);
+  requireUnambiguousIds(request);
   const event = readCloudEvent(messageOf(request, body));
   requireSameId(request, event.id);
   return event;
+}
+
+function requireUnambiguousIds(request: InboundRequest): void {
+  for (const name of ID_HEADERS) {
+    if (request.headers[name]?.includes(',')) requireSingleId(occurrencesOf(request, name));
+  }
 }
 
 function messageOf(request: InboundRequest, body: string): ReceivedMessage {
