@@ -209,7 +209,7 @@ describe.each(PLATFORMS)("routes that use the module's secret on %s", (platform)
     ['a numeric id', '{"id":7}', 201],
     ['no id', '{}', 400],
     ['a blank id', '{"id":" "}', 400],
-    ['a rounded id', '{"id":9007199254740993}', 400],
+    ['an id that JavaScript would round', '{"id":9007199254740993}', 201],
     ['no object', 'null', 400],
     ['too many bytes', `"${'x'.repeat(1000)}"`, 413],
   ])('check what a source without verify() reads: %s', async (_, body, status) => {

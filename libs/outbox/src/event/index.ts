@@ -16,7 +16,15 @@ export {
 } from './event-definition.js';
 export { EVENT_HANDLERS, type EventHandlers, type HandlerAttempt, type HandlerSlots } from './event-handlers.js';
 export { newEventId, newEventIdAt } from './event-id.js';
-export { InexactJsonError, parseExactJson, parseStoredJson, peekJson } from './exact-json.js';
+export {
+  InexactJsonError,
+  memberText,
+  parseExactJson,
+  parseLosslessJson,
+  parseStoredJson,
+  peekJson,
+  quoteRoundedNumbers,
+} from './exact-json.js';
 export { type Instantiated, instantiate } from './instantiate.js';
 export { isObject, isPlainObject, type JsonObject, memberAt } from './json-object.js';
 export { orderingKey } from './ordering-key.js';

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { InboxRefusedError } from '../../errors/index.js';
-import { InexactJsonError, parseExactJson } from '../../event/index.js';
+import { InexactJsonError, parseExactJson, parseLosslessJson } from '../../event/index.js';
 
 /** @throws InboxRefusedError (400) for invalid UTF-8, because different bodies would decode to the same text. */
 export function decodeBody(bytes: Buffer): string {
@@ -10,8 +10,21 @@ export function decodeBody(bytes: Buffer): string {
 
 /** @throws InboxRefusedError (400) if the text is not JSON, or parsing would change a value. */
 export function parseBody(text: string): unknown {
+  return parseOrReject(parseExactJson, text);
+}
+
+/**
+ * For a source, whose sender cannot be changed: a number that would be rounded becomes a string.
+ *
+ * @throws InboxRefusedError (400) if the text is not JSON, or is nested too deeply.
+ */
+export function parseSourceBody(text: string): unknown {
+  return parseOrReject(parseLosslessJson, text);
+}
+
+function parseOrReject(parse: (text: string) => unknown, text: string): unknown {
   try {
-    return parseExactJson(text);
+    return parse(text);
   } catch (error) {
     if (!(error instanceof InexactJsonError))
       throw new InboxRefusedError('the body is not valid JSON.', 400, { cause: error });

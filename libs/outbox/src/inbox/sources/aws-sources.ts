@@ -7,7 +7,7 @@ import {
   peekJson,
   snsAttributes,
 } from '../../event/index.js';
-import { parseBody } from '../formats/json-body.js';
+import { parseSourceBody } from '../formats/json-body.js';
 import type { InboxSource, SourceOptions } from './inbox-source.js';
 import { mapped } from './source-options.js';
 
@@ -18,7 +18,7 @@ export function snsSource(options: SourceOptions = {}): InboxSource {
       if (!isSnsNotification(json)) {
         throw new InboxRefusedError('the body is not an SNS notification. Turn off raw message delivery.', 400);
       }
-      const payload = peekJson(json.Message) === undefined ? json.Message : parseBody(json.Message);
+      const payload = peekJson(json.Message) === undefined ? json.Message : parseSourceBody(json.Message);
       const headers = snsAttributes(json);
       return {
         id: json.MessageId,
@@ -36,7 +36,7 @@ export function snsSource(options: SourceOptions = {}): InboxSource {
 export function eventBridgeSource(options: SourceOptions = {}): InboxSource {
   return {
     read: mapped(options, ({ json }) => {
-      const event: unknown = isSnsNotification(json) ? parseBody(json.Message) : json;
+      const event: unknown = isSnsNotification(json) ? parseSourceBody(json.Message) : json;
       if (!isEventBridgeEvent(event)) {
         throw new InboxRefusedError('the body is not an EventBridge event: it lacks "detail-type" or "detail".', 400);
       }

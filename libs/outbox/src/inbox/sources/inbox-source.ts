@@ -9,7 +9,7 @@ export interface SourceMessage {
   readonly body: string;
   /** The body as bytes, after HTTP decompression. The inbox always sets it; a message built in a test may omit it. */
   readonly bytes?: Buffer;
-  /** The parsed body. Reading it rejects a message that is not JSON. */
+  /** The parsed body, with a string for each number that would be rounded. Reading it rejects a body that is not JSON. */
   // biome-ignore lint/suspicious/noExplicitAny: like the result of JSON.parse, so that a source needs no casts.
   readonly json: any;
   /** Where the message arrived, such as `HTTP` or `Kafka topic "orders", partition 0, offset 7`. */
@@ -18,7 +18,7 @@ export interface SourceMessage {
 
 /** What a source finds in a message. The guard checks the id and the type. */
 export interface SourceEvent extends Partial<Omit<ReceivedEvent, 'id' | 'type'>> {
-  /** A string or a safe integer that is the same in every delivery of the event. */
+  /** A string or an integer that is the same in every delivery of the event. */
   readonly id: unknown;
   /** A string. It may be absent if the handler takes all types. */
   readonly type?: unknown;

@@ -2,8 +2,9 @@ import { InboxRefusedError, OutboxError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
 import { decodeText } from '../formats/decode-text.js';
-import { parseBody } from '../formats/json-body.js';
+import { parseSourceBody } from '../formats/json-body.js';
 import type { InboxSource, SourceEvent, SourceMessage } from './inbox-source.js';
+import { unwrapParkedPacket } from './parked-packet.js';
 
 /** The type of an event in which its source found none. */
 export const NO_TYPE = '(untyped)';
@@ -45,7 +46,7 @@ export function toSourceMessage(raw: RawMessage): SourceMessage {
       return body();
     },
     get json(): unknown {
-      json ??= parseBody(body());
+      json ??= parseSourceBody(unwrapParkedPacket(body(), raw.source));
       return json;
     },
   };
@@ -53,7 +54,7 @@ export function toSourceMessage(raw: RawMessage): SourceMessage {
 
 export function readVerified(source: InboxSource, message: SourceMessage): ReceivedEvent {
   try {
-    return toReceivedEvent(source.read(message), message.origin);
+    return toReceivedEvent(source.read(message), message);
   } catch (error) {
     if (error instanceof OutboxError) throw error;
     throw new InboxRefusedError("the message does not have the format that the handler's source expects.", 400, {
@@ -72,26 +73,41 @@ function unverified(cause?: unknown): never {
   );
 }
 
-function toReceivedEvent(event: SourceEvent, origin: string): ReceivedEvent {
+function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEvent {
   const { id, type, payload, stableContent, aggregateType, aggregateId, sequence, createdAt } = event;
-  if (typeof id !== 'string' && !Number.isSafeInteger(id)) {
-    throw new InboxRefusedError('the event id is missing, or is neither a string nor a safe integer.', 400);
-  }
+  const eventId = idText(id, message);
   const version = Number(event.version ?? 1);
   if (!Number.isSafeInteger(version) || version < 1) {
     throw new InboxRefusedError('the event version is not a positive integer.', 400);
   }
   return {
-    id: String(id),
-    source: event.source ?? origin,
+    id: eventId,
+    source: event.source ?? message.origin,
     type: typeof type === 'string' && type.trim() !== '' ? type : NO_TYPE,
     payload,
     headers: event.headers ?? {},
     version,
     aggregateType,
     aggregateId: aggregateId?.toString(),
-    sequence: sequence == null ? undefined : BigInt(sequence),
+    sequence: sequence == null ? undefined : toSequence(sequence),
     createdAt: createdAt == null ? undefined : new Date(createdAt),
     ...(stableContent === undefined ? {} : { stableContent }),
   };
+}
+
+function idText(id: unknown, { bytes }: SourceMessage): string {
+  if (typeof id === 'string' || typeof id === 'bigint' || Number.isSafeInteger(id)) return String(id);
+  // `json` leaves a larger integer a number if it keeps its digits. One that is not in the body has been rounded.
+  if (typeof id === 'number' && Number.isInteger(id) && bytes?.includes(digitsOf(id))) return digitsOf(id);
+  throw new InboxRefusedError('the event id is missing, or is neither a string nor an exact integer.', 400);
+}
+
+/** A source that reads `json` can return a number or a string despite the declared type. */
+function toSequence(sequence: bigint | number | string): bigint {
+  return BigInt(typeof sequence === 'number' && Number.isInteger(sequence) ? digitsOf(sequence) : sequence);
+}
+
+/** The digits that were sent. `BigInt(712345678901234600)` has others, and `String(1e21)` has an exponent. */
+function digitsOf(integer: number): string {
+  return integer.toLocaleString('en-US', { useGrouping: false });
 }

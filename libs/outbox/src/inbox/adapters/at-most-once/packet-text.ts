@@ -1,4 +1,5 @@
-import { InexactJsonError, parseExactJson } from '../../../event/index.js';
+import { isDeepStrictEqual } from 'node:util';
+import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../event/index.js';
 import { bodyOf } from '../../formats/body-of.js';
 
 /** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
@@ -46,13 +47,24 @@ export function keepPacketTexts(server: ParsingServer): void {
   };
 }
 
-/** The data as JSON. If parsing changed a value, the packet as it was sent, so that it is rejected and parked intact. */
+/** The data as JSON. If parsing changed a value, the data as it was sent, so that it is read or parked intact. */
 export function bodyOfPacket(data: unknown): Buffer {
   const sent = PACKETS.get(Object(data));
   try {
     if (sent !== undefined) parseExactJson(bodyOf(sent).toString());
   } catch (error) {
-    if (error instanceof InexactJsonError) return bodyOf(sent);
+    if (error instanceof InexactJsonError) return dataAsSent(bodyOf(sent), data);
   }
   return bodyOf(data);
+}
+
+/** Nest passes on the member `data` of a packet, and any other message whole. */
+function dataAsSent(message: Buffer, data: unknown): Buffer {
+  const text = message.toString();
+  try {
+    const member = memberText(text, 'data');
+    return member === undefined || isDeepStrictEqual(peekJson(text), data) ? message : Buffer.from(member);
+  } catch {
+    return message; // It is nested too deeply, and will be parked for that reason.
+  }
 }

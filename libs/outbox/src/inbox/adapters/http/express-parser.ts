@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import { peekJson } from '../../../event/index.js';
+import { peekJson, quoteRoundedNumbers } from '../../../event/index.js';
 import { decodeText } from '../../formats/decode-text.js';
 import { FORM, isJson, mediaTypeOf } from '../../formats/media-type.js';
 import { decompress } from './decompress.js';
@@ -34,7 +34,8 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
     request.rawBody = bytes;
     request.body = bytes;
     if (isJson(mediaType)) {
-      const json = bytes.length === 0 ? {} : peekJson(decodeText(bytes, contentType) ?? bytes.toString());
+      const text = decodeText(bytes, contentType) ?? bytes.toString();
+      const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
       request.hasMalformedJson = json === undefined;
       if (json !== undefined) request.body = json;
     } else if (mediaType === FORM) request.body = await parseForm(formParser, bytes, contentType, response);

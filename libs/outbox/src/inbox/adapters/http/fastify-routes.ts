@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
+import { quoteRoundedNumbers } from '../../../event/index.js';
 import type { PlatformResponse } from '../../../runtime/index.js';
 import { decodeText } from '../../formats/decode-text.js';
 import { isJson } from '../../formats/media-type.js';
@@ -54,7 +55,7 @@ function bodyParser(parseJson: JsonParser, limit: number): Parser {
     if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
     const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
     return new Promise((resolve) => {
-      parseJson(request, text, (error, json) => {
+      parseJson(request, quoteRoundedNumbers(text), (error, json) => {
         Object.assign(request, { hasMalformedJson: Boolean(error) });
         resolve(error ? rawBody : json);
       });

@@ -1,6 +1,6 @@
 import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../../event/index.js';
-import { parseBody } from '../../formats/json-body.js';
+import { parseSourceBody } from '../../formats/json-body.js';
 import type { InboxSource, SignedSourceOptions } from '../inbox-source.js';
 import { mapped, secretsOf } from '../source-options.js';
 
@@ -13,7 +13,9 @@ export function githubSource(options: SignedSourceOptions): InboxSource {
       return (await Promise.all(secrets.map((secret) => verify(secret, body, signature)))).includes(true);
     },
     read: mapped(options, ({ headers, body }) => {
-      const payload = parseBody(body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body);
+      const payload = parseSourceBody(
+        body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
+      );
       return {
         id: headers['x-github-delivery'],
         type: headers['x-github-event'],
