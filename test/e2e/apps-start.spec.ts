@@ -138,7 +138,7 @@ describe('the variables of a sample application', () => {
     await expect(served({ INVENTORY_URL: 'http://me:hush@127.0.0.1/' })).rejects.toThrow(
       /^HttpTransport: the URL is not allowed: it contains credentials\. Move them to the "headers" option\.$/,
     );
-    await expect(served({ WEBHOOK_SECRET: 'short' })).rejects.toThrow(/secret 1 is not 24 to 64 bytes/);
+    await expect(served({ WEBHOOK_SECRET: 'not base64' })).rejects.toThrow(/secret 1 is empty or not base64/);
   });
 
   it('must name a transport that is known, and a broker of this transport', () => {

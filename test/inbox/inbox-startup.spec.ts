@@ -270,12 +270,12 @@ describe('An application with an inbox', () => {
       expect(() => resolveInboxOptions(options)).toThrow(reason);
     });
 
-    it.each(['', 'whsec_', 'whsec_c2hvcnQ=', 'not base64 at all, not base64 at all', `whsec_${'A'.repeat(88)}`])(
+    it.each(['', 'whsec_', 'not base64 at all, not base64 at all'])(
       'whose secret is %j, and never repeats it',
       async (secret) => {
         const failure = start({ inbox: { secret: [SECRET, secret] } });
         await expect(failure).rejects.toThrow(ConfigurationError);
-        await expect(failure).rejects.toThrow(/secret 2 is not 24 to 64 bytes/);
+        await expect(failure).rejects.toThrow(/secret 2 is empty or not base64/);
         if (secret.length > 6) await expect(failure).rejects.not.toThrow(secret);
       },
     );

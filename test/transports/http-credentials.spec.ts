@@ -114,7 +114,7 @@ it.each([
   ['secret', undefined],
   ['secret', [null]],
   ['secret', []],
-  ['secret', 'hunter2'],
+  ['secret', 'hunter2!'],
   ['headers', 'hunter2'],
   ['headers', new Headers()],
   ['headers', { token: 'hunter2\n' }],

@@ -104,11 +104,7 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
     ['only the prefix', 'whsec_'],
     ['an empty list', []],
     ['undefined, as an unset environment variable is', undefined],
-    ['too short', `whsec_${Buffer.alloc(23).toString('base64')}`],
-    ['too long', `whsec_${Buffer.alloc(65).toString('base64')}`],
     ['no base64', `whsec_${'!'.repeat(32)}`],
-    ['with a line end', `${OLD_SECRET}\n`],
-    ['unpadded', `whsec_${Buffer.alloc(25, 7).toString('base64').replaceAll('=', '')}`],
     ['an asymmetric key', OLD_SECRET.replace('whsec_', 'whsk_')],
     ['good and then empty', [OLD_SECRET, '']],
   ])('a secret that is %s is refused at start, without being shown', (_, secret) => {

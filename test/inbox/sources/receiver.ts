@@ -2,8 +2,8 @@ import { Body, Controller, Post, type Type } from '@nestjs/common';
 import {
   enableInboxRoutes,
   Inbox,
+  type InboxConsumerOptions,
   InboxEnvelope,
-  type InboxSource,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
@@ -20,7 +20,7 @@ export interface Receiver {
 
 /** Runs an application for the enclosing suite, with one route for each source. All routes take the type `paid`. */
 export function useReceiver(
-  sources: Record<string, InboxSource | undefined>,
+  sources: Record<string, InboxConsumerOptions['source']>,
   options: Partial<InboxAppOptions>,
 ): Receiver {
   const receiver = {
@@ -31,7 +31,7 @@ export function useReceiver(
     },
   } as Receiver; // the hooks set the other members
 
-  function controller([name, source]: [string, InboxSource | undefined]): Type {
+  function controller([name, source]: [string, InboxConsumerOptions['source']]): Type {
     @Controller()
     class Route {
       @Post(name)

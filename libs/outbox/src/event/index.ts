@@ -33,3 +33,4 @@ export { type PayloadJson, toPayloadJson } from './payload-json.js';
 export type { ReceivedEvent } from './received-event.js';
 export { chooseVersion, upcastPayload } from './versions.js';
 export { findViolations, type Violation } from './violations.js';
+export { decodeWebhookSecret } from './webhook-secret.js';

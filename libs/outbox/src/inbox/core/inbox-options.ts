@@ -22,8 +22,8 @@ export interface InboxModuleOptions {
   /** Whether the schema is verified or migrated at startup; default `verify`. */
   readonly migrate?: MigrateMode;
   /**
-   * Standard Webhooks secrets of the senders: 24 to 64 bytes in base64, with or without `whsec_`. A message signed with
-   * any of them is accepted, which allows rotation without downtime.
+   * Standard Webhooks secrets of the senders: base64 with or without `whsec_`, or `whpk_` public keys. A message signed
+   * with any of them is accepted, which allows rotation without downtime.
    */
   readonly secret?: string | readonly string[];
   /** Rejects unsigned messages. A signature that is present is always verified. Default: true if there is a secret. */

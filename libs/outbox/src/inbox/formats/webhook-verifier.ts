@@ -1,10 +1,6 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
-import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
+import { InboxRefusedError } from '../../errors/index.js';
 import { wallClockMs } from '../../runtime/index.js';
-
-const PREFIX = 'whsec_';
-const MIN_KEY_BYTES = 24;
-const MAX_KEY_BYTES = 64;
+import { toWebhookKey, type WebhookKey } from './webhook-key.js';
 
 export interface WebhookVerifierOptions {
   readonly secrets: readonly string[];
@@ -12,20 +8,20 @@ export interface WebhookVerifierOptions {
   readonly signatureToleranceSeconds: number;
 }
 
-/** Lets a message pass only if a holder of one of the secrets has signed these very bytes a short time ago. */
+/** Accepts a message only if its exact bytes were signed recently with one of the configured keys. */
 export class WebhookVerifier {
-  readonly #keys: readonly Buffer[];
+  readonly #keys: readonly WebhookKey[];
   readonly #options: WebhookVerifierOptions;
 
-  /** @throws ConfigurationError, which never contains the secret, unless each is 24 to 64 bytes in base64. */
+  /** @throws ConfigurationError, which never contains the secret, unless each is a secret or a public key in base64. */
   constructor(options: WebhookVerifierOptions, owner = 'InboxModule') {
-    this.#keys = options.secrets.map((secret, index) => requireKey(secret, index, owner));
+    this.#keys = options.secrets.map((secret, index) => toWebhookKey(secret, `${owner}: secret ${index + 1}`));
     this.#options = options;
   }
 
   /**
-   * Verifies as Standard Webhooks 1.0.0, symmetric (`v1`). A signature that is there is verified also where none is
-   * required.
+   * Verifies as Standard Webhooks 1.0.0, symmetric (`v1`) or asymmetric (`v1a`). A signature is verified even if
+   * it is not required.
    *
    * @throws InboxRefusedError (401)
    */
@@ -46,31 +42,11 @@ export class WebhookVerifier {
       throw unsigned('webhook-timestamp is too far from the time of this server');
     }
     const head = `${id}.${Number(timestamp)}.`;
-    const expected = this.#keys.map((key) =>
-      Buffer.from(`v1,${createHmac('sha256', key).update(head).update(body).digest('base64')}`),
-    );
-    const given = signatures.split(' ').map((signature) => Buffer.from(signature));
-    if (given.some((one) => expected.some((other) => equals(one, other)))) return;
+    if (this.#keys.some((key) => key.matches(signatures.split(' '), head, body))) return;
     throw unsigned('no signature matches the body');
   }
 }
 
-function equals(given: Buffer, expected: Buffer): boolean {
-  return given.length === expected.length && timingSafeEqual(given, expected);
-}
-
 function unsigned(reason: string): InboxRefusedError {
   return new InboxRefusedError(`the signature was not accepted: ${reason}.`, 401);
-}
-
-function requireKey(secret: unknown, index: number, owner: string): Buffer {
-  const base64 = typeof secret !== 'string' ? '' : secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
-  const key = Buffer.from(base64, 'base64');
-  // Buffer skips what is no base64; only a text that comes back unchanged was base64 throughout.
-  if (key.toString('base64') !== base64 || key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
-    throw new ConfigurationError(
-      `${owner}: secret ${index + 1} is not ${MIN_KEY_BYTES} to ${MAX_KEY_BYTES} bytes in padded base64, with or without the prefix "${PREFIX}". Generate one: openssl rand -base64 32.`,
-    );
-  }
-  return key;
 }

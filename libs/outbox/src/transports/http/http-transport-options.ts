@@ -26,7 +26,7 @@ export interface HttpTransportOptions {
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
   /**
-   * Standard Webhooks secret: `whsec_` and 24 to 64 bytes as base64. For rotation, pass a list, newest first; each
+   * Standard Webhooks secret: base64, with or without `whsec_`. For rotation, pass a list, newest first; each
    * request is signed with all of them. Without a secret, requests are not signed. A function selects the secret per
    * event; if it returns none, the attempt fails.
    */

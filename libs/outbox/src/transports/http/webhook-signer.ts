@@ -1,9 +1,6 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto';
 import { ConfigurationError } from '../../errors/index.js';
-
-const PREFIX = 'whsec_';
-const MIN_KEY_BYTES = 24;
-const MAX_KEY_BYTES = 64;
+import { decodeWebhookSecret } from '../../event/index.js';
 
 /**
  * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret. It uses Node's HMAC, because that of the
@@ -12,7 +9,7 @@ const MAX_KEY_BYTES = 64;
 export class WebhookSigner {
   readonly #keys: readonly KeyObject[];
 
-  /** @throws ConfigurationError, which never contains the secret, unless each is 24 to 64 bytes in base64. */
+  /** @throws ConfigurationError, which never contains the secret, unless each is a symmetric secret in base64. */
   constructor(secrets: string | readonly string[]) {
     const list = typeof secrets === 'string' ? [secrets] : secrets;
     if (list.length === 0) {
@@ -22,7 +19,7 @@ export class WebhookSigner {
   }
 
   /**
-   * The two headers that belong to these very bytes (of a text, its UTF-8) and this attempt.
+   * The signature headers for this body and this attempt. A string is signed as UTF-8.
    *
    * @param atMs Wall clock in milliseconds; the header carries whole seconds.
    */
@@ -37,13 +34,11 @@ export class WebhookSigner {
 }
 
 function requireKey(secret: string, index: number): KeyObject {
-  const base64 = typeof secret === 'string' && secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
-  const key = Buffer.from(base64, 'base64');
-  // Buffer skips what is no base64; only a text that comes back unchanged was base64 throughout.
-  if (key.toString('base64') !== base64 || key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
+  const name = `HttpTransport: secret ${index + 1}`;
+  if (/^wh[ps]k_/.test(secret)) {
     throw new ConfigurationError(
-      `HttpTransport: secret ${index + 1} is not ${MIN_KEY_BYTES} to ${MAX_KEY_BYTES} bytes in padded base64, with or without the prefix "${PREFIX}". Generate one: openssl rand -base64 32.`,
+      `${name} is an asymmetric key, which is not supported for sending. Use a symmetric secret ("whsec_").`,
     );
   }
-  return createSecretKey(key);
+  return createSecretKey(decodeWebhookSecret(secret, name));
 }
