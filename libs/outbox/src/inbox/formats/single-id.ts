@@ -12,3 +12,11 @@ export function requireSingleId(ids: readonly (string | undefined)[]): void {
     400,
   );
 }
+
+/** Clients and proxies join the values of a repeated header with a comma and a space. The bound limits backtracking. */
+const JOINED_COPIES = /^(.{1,1000}?)(?:, \1)+$/;
+
+/** The id in the value of a header: `Z` for `Z, Z`. Any other value is an id as it is, also with commas. */
+export function idInHeader(value: string): string {
+  return JOINED_COPIES.exec(value)?.[1] ?? value;
+}

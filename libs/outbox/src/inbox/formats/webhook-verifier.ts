@@ -23,13 +23,14 @@ export class WebhookVerifier {
    * Verifies as Standard Webhooks 1.0.0, symmetric (`v1`) or asymmetric (`v1a`). A signature is verified even if
    * it is not required.
    *
+   * @returns the id that was signed; undefined if the message is accepted without verification.
    * @throws InboxRefusedError (401)
    */
-  verify(headers: Readonly<Record<string, string | undefined>>, body: string | Buffer): void {
+  verify(headers: Readonly<Record<string, string | undefined>>, body: string | Buffer): string | undefined {
     const id = headers['webhook-id'];
     const timestamp = headers['webhook-timestamp'];
     const signatures = headers['webhook-signature'];
-    if ((this.#keys.length === 0 || signatures === undefined) && !this.#options.requireSignature) return;
+    if ((this.#keys.length === 0 || signatures === undefined) && !this.#options.requireSignature) return undefined;
     if (!id || !timestamp || !signatures) {
       throw unsigned('a signed message must have the headers webhook-id, webhook-timestamp and webhook-signature');
     }
@@ -42,7 +43,7 @@ export class WebhookVerifier {
       throw unsigned('webhook-timestamp is too far from the time of this server');
     }
     const head = `${id}.${Number(timestamp)}.`;
-    if (this.#keys.some((key) => key.matches(signatures.split(' '), head, body))) return;
+    if (this.#keys.some((key) => key.matches(signatures.split(' '), head, body))) return id;
     throw unsigned('no signature matches the body');
   }
 }

@@ -17,17 +17,23 @@ import { decodeBody, parseBody } from '../formats/json-body.js';
 import { mediaTypeOf } from '../formats/media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../formats/prefixed-attributes.js';
 import { readCloudEvent, readStructuredEvent } from '../formats/read-cloud-event.js';
-import { requireSingleId, SECOND_ID_HEADER } from '../formats/single-id.js';
+import { idInHeader, requireSingleId, SECOND_ID_HEADER } from '../formats/single-id.js';
 import { isNestPacket, nestClientSource } from './nest-client-source.js';
-import { NO_TYPE, readVerified, toSourceMessage } from './read-with-source.js';
+import { readVerified, toSourceMessage } from './read-with-source.js';
+import { NO_TYPE } from './source-event.js';
+
+interface Binding {
+  readonly prefix: string;
+  readonly isEncoded: boolean;
+}
 
 /** How the bindings mark attributes: AMQP (two spellings), Kafka, and NATS, which writes values as HTTP does. */
-const PREFIXES = [
+const BINDINGS: readonly Binding[] = [
   { prefix: 'cloudEvents_', isEncoded: false },
   { prefix: 'cloudEvents:', isEncoded: false },
   { prefix: 'ce_', isEncoded: false },
   { prefix: 'ce-', isEncoded: true },
-] as const;
+];
 
 const JSON_TYPE = 'application/json';
 
@@ -59,7 +65,7 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   // With the documented connector the body is always the payload, even if it looks like an envelope.
   const embedded = headers.id !== undefined && 'eventHeaders' in headers ? undefined : embeddedEvent(parsed);
   if (embedded !== undefined) return readStructuredEvent(embedded);
-  if (headers.id !== undefined) return routedEvent(raw, headers.id, parsed ?? parseBody(body));
+  if (headers.id !== undefined) return routedEvent(raw, idInHeader(headers.id), parsed ?? parseBody(body));
   if (isSnsNotification(parsed)) {
     return readMessage({ ...raw, contentType: '', headers: snsAttributes(parsed), body: Buffer.from(parsed.Message) });
   }
@@ -74,21 +80,24 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
 }
 
 function attributesOf({ headers }: RawMessage): Record<string, string> {
-  for (const { prefix, isEncoded } of PREFIXES) {
-    const attributes = Object.entries(prefixedAttributes(Object.entries(headers), prefix));
+  for (const binding of BINDINGS) {
+    const attributes = Object.entries(prefixedAttributes(Object.entries(headers), binding.prefix));
     if (attributes.length === 0) continue;
-    return Object.fromEntries(
-      attributes.map(([name, value]) => [name, isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value]),
-    );
+    return Object.fromEntries(attributes.map(([name, value]) => [name, attributeValue(binding, name, value)]));
   }
   return {};
 }
 
 function idsOf({ headers }: RawMessage): (string | undefined)[] {
-  return PREFIXES.map(({ prefix, isEncoded }) => {
-    const id = headers[`${prefix}id`];
-    return id !== undefined && isEncoded ? decodeHeaderValue(`${prefix}id`, id) : id;
+  return BINDINGS.map((binding) => {
+    const id = headers[`${binding.prefix}id`];
+    return id === undefined ? undefined : attributeValue(binding, 'id', id);
   });
+}
+
+function attributeValue({ prefix, isEncoded }: Binding, name: string, header: string): string {
+  const value = name === 'id' ? idInHeader(header) : header;
+  return isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value;
 }
 
 function embeddedEvent(body: unknown): unknown {

@@ -3,11 +3,9 @@ import type { ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
 import { decodeText } from '../formats/decode-text.js';
 import { parseSourceBody } from '../formats/json-body.js';
-import type { InboxSource, SourceEvent, SourceMessage } from './inbox-source.js';
+import type { InboxSource, SourceMessage } from './inbox-source.js';
 import { unwrapParkedPacket } from './parked-packet.js';
-
-/** The type of an event in which its source found none. */
-export const NO_TYPE = '(untyped)';
+import { toReceivedEvent } from './source-event.js';
 
 /**
  * Verifies a message and reads it. Returns a promise only if the source's `verify` does.
@@ -71,43 +69,4 @@ function unverified(cause?: unknown): never {
     401,
     { cause },
   );
-}
-
-function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEvent {
-  const { id, type, payload, stableContent, aggregateType, aggregateId, sequence, createdAt } = event;
-  const eventId = idText(id, message);
-  const version = Number(event.version ?? 1);
-  if (!Number.isSafeInteger(version) || version < 1) {
-    throw new InboxRefusedError('the event version is not a positive integer.', 400);
-  }
-  return {
-    id: eventId,
-    source: event.source ?? message.origin,
-    type: typeof type === 'string' && type.trim() !== '' ? type : NO_TYPE,
-    payload,
-    headers: event.headers ?? {},
-    version,
-    aggregateType,
-    aggregateId: aggregateId?.toString(),
-    sequence: sequence == null ? undefined : toSequence(sequence),
-    createdAt: createdAt == null ? undefined : new Date(createdAt),
-    ...(stableContent === undefined ? {} : { stableContent }),
-  };
-}
-
-function idText(id: unknown, { bytes }: SourceMessage): string {
-  if (typeof id === 'string' || typeof id === 'bigint' || Number.isSafeInteger(id)) return String(id);
-  // `json` leaves a larger integer a number if it keeps its digits. One that is not in the body has been rounded.
-  if (typeof id === 'number' && Number.isInteger(id) && bytes?.includes(digitsOf(id))) return digitsOf(id);
-  throw new InboxRefusedError('the event id is missing, or is neither a string nor an exact integer.', 400);
-}
-
-/** A source that reads `json` can return a number or a string despite the declared type. */
-function toSequence(sequence: bigint | number | string): bigint {
-  return BigInt(typeof sequence === 'number' && Number.isInteger(sequence) ? digitsOf(sequence) : sequence);
-}
-
-/** The digits that were sent. `BigInt(712345678901234600)` has others, and `String(1e21)` has an exponent. */
-function digitsOf(integer: number): string {
-  return integer.toLocaleString('en-US', { useGrouping: false });
 }

@@ -4,7 +4,7 @@ import { headerTexts } from '../../formats/header-texts.js';
 import { decodeBody } from '../../formats/json-body.js';
 import { decodeHeaderValue, prefixedAttributes } from '../../formats/prefixed-attributes.js';
 import { type ReceivedMessage, readCloudEvent } from '../../formats/read-cloud-event.js';
-import { requireSingleId } from '../../formats/single-id.js';
+import { idInHeader, requireSingleId } from '../../formats/single-id.js';
 import type { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import type { InboxSource } from '../../sources/inbox-source.js';
 import { readWithSource } from '../../sources/read-with-source.js';
@@ -46,10 +46,10 @@ export function readRequest(
 
 function readCloudEventRequest(request: InboundRequest, bytes: Buffer, verifier: WebhookVerifier): ReceivedEvent {
   const body = decodeBody(bytes);
-  verifier.verify(headerTexts(request.headers), bytes);
+  const signedId = verifier.verify(headerTexts(request.headers), bytes);
   requireUnambiguousIds(request);
-  const event = readCloudEvent(messageOf(request, body));
-  requireSameId(request, event.id);
+  const event = readCloudEvent(messageOf(request, body, signedId));
+  requireSameId(request, event.id, signedId);
   return event;
 }
 
@@ -59,22 +59,26 @@ function requireUnambiguousIds(request: InboundRequest): void {
   }
 }
 
-function messageOf(request: InboundRequest, body: string): ReceivedMessage {
+function messageOf(request: InboundRequest, body: string, signedId: string | undefined): ReceivedMessage {
   return {
     mediaType: mediaTypeOfRequest(request),
     body,
     attributesAre: 'ce- headers',
     attributes: () => {
       const headers = Object.keys(request.headers).map((name) => [name, headerOf(request, name) ?? ''] as const);
-      const encoded = Object.entries(prefixedAttributes(headers, 'ce-'));
-      return Object.fromEntries(encoded.map(([name, value]) => [name, decodeHeaderValue(`ce-${name}`, value)]));
+      const encoded = prefixedAttributes(headers, 'ce-');
+      if (encoded.id !== undefined && encoded.id !== signedId) encoded.id = idInHeader(encoded.id);
+      return Object.fromEntries(
+        Object.entries(encoded).map(([name, value]) => [name, decodeHeaderValue(`ce-${name}`, value)]),
+      );
     },
   };
 }
 
 /** The signature covers webhook-id, not the ce- headers; what is deduplicated must be what was signed. */
-function requireSameId(request: InboundRequest, id: string): void {
-  const signedId = headerOf(request, 'webhook-id');
-  if (signedId === undefined || signedId === id) return;
+function requireSameId(request: InboundRequest, id: string, signedId: string | undefined): void {
+  const header = headerOf(request, 'webhook-id');
+  if (header === undefined || header === id) return;
+  if (signedId === undefined && idInHeader(header) === id) return;
   throw new InboxRefusedError('webhook-id is not the id of the CloudEvent.', 400);
 }
