@@ -1,4 +1,4 @@
-export { isEventBridgeEvent, isSnsNotification, snsAttributes } from './aws-envelope.js';
+export { isEventBridgeEvent, isSnsNotification, type SnsNotification, snsAttributes } from './aws-envelope.js';
 export { causationHeaders, runCausedBy } from './causation.js';
 export { cloudEventToReceivedEvent, envelopeToCloudEvent, parseHeaders, parseSequence } from './cloud-event.js';
 export { parseTimestamp } from './declared-dates.js';

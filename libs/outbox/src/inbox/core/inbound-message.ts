@@ -3,6 +3,7 @@ import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { isRealType } from '../sources/read-message.js';
+import { declaredTypeOf } from '../sources/unreadable-message.js';
 import { toEventInstance } from './event-instance.js';
 import { type Failure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
@@ -104,13 +105,13 @@ export class InboundMessage {
         this.state = 'verifying';
         this.verification = event.then(
           (verified) => this.classify(verified),
-          (error: unknown) => this.reject(error),
+          (error: unknown) => this.classifyUnreadable(error),
         );
       } else {
         this.classify(event);
       }
     } catch (error) {
-      this.reject(error);
+      this.classifyUnreadable(error);
     }
   }
 
@@ -182,6 +183,13 @@ export class InboundMessage {
     } else {
       this.reject(noTypeError(), event);
     }
+  }
+
+  /** The content of a message does not matter to a handler that does not take its type. */
+  private classifyUnreadable(error: unknown): void {
+    const type = declaredTypeOf(error);
+    if (isRealType(type) && this.handler.types?.has(type) === false) this.state = 'ignored';
+    else this.reject(error);
   }
 
   private async processOnce(callHandler: () => Promise<unknown>): Promise<unknown> {

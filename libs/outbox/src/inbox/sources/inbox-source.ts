@@ -32,7 +32,10 @@ export interface InboxSource {
    * RetryLaterError. Without this method, HTTP requests are verified with the `secret` of InboxModule.
    */
   verify?(message: SourceMessage): boolean | Promise<boolean>;
-  /** Called after verification. An exception rejects the message with 400. */
+  /**
+   * Called after verification. An exception rejects the message with 400. For a message that cannot be read, it is
+   * called again to find only the type, so it must have no side effects.
+   */
   read(message: SourceMessage): SourceEvent;
 }
 

@@ -9,6 +9,7 @@ import {
   parseTimestamp,
   peekJson,
   type ReceivedEvent,
+  type SnsNotification,
   snsAttributes,
 } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
@@ -19,8 +20,10 @@ import { decodeHeaderValue, prefixedAttributes } from '../formats/prefixed-attri
 import { readCloudEvent, readStructuredEvent } from '../formats/read-cloud-event.js';
 import { idInHeader, requireSingleId, SECOND_ID_HEADER } from '../formats/single-id.js';
 import { isNestPacket, nestClientSource } from './nest-client-source.js';
-import { readVerified, toSourceMessage } from './read-with-source.js';
+import { readVerified } from './read-with-source.js';
 import { NO_TYPE } from './source-event.js';
+import { toSourceMessage } from './source-message.js';
+import { mustStayParked, withDeclaredType } from './unreadable-message.js';
 
 interface Binding {
   readonly prefix: string;
@@ -36,6 +39,7 @@ const BINDINGS: readonly Binding[] = [
 ];
 
 const JSON_TYPE = 'application/json';
+const STRUCTURED = 'application/cloudevents';
 
 /** The type of a Debezium record that declares none. */
 const UNTYPED = 'debezium.outbox';
@@ -52,9 +56,16 @@ export function isRealType(type: string | undefined): type is string {
  * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
  */
 export function readMessage(raw: RawMessage): ReceivedEvent {
+  return withDeclaredType(
+    () => readEvent(raw),
+    () => (mustStayParked(raw) ? undefined : findType(raw)),
+  );
+}
+
+function readEvent(raw: RawMessage): ReceivedEvent {
   const mediaType = mediaTypeOf(raw.contentType);
   const attributes = attributesOf(raw);
-  const isStructured = mediaType.startsWith('application/cloudevents');
+  const isStructured = mediaType.startsWith(STRUCTURED);
   const body = decodeBody(raw.body);
   const { headers } = raw;
   if (isStructured || Object.keys(attributes).length > 0) {
@@ -62,13 +73,10 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
     return readCloudEvent({ mediaType: mediaType || JSON_TYPE, body, attributesAre: '', attributes: () => attributes });
   }
   const parsed = parseIfJson(body);
-  // With the documented connector the body is always the payload, even if it looks like an envelope.
-  const embedded = headers.id !== undefined && 'eventHeaders' in headers ? undefined : embeddedEvent(parsed);
+  const embedded = embeddedEvent(raw, parsed);
   if (embedded !== undefined) return readStructuredEvent(embedded);
   if (headers.id !== undefined) return routedEvent(raw, idInHeader(headers.id), parsed ?? parseBody(body));
-  if (isSnsNotification(parsed)) {
-    return readMessage({ ...raw, contentType: '', headers: snsAttributes(parsed), body: Buffer.from(parsed.Message) });
-  }
+  if (isSnsNotification(parsed)) return readEvent(messageIn(raw, parsed));
   if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
     return readVerified(nestClientSource(), toSourceMessage(raw));
   if (parsed === undefined)
@@ -79,13 +87,34 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   );
 }
 
-function attributesOf({ headers }: RawMessage): Record<string, string> {
-  for (const binding of BINDINGS) {
-    const attributes = Object.entries(prefixedAttributes(Object.entries(headers), binding.prefix));
-    if (attributes.length === 0) continue;
-    return Object.fromEntries(attributes.map(([name, value]) => [name, attributeValue(binding, name, value)]));
-  }
-  return {};
+/** Looks for the type where `readEvent` does, in the same order, and checks nothing else. */
+function findType(raw: RawMessage): unknown {
+  const { headers } = raw;
+  const body = peekJson(raw.body.toString());
+  if (mediaTypeOf(raw.contentType).startsWith(STRUCTURED)) return memberAt(body, 'type');
+  const binding = bindingOf(raw);
+  if (binding !== undefined) return attributeValue(binding, 'type', headers[`${binding.prefix}type`] ?? '');
+  const embedded = embeddedEvent(raw, body);
+  if (embedded !== undefined) return memberAt(embedded, 'type');
+  if (headers.id !== undefined) return declaredType(headers, undefined);
+  if (isSnsNotification(body)) return findType(messageIn(raw, body));
+  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : undefined;
+}
+
+function messageIn({ source }: RawMessage, notification: SnsNotification): RawMessage {
+  return { source, contentType: '', headers: snsAttributes(notification), body: Buffer.from(notification.Message) };
+}
+
+function bindingOf({ headers }: RawMessage): Binding | undefined {
+  const names = Object.keys(headers);
+  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix)));
+}
+
+function attributesOf(raw: RawMessage): Record<string, string> {
+  const binding = bindingOf(raw);
+  if (binding === undefined) return {};
+  const attributes = Object.entries(prefixedAttributes(Object.entries(raw.headers), binding.prefix));
+  return Object.fromEntries(attributes.map(([name, value]) => [name, attributeValue(binding, name, value)]));
 }
 
 function idsOf({ headers }: RawMessage): (string | undefined)[] {
@@ -100,7 +129,9 @@ function attributeValue({ prefix, isEncoded }: Binding, name: string, header: st
   return isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value;
 }
 
-function embeddedEvent(body: unknown): unknown {
+function embeddedEvent({ headers }: RawMessage, body: unknown): unknown {
+  // With the documented Debezium connector the body is always the payload, even if it looks like an envelope.
+  if (headers.id !== undefined && 'eventHeaders' in headers) return undefined;
   const candidates = [body, isNestPacket(body) && body.data, isEventBridgeEvent(body) && body.detail];
   return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
 }

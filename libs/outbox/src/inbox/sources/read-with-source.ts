@@ -1,11 +1,11 @@
 import { InboxRefusedError, OutboxError } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
-import { decodeText } from '../formats/decode-text.js';
-import { parseSourceBody } from '../formats/json-body.js';
 import type { InboxSource, SourceMessage } from './inbox-source.js';
-import { unwrapParkedPacket } from './parked-packet.js';
 import { toReceivedEvent } from './source-event.js';
+import { toLenientMessage, toSourceMessage } from './source-message.js';
+import type { Reader } from './source-options.js';
+import { mustStayParked, withDeclaredType } from './unreadable-message.js';
 
 /**
  * Verifies a message and reads it. Returns a promise only if the source's `verify` does.
@@ -14,8 +14,13 @@ import { toReceivedEvent } from './source-event.js';
  */
 export function readWithSource(source: InboxSource, raw: RawMessage): ReceivedEvent | Promise<ReceivedEvent> {
   const message = toSourceMessage(raw);
-  const proceed = (verdict: unknown): ReceivedEvent =>
-    verdict === true ? readVerified(source, message) : unverified();
+  const proceed = (verdict: unknown): ReceivedEvent => {
+    if (verdict !== true) unverified();
+    return withDeclaredType(
+      () => readVerified(source, message),
+      () => (mustStayParked(raw) ? undefined : findType(source, toLenientMessage(message))),
+    );
+  };
   let verdict: unknown;
   try {
     verdict = source.verify === undefined || source.verify(message);
@@ -23,31 +28,6 @@ export function readWithSource(source: InboxSource, raw: RawMessage): ReceivedEv
     unverified(error);
   }
   return typeof verdict === 'object' ? Promise.resolve(verdict).then(proceed, unverified) : proceed(verdict);
-}
-
-export function toSourceMessage(raw: RawMessage): SourceMessage {
-  let text: string | undefined;
-  let json: unknown;
-  const body = (): string => {
-    text ??= decodeText(raw.body, raw.contentType);
-    if (text !== undefined) return text;
-    throw new InboxRefusedError(
-      'the body is not encoded in UTF-8 or in the charset of its content type. A source can read "bytes" instead.',
-      400,
-    );
-  };
-  return {
-    headers: Object.fromEntries(Object.entries(raw.headers).map(([name, value]) => [name.toLowerCase(), value])),
-    bytes: raw.body,
-    origin: raw.source,
-    get body(): string {
-      return body();
-    },
-    get json(): unknown {
-      json ??= parseSourceBody(unwrapParkedPacket(body(), raw.source));
-      return json;
-    },
-  };
 }
 
 export function readVerified(source: InboxSource, message: SourceMessage): ReceivedEvent {
@@ -59,6 +39,11 @@ export function readVerified(source: InboxSource, message: SourceMessage): Recei
       cause: error,
     });
   }
+}
+
+function findType(source: InboxSource, message: SourceMessage): unknown {
+  const { typeOf }: Reader = source.read;
+  return typeOf === undefined ? source.read(message).type : typeOf(message);
 }
 
 /** The cause stays out of the response, because a provider's error can describe the secret. */

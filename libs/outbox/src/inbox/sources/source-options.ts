@@ -1,6 +1,12 @@
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
-import type { InboxSource, SignedSourceOptions, SourceOptions, TimestampedSourceOptions } from './inbox-source.js';
+import type {
+  InboxSource,
+  SignedSourceOptions,
+  SourceMessage,
+  SourceOptions,
+  TimestampedSourceOptions,
+} from './inbox-source.js';
 
 export function secretsOf(source: string, options: SignedSourceOptions): readonly string[] {
   const secrets = [options?.secret ?? []].flat();
@@ -15,9 +21,14 @@ export function toleranceSecondsOf({ toleranceSeconds }: TimestampedSourceOption
   return wholeNumber('toleranceSeconds', toleranceSeconds, 300, 1, 86_400);
 }
 
-export function mapped({ map }: SourceOptions, read: InboxSource['read']): InboxSource['read'] {
-  return (message) => {
+/** The `read` method of a source. A built-in one can also find the type of a message that it cannot read. */
+export type Reader = InboxSource['read'] & { readonly typeOf?: (message: SourceMessage) => unknown };
+
+/** Applies the option `map` to a built-in reader. `typeOf` is dropped in that case, because `map` can replace the type. */
+export function mapped({ map }: SourceOptions, read: InboxSource['read'], typeOf?: Reader['typeOf']): Reader {
+  const reader: Reader = (message) => {
     const event = read(message);
     return { ...event, ...map?.(event.payload, message) };
   };
+  return map ? reader : Object.assign(reader, { typeOf });
 }

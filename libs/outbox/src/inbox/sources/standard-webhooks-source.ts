@@ -1,7 +1,7 @@
 import { parseTimestamp } from '../../event/index.js';
 import { requireSingleId } from '../formats/single-id.js';
 import { WebhookVerifier } from '../formats/webhook-verifier.js';
-import type { InboxSource, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';
+import type { InboxSource, SourceEvent, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';
 import { mapped, secretsOf, toleranceSecondsOf } from './source-options.js';
 
 const NAME = 'standardWebhooksSource';
@@ -21,17 +21,24 @@ export function standardWebhooksSource(options: TimestampedSourceOptions): Inbox
       verifier.verify(standardHeaders(message.headers), message.bytes ?? message.body);
       return true;
     },
-    read: mapped(options, ({ headers, json }) => {
-      requireSingleId([headers['webhook-id'], headers['svix-id']]);
-      return {
-        id: standardHeaders(headers)['webhook-id'],
-        type: json?.type ?? json?.event_type ?? json?.eventType ?? json?.event,
-        payload: json,
-        stableContent: json?.data,
-        createdAt: parseTimestamp(json?.timestamp),
-      };
-    }),
+    read: mapped(options, readWebhook, typeOf),
   };
+}
+
+function readWebhook(message: SourceMessage): SourceEvent {
+  const { headers, json } = message;
+  requireSingleId([headers['webhook-id'], headers['svix-id']]);
+  return {
+    id: standardHeaders(headers)['webhook-id'],
+    type: typeOf(message),
+    payload: json,
+    stableContent: json?.data,
+    createdAt: parseTimestamp(json?.timestamp),
+  };
+}
+
+function typeOf({ json }: SourceMessage): unknown {
+  return json?.type ?? json?.event_type ?? json?.eventType ?? json?.event;
 }
 
 function standardHeaders(headers: SourceMessage['headers']): SourceMessage['headers'] {

@@ -1,7 +1,7 @@
 import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../../event/index.js';
 import { parseSourceBody } from '../../formats/json-body.js';
-import type { InboxSource, SignedSourceOptions } from '../inbox-source.js';
+import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../inbox-source.js';
 import { mapped, secretsOf } from '../source-options.js';
 
 /** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */
@@ -12,17 +12,24 @@ export function githubSource(options: SignedSourceOptions): InboxSource {
       const signature = headers['x-hub-signature-256'] ?? '';
       return (await Promise.all(secrets.map((secret) => verify(secret, body, signature)))).includes(true);
     },
-    read: mapped(options, ({ headers, body }) => {
-      const payload = parseSourceBody(
-        body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
-      );
-      return {
-        id: headers['x-github-delivery'],
-        type: headers['x-github-event'],
-        payload,
-        stableContent: [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')],
-        source: 'github',
-      };
-    }),
+    read: mapped(options, readDelivery, typeOf),
   };
+}
+
+function readDelivery(message: SourceMessage): SourceEvent {
+  const { headers, body } = message;
+  const payload = parseSourceBody(
+    body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
+  );
+  return {
+    id: headers['x-github-delivery'],
+    type: typeOf(message),
+    payload,
+    stableContent: [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')],
+    source: 'github',
+  };
+}
+
+function typeOf({ headers }: SourceMessage): unknown {
+  return headers['x-github-event'];
 }

@@ -1,0 +1,40 @@
+import type { RawMessage } from '../../store/inbox/index.js';
+
+/** Not a member of the error, because a source can throw its own errors, and applications see them. */
+const DECLARED_TYPES = new WeakMap<object, string | undefined>();
+
+/**
+ * The type of the message that a reader rejected with this error, so that a handler of other types can ignore it.
+ * Undefined if the type is not certain, and for any error of verification.
+ */
+export function declaredTypeOf(error: unknown): string | undefined {
+  return DECLARED_TYPES.get(Object(error));
+}
+
+/** Calls `read`. If it throws, calls `findType`, which may throw too, and keeps the result for `declaredTypeOf`. */
+export function withDeclaredType<Result>(read: () => Result, findType: () => unknown): Result {
+  try {
+    return read();
+  } catch (error) {
+    DECLARED_TYPES.set(Object(error), certainType(findType));
+    throw error;
+  }
+}
+
+/**
+ * A redrive gives a message that was parked without a type to any one handler of its consumer. If that handler ignored
+ * it, it would be lost for the handler that takes its type.
+ */
+export function mustStayParked(raw: RawMessage): boolean {
+  return 'parkedAt' in raw;
+}
+
+function certainType(findType: () => unknown): string | undefined {
+  try {
+    const type = findType();
+    // U+FFFD stands for bytes that could not be decoded.
+    return typeof type === 'string' && type.trim() !== '' && !type.includes('\uFFFD') ? type : undefined;
+  } catch {
+    return undefined; // The type is unreadable too. The error of the reader is reported.
+  }
+}
