@@ -1,7 +1,9 @@
+import { KafkaParser } from '@nestjs/microservices';
 import { type InboxSource, nestClientSource, standardWebhooksSource } from 'nestjs-transactional-outbox';
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { request } from 'undici';
 import { describe, expect, it } from 'vitest';
+import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-record.js';
 import { toRawMessage } from '../../../libs/outbox/src/inbox/formats/amqp-message.js';
 import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';
 import { readWithSource } from '../../../libs/outbox/src/inbox/sources/read-with-source.js';
@@ -80,6 +82,14 @@ describe('a repeated id header of a broker message', () => {
       expect(readMessage(message(attributes(prefix, sent))).id).toBe(id);
     }
     expect(readWithSource(nestClientSource(), message({ 'message-id': sent }))).toMatchObject({ id });
+  });
+
+  it("is one id after Nest's Kafka parser", () => {
+    const parser = new KafkaParser({});
+    keepOriginalRecords(parser);
+    const headers = attributes('ce_', [Buffer.from('Z'), Buffer.from('Z')]);
+    const content = contentOf(parser.parse({ value: Buffer.from(BODY), headers }));
+    expect(readMessage({ source: 'Kafka', contentType: 'application/json', ...content }).id).toBe('Z');
   });
 
   it('is not assumed for the AMQP messageId, which cannot be repeated', () => {

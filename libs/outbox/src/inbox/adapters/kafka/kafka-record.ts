@@ -1,5 +1,5 @@
 import { bodyOf } from '../../formats/body-of.js';
-import { headerTexts } from '../../formats/header-texts.js';
+import { headerTexts, withoutCopies } from '../../formats/header-texts.js';
 import { SECOND_ID_HEADER } from '../../formats/single-id.js';
 import { wrapMethod } from '../../nest/wrap-method.js';
 
@@ -29,7 +29,7 @@ export function keepOriginalRecords(parser: KafkaParser): void {
 export function contentOf(record: KafkaRecord): { headers: Record<string, string>; body: Buffer } {
   const { original = record, parsed = record } = ORIGINALS.get(record) ?? {};
   const entries = Object.entries(record.headers ?? {}).map(([name, value]) => {
-    const sent = original.headers?.[name];
+    const sent = withoutCopies(original.headers?.[name]);
     return [name, value === parsed.headers?.[name] && Buffer.isBuffer(sent) ? sent : value];
   });
   const headers = headerTexts({
