@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../event/index.js';
 import { bodyOf } from '../../formats/body-of.js';
+import { wrapMethod } from '../../nest/wrap-method.js';
 
 /** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
 export interface ParsingServer {
@@ -17,23 +18,24 @@ const PACKETS = new WeakMap<object, unknown>();
 
 /** These servers pass on only parsed data, in which a rounded number can no longer be detected. */
 export function keepPacketTexts(server: ParsingServer): void {
-  const { deserializer, parseMessage, getSocketInstance } = server;
+  const { deserializer } = server;
   if (deserializer === undefined || !JSON_DESERIALIZERS.includes(deserializer.constructor.name)) return;
   // Nest deserializes a packet in the same tick in which it parses it.
   let current: string | undefined;
   const noting =
-    (owner: object, parse: (text: string) => unknown) =>
+    (parse: (text: string) => unknown) =>
     (text: string): unknown => {
       current = text;
-      return parse.call(owner, text);
+      return parse(text);
     };
-  if (parseMessage) server.parseMessage = noting(server, parseMessage);
-  if (getSocketInstance) {
-    server.getSocketInstance = (connection) => {
-      const socket = getSocketInstance.call(server, connection);
-      socket.emitMessage = noting(socket, socket.emitMessage);
+  // The Redis server has the first of these, and the TCP server the second.
+  if (server.parseMessage) wrapMethod(server, 'parseMessage', noting);
+  if (server.getSocketInstance) {
+    wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (connection) => {
+      const socket = getSocketInstance(connection);
+      wrapMethod(socket, 'emitMessage', noting);
       return socket;
-    };
+    });
   }
   server.deserializer = {
     deserialize(value, options) {
