@@ -129,7 +129,6 @@ describe('the type of an unreadable broker message', () => {
       raw(sns(DEEP, { type: { Value: 'ping' } })),
       { read: (message) => ({ ...snsSource().read(message), type: 'paid' }) },
     ],
-    ['a message that was parked without a type', Object.assign(raw(inexact), { parkedAt: new Date() })],
   ])('is not guessed for %s', (_, message, source) => {
     expect(typeOf(message, source)).toBeUndefined();
   });

@@ -23,7 +23,7 @@ import { isNestPacket, nestClientSource } from './nest-client-source.js';
 import { readVerified } from './read-with-source.js';
 import { NO_TYPE } from './source-event.js';
 import { toSourceMessage } from './source-message.js';
-import { mustStayParked, withDeclaredType } from './unreadable-message.js';
+import { withDeclaredType } from './unreadable-message.js';
 
 interface Binding {
   readonly prefix: string;
@@ -58,7 +58,7 @@ export function isRealType(type: string | undefined): type is string {
 export function readMessage(raw: RawMessage): ReceivedEvent {
   return withDeclaredType(
     () => readEvent(raw),
-    () => (mustStayParked(raw) ? undefined : findType(raw)),
+    () => findType(raw),
   );
 }
 

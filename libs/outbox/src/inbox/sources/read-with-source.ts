@@ -5,7 +5,7 @@ import type { InboxSource, SourceMessage } from './inbox-source.js';
 import { toReceivedEvent } from './source-event.js';
 import { toLenientMessage, toSourceMessage } from './source-message.js';
 import type { Reader } from './source-options.js';
-import { mustStayParked, withDeclaredType } from './unreadable-message.js';
+import { withDeclaredType } from './unreadable-message.js';
 
 /**
  * Verifies a message and reads it. Returns a promise only if the source's `verify` does.
@@ -18,7 +18,7 @@ export function readWithSource(source: InboxSource, raw: RawMessage): ReceivedEv
     if (verdict !== true) unverified();
     return withDeclaredType(
       () => readVerified(source, message),
-      () => (mustStayParked(raw) ? undefined : findType(source, toLenientMessage(message))),
+      () => findType(source, toLenientMessage(message)),
     );
   };
   let verdict: unknown;

@@ -1,5 +1,3 @@
-import type { RawMessage } from '../../store/inbox/index.js';
-
 /** Not a member of the error, because a source can throw its own errors, and applications see them. */
 const DECLARED_TYPES = new WeakMap<object, string | undefined>();
 
@@ -19,14 +17,6 @@ export function withDeclaredType<Result>(read: () => Result, findType: () => unk
     DECLARED_TYPES.set(Object(error), certainType(findType));
     throw error;
   }
-}
-
-/**
- * A redrive gives a message that was parked without a type to any one handler of its consumer. If that handler ignored
- * it, it would be lost for the handler that takes its type.
- */
-export function mustStayParked(raw: RawMessage): boolean {
-  return 'parkedAt' in raw;
 }
 
 function certainType(findType: () => unknown): string | undefined {

@@ -18,7 +18,7 @@ export class ParkedMessageContext {
 /**
  * Takes a parked message through its handler. If that fails, the message is parked again with the new reason.
  *
- * @returns whether it was processed, is a duplicate or is of a type that the handler ignores.
+ * @returns whether it is done: processed, a duplicate, or of a type that its consumer ignores.
  * @throws ConfigurationError if the application has no handler for it; the error of a guard or interceptor.
  */
 export async function redriveMessage(
@@ -26,29 +26,37 @@ export async function redriveMessage(
   handlers: InboxHandlers,
   caller: HandlerCaller,
 ): Promise<boolean> {
-  const found = findHandler(handlers, parked);
-  const instance = found && handlers.instanceOf(found.method.controller);
-  if (found === undefined || instance === undefined) {
-    throw new ConfigurationError(
-      `parked message ${parked.id} (${parked.source}) is for consumer "${parked.consumer}", for which this application has no handler for the type ${JSON.stringify(parked.eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
-    );
+  const candidates = candidatesFor(parked, handlers);
+  if (candidates.length === 0) throw noHandlerError(parked);
+  let isIgnoredByAll = true;
+  for (const { method, handler } of candidates) {
+    const instance = handlers.instanceOf(method.controller);
+    if (instance === undefined) throw noHandlerError(parked);
+    const message = new InboundMessage(handler, parkedAsSender(parked, handler, caller));
+    try {
+      await caller.prepare(instance, method)(message, payloadOf(parked), new ParkedMessageContext(parked));
+    } catch (error) {
+      throw caller.watch.explain(error, handler.where) ?? error;
+    }
+    const isAdmitted = message.event !== undefined;
+    if (isAdmitted) return message.outcome !== undefined;
+    isIgnoredByAll &&= message.outcome === 'ignored';
   }
-  const { method, handler } = found;
-  const message = new InboundMessage(handler, parkedAsSender(parked, handler, caller));
-  try {
-    await caller.prepare(instance, method)(message, payloadOf(parked), new ParkedMessageContext(parked));
-  } catch (error) {
-    throw caller.watch.explain(error, handler.where) ?? error;
-  }
-  return message.outcome !== undefined;
+  return isIgnoredByAll;
 }
 
-function findHandler(handlers: InboxHandlers, { consumer, eventType }: ParkedMessage): RegisteredHandler | undefined {
+/** A message that was parked without a type may be readable now, so each event handler of its consumer gets to see it. */
+function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
   const own = handlers.all.filter(({ method, handler }) => method.subscription && handler.consumer === consumer);
-  const taker = own.find(({ handler }) => handler.types?.has(eventType ?? '') ?? true);
-  if (taker !== undefined || isRealType(eventType)) return taker;
-  // Any event handler of the consumer parks a message without a type again.
-  return own.find(({ method }) => !method.subscription?.isRequest);
+  const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);
+  if (takers.length > 0 || isRealType(eventType)) return takers;
+  return own.filter(({ method }) => !method.subscription?.isRequest);
+}
+
+function noHandlerError({ id, source, consumer, eventType }: ParkedMessage): ConfigurationError {
+  return new ConfigurationError(
+    `parked message ${id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
+  );
 }
 
 function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler, caller: HandlerCaller): Sender {
