@@ -10,6 +10,7 @@ const LONGEST = [
   'test/faults/endurance.spec.ts',
   'test/e2e/bench.spec.ts',
   'test/transaction-model/transaction-model.spec.ts',
+  'test/faults/crashing-message.spec.ts',
   'test/e2e/demo.spec.ts',
   'test/e2e/golevelup.spec.ts',
   'test/chaos/listener-swallowed.spec.ts',
