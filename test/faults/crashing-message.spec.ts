@@ -67,9 +67,9 @@ async function consume({ broker, transport, options }: Queue, { culprits = [1], 
     await expect.poll(async () => hasDied || (await isDone()), { timeout: 45_000 }).toBe(true);
     if (hasDied) expect(await child.exited, child.lines.join('\n')).toBeUndefined();
     await child.kill('SIGKILL');
-    if (await isDone()) return { ...(await read()), deaths };
+    if (await isDone()) return { ...(await read()), deaths, log: child.lines.join('\n') };
   }
-  return { ...(await read()), deaths: MAX_DEATHS };
+  return { ...(await read()), deaths: MAX_DEATHS, log: '' };
 }
 
 const ascending = (steps: number[]) => steps.toSorted((one, other) => one - other);
@@ -77,9 +77,10 @@ const allBut = (...steps: number[]) =>
   Array.from({ length: EVENTS }, (_, index) => index + 1).filter((step) => !steps.includes(step));
 
 async function expectOnlyTheCulpritIsParked(queue: Queue, isOrdered = false) {
-  const { applied, parked, deaths } = await consume(queue, { culprits: [2], isOrdered });
+  const { applied, parked, deaths, log } = await consume(queue, { culprits: [2], isOrdered });
   expect({ applied: isOrdered ? applied : ascending(applied), parked }).toEqual({ applied: allBut(2), parked: [2] });
   expect(deaths).toBe(3);
+  expect(log).toMatch(/a process ended while it handled this message.*message="[\da-f-]{36}" times=2/);
 }
 
 describe('a message that kills the process is parked, and the others are applied', { timeout: 180_000 }, () => {

@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import { describeError, NonRetryableError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
 import type { FailedMessageKey, FailedMessageStore } from '../../store/inbox/index.js';
+import { peekMessage } from '../sources/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
 import { contentId } from './parking/parked-identity.js';
 import { SharedLock } from './shared-lock.js';
@@ -84,7 +85,8 @@ export class CrashWatch {
   private judge(crashes: number): NonRetryableError | undefined {
     if (crashes > 0) {
       this.guard.hasSeenCrash = true;
-      const fields = { consumer: this.consumer, source: this.broker.raw().source, times: crashes };
+      const raw = this.broker.raw();
+      const fields = { source: raw.source, message: peekMessage(raw)?.id, times: crashes };
       new Logger('Inbox').error(logLine('a process ended while it handled this message', fields));
     }
     if (crashes >= MAX_MARKS) {

@@ -2,8 +2,9 @@ import type { EntityManager } from 'typeorm';
 import { DeliveryError, describeError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { monotonicMs, runIsolated, waitFor } from '../../runtime/index.js';
+import type { RawMessage } from '../../store/inbox/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
-import { readMessage } from '../sources/read-message.js';
+import { peekMessage } from '../sources/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
 import { copyInput } from './copy-input.js';
 import { CrashWatch } from './crash-watch.js';
@@ -65,7 +66,7 @@ export class RetryLoop implements Sender {
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       // The place is taken on arrival, because an asynchronous guard could reorder messages before the inbox sees them.
-      if (broker.canWait) this.joinQueue(peekEvent(broker));
+      if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(data) : data;
         lastCall = await this.runRound(() => callHandlers(input));
@@ -209,16 +210,11 @@ export class RetryLoop implements Sender {
 }
 
 /** The event, if it may be ordered and has a default format. */
-function peekEvent(broker: BrokerMessage): ReceivedEvent | undefined {
-  try {
-    const raw = broker.raw();
-    // Spares unordered messages a second parse.
-    const mayBeOrdered =
-      Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT)) || raw.body.includes(SEQUENCE_HINT);
-    return mayBeOrdered ? readMessage(raw) : undefined;
-  } catch {
-    return undefined; // admit() reports why it cannot be read.
-  }
+function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
+  // Spares unordered messages a second parse.
+  const mayBeOrdered =
+    Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT)) || raw.body.includes(SEQUENCE_HINT);
+  return mayBeOrdered ? peekMessage(raw) : undefined;
 }
 
 function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknown): never {

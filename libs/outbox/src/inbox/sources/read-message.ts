@@ -62,6 +62,15 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   );
 }
 
+/** The event, or undefined if the message needs a source or cannot be read. Whoever needs the event reports the cause. */
+export function peekMessage(raw: RawMessage): ReceivedEvent | undefined {
+  try {
+    return readEvent(raw);
+  } catch {
+    return undefined;
+  }
+}
+
 function readEvent(raw: RawMessage): ReceivedEvent {
   const mediaType = mediaTypeOf(raw.contentType);
   const attributes = attributesOf(raw);

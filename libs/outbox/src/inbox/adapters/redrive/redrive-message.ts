@@ -8,7 +8,7 @@ import { InboundMessage, type Sender } from '../../core/inbound-message.js';
 import type { InboxHandlers, RegisteredHandler } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
 import { isNestPacket } from '../../sources/nest-client-source.js';
-import { isRealType, readMessage } from '../../sources/read-message.js';
+import { isRealType, peekMessage } from '../../sources/read-message.js';
 
 /** The `@Ctx()` value for a parked message that is redriven. */
 export class ParkedMessageContext {
@@ -76,11 +76,9 @@ function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler,
 
 /** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
 function payloadOf(message: ParkedMessage): unknown {
-  try {
-    return readMessage(message).payload;
-  } catch {
-    const text = message.body.toString('utf8');
-    const body = peekJson(text) ?? text;
-    return isNestPacket(body) ? body.data : body;
-  }
+  const event = peekMessage(message);
+  if (event !== undefined) return event.payload;
+  const text = message.body.toString('utf8');
+  const body = peekJson(text) ?? text;
+  return isNestPacket(body) ? body.data : body;
 }
