@@ -70,6 +70,11 @@ it.each([
   expect(create).toThrow(cause);
 });
 
+it.each(['undefined', 'whsec_undefined', 'null', 'NaN'])('the text of a missing value, %s, is no secret', (secret) => {
+  expect(() => standardWebhooksSource({ secret })).toThrow('an unset variable');
+  expect(() => new WebhookSigner(secret)).toThrow('an unset variable');
+});
+
 describe('a public key', () => {
   const source = { useFactory: () => standardWebhooksSource({ secret: [SECRET, PUBLIC_KEY] }) };
   const receiver = useReceiver({ source, events: undefined }, { inbox: { secret: PUBLIC_KEY } });
