@@ -44,6 +44,12 @@ function watchWarnings(): () => unknown[] {
 }
 
 describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)('a producer that was restored, on %s', (store) => {
+  it('keeps its new events when only its last sequence is reused and the old events arrive late', async () => {
+    const app = await start(store);
+    await deliver(app, 'skip', [1, 10], [2, 20], [2, 100]);
+    expect(await deliver(app, 'skip', [3, 30], [4, 40], [3, 100])).toEqual(['parked', 'parked', 'applied']);
+  });
+
   it('has its new events applied, also those of one millisecond, and is reported once', async () => {
     const [app, warnings] = [await start(store), watchWarnings()];
     await deliver(app, 'skip', ...BEFORE_RESTORE);

@@ -42,7 +42,7 @@ export function positionAfter({ sequence, createdAtMs }: EventStamp, applied: Ap
     return { sequence, createdAtMs, restore: applied.restore };
   }
   const restore =
-    sequence < applied.sequence
+    sequence <= applied.sequence && createdAtMs > applied.createdAtMs
       ? { lostSequence: applied.sequence, afterMs: applied.createdAtMs, beforeMs: createdAtMs }
       : applied.restore;
   return { sequence, createdAtMs: Math.max(createdAtMs, applied.createdAtMs), restore };
