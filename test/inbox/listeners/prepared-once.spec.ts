@@ -32,6 +32,14 @@ class Webhooks {
   }
 }
 
+it('a listener method that is replaced after startup, as by a spy, is called', async () => {
+  const app = await start({ outbox: routedTo(['mail']), providers: [Mail] });
+  const spy = vi.spyOn(app.get(Mail), 'onSold');
+  await sell(app, 2);
+  await drain(app);
+  expect(spy).toHaveBeenCalledTimes(2);
+});
+
 it.each<[string, Provider[], number]>([
   ['no guard or interceptor', [Mail], 0],
   ['a global guard', [Mail, { provide: APP_GUARD, useValue: OPEN_GUARD }], 3],

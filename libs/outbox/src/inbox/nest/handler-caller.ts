@@ -62,7 +62,20 @@ export class HandlerCaller {
   }
 
   /** Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages. */
-  prepare(instance: object, { name, controller, method: declared }: HandlerMethod): HandlerCall {
+  prepare(instance: object, handler: HandlerMethod): HandlerCall {
+    let method: unknown = Reflect.get(instance, handler.name);
+    let call = this.build(instance, handler);
+    return (message, data, context) => {
+      // A test or an instrumentation can replace the method after startup.
+      if (Reflect.get(instance, handler.name) !== method) {
+        method = Reflect.get(instance, handler.name);
+        call = this.build(instance, handler);
+      }
+      return call(message, data, context);
+    };
+  }
+
+  private build(instance: object, { name, controller, method: declared }: HandlerMethod): HandlerCall {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
     const hasEnhancers = this.hasGlobalEnhancers() || [controller, declared, method].some(hasOwnEnhancers);
