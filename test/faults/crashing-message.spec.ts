@@ -80,7 +80,7 @@ async function expectOnlyTheCulpritIsParked(queue: Queue, isOrdered = false) {
   const { applied, parked, deaths, log } = await consume(queue, { culprits: [2], isOrdered });
   expect({ applied: isOrdered ? applied : ascending(applied), parked }).toEqual({ applied: allBut(2), parked: [2] });
   expect(deaths).toBe(3);
-  expect(log).toMatch(/a process ended while it handled this message.*message="[\da-f-]{36}" times=2/);
+  expect(log).toMatch(/a process seems to have ended while it handled this message.*message="[\da-f-]{36}" times=2/);
 }
 
 describe('a message that kills the process is parked, and the others are applied', { timeout: 180_000 }, () => {

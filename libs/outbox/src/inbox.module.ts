@@ -10,6 +10,7 @@ import {
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
 import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
+import { CrashGuardModule } from './crash-guard.module.js';
 import { EVENT_HANDLERS } from './event/index.js';
 import {
   type BrokerAdapter,
@@ -57,7 +58,7 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
   .setExtras<InboxModuleExtras>({ isGlobal: true, dataSource: DataSource }, (definition, { isGlobal, dataSource }) => ({
     ...definition,
     global: isGlobal,
-    imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
+    imports: [...(definition.imports ?? []), DiscoveryModule, CrashGuardModule, ...SHUTDOWN_MODULES],
     providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
     exports: [InboxService, InboxBacklogService, InboxHealthService, InboxRetentionService, ParkedMessageService].map(
       (service) => outboxToken(service, dataSource),
@@ -135,11 +136,21 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         health: ConsumerHealth,
         shutdown: InboxShutdown,
         telemetry: InboxTelemetry,
+        crashGuard: CrashGuard,
       ) => {
-        const services = { service: inbox, failures, crashes: new CrashGuard(failed), health, shutdown, telemetry };
+        const services = { service: inbox, failures, crashGuard, crashMarks: failed, health, shutdown, telemetry };
         return new InboxHandlers(discovery, services, dataSource, table);
       },
-      inject: [DiscoveryService, DATABASE, service, FailedMessages, ConsumerHealth, InboxShutdown, InboxTelemetry],
+      inject: [
+        DiscoveryService,
+        DATABASE,
+        service,
+        FailedMessages,
+        ConsumerHealth,
+        InboxShutdown,
+        InboxTelemetry,
+        CrashGuard,
+      ],
     },
     {
       provide: InboxStarter,

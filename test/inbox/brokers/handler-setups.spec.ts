@@ -1,6 +1,5 @@
-import { Controller, type ModuleMetadata, UseGuards, UseInterceptors } from '@nestjs/common';
-import { EventPattern, type MicroserviceOptions, Server, ServerKafka, ServerRMQ } from '@nestjs/microservices';
-import { Test } from '@nestjs/testing';
+import { Controller, UseGuards, UseInterceptors } from '@nestjs/common';
+import { EventPattern, type MicroserviceOptions, ServerKafka, ServerRMQ } from '@nestjs/microservices';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import {
   Inbox,
@@ -8,57 +7,13 @@ import {
   InboxGuard,
   InboxModule,
   NonRetryableError,
-  ParkedMessageService,
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
-import { lastValueFrom, of } from 'rxjs';
+import { of } from 'rxjs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createMigratedDatabase } from '../../support/database.js';
-import { inboxImports, orderPlaced, structured } from '../inbox-app.js';
-
-const TRANSPORT = Symbol('custom');
-
-/** A custom server as the manual describes it. */
-class CustomServer extends Server {
-  override transportId = TRANSPORT;
-  private readonly closing = new AbortController();
-  listen = (callback: () => void) => callback();
-  close = () => this.closing.abort();
-  on = () => undefined;
-  unwrap = <T>() => undefined as T;
-
-  /** Resolves with what the inbox told the broker. */
-  async receive(body = structured(orderPlaced()), pattern = 'orders'): Promise<string[]> {
-    const told: string[] = [];
-    const context = {
-      signal: this.closing.signal,
-      getMessage: () => ({ source: 'a test', contentType: '', headers: {}, body: Buffer.from(body) }),
-      accept: async () => void told.push('accept'),
-      deliverAgain: async () => void told.push('deliver again'),
-    };
-    const result = await this.getHandlerByPattern(pattern)?.(JSON.parse(body), context);
-    await lastValueFrom(this.transformToObservable(result), { defaultValue: undefined });
-    return told;
-  }
-}
-
-async function compile({ imports = [], ...metadata }: ModuleMetadata) {
-  const database = await createMigratedDatabase();
-  onTestFinished(() => database.drop());
-  const module = await Test.createTestingModule({
-    ...metadata,
-    imports: [...(inboxImports(database, { inbox: { parkAfter: 2 } }) ?? []), ...imports],
-  }).compile();
-  return { module, database, parked: module.get(ParkedMessageService) };
-}
-
-async function start(metadata: ModuleMetadata, server = new CustomServer()) {
-  const { module, ...rest } = await compile(metadata);
-  const service = module.createNestMicroservice({ strategy: server, logger: false });
-  onTestFinished(() => service.close());
-  await service.listen();
-  return { server, ...rest };
-}
+import { orderPlaced, structured } from '../inbox-app.js';
+import { CustomServer, compile, start, TRANSPORT } from './custom-server.js';
 
 describe('a message with several handlers is acknowledged once, after all of them', () => {
   it('when they belong to different inboxes', async () => {
@@ -260,4 +215,23 @@ describe('a redrive', () => {
     expect((await parked.redrive()).failed).toHaveLength(1);
     expect(await parked.list()).toHaveLength(1);
   });
+});
+
+it.each([
+  ['its own type', 'order.placed', 1],
+  ['another type', 'order.paid', 0],
+])('a body of %s that is nested 10,000 levels deep is settled', async (_, type, parkedCount) => {
+  @Controller()
+  class Handlers {
+    @EventPattern<string>('orders')
+    @Inbox('shipping', { events: ['order.placed'] })
+    onOrder() {
+      return undefined;
+    }
+  }
+  const { server, parked } = await start({ controllers: [Handlers] });
+  const data = '['.repeat(10_000) + ']'.repeat(10_000);
+  const body = `{"specversion":"1.0","source":"/shop","id":"1","type":"${type}","data":${data}}`;
+  expect(await server.receive(body)).toEqual(['accept']);
+  expect(await parked.list()).toHaveLength(parkedCount);
 });

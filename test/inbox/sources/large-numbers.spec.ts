@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createConnection } from 'node:net';
-import { Controller } from '@nestjs/common';
-import { EventPattern, Transport } from '@nestjs/microservices';
+import { Body, Controller, Post } from '@nestjs/common';
+import { EventPattern, Payload, Transport } from '@nestjs/microservices';
 import { findFreePort } from 'embedded-postgres-server';
 import fc from 'fast-check';
 import {
@@ -18,8 +18,10 @@ import { githubSource } from 'nestjs-transactional-outbox/github';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readWithSource } from '../../../libs/outbox/src/inbox/sources/read-with-source.js';
+import { createMigratedDatabase } from '../../support/database.js';
+import { start } from '../brokers/custom-server.js';
 import { Faults, startInboxMicroservice } from '../brokers/inbox-service.js';
-import { PLATFORMS, SECRET } from '../inbox-app.js';
+import { PLATFORMS, SECRET, startInboxApp } from '../inbox-app.js';
 import { useReceiver } from './receiver.js';
 
 const LARGE = '712345678901234567';
@@ -100,15 +102,52 @@ describe.each(PLATFORMS)('large ids on %s', (platform) => {
   });
 });
 
+it.each(PLATFORMS)('@Body() has the exact number on %s', async (platform) => {
+  const seen: unknown[] = [];
+  @Controller()
+  class Webhooks {
+    @Post('paid')
+    @Inbox('billing', { source: custom })
+    receive(@Body() body: unknown): void {
+      seen.push(body);
+    }
+  }
+  const database = await createMigratedDatabase();
+  onTestFinished(() => database.drop());
+  const inbox = { requireSignature: false };
+  const app = await startInboxApp({ database, platform, inbox, controllers: [Webhooks] });
+  onTestFinished(() => app.close());
+  await app.post('/paid', BODY, { 'content-type': 'application/json' });
+  expect(seen).toEqual([PAYLOAD]);
+});
+
+it('@Payload() has the exact number, also in a redrive', async () => {
+  const seen: unknown[] = [];
+  @Controller()
+  class Consumer {
+    @EventPattern('orders')
+    @Inbox('billing', { source: custom })
+    receive(@Payload() payload: unknown): void {
+      if (seen.push(payload) < 3) throw new Error('not yet');
+    }
+  }
+  const { server, parked } = await start({ controllers: [Consumer] });
+  for (const _ of [1, 2]) await server.receive(BODY);
+  expect((await parked.redrive()).processed).toHaveLength(1);
+  expect(seen).toEqual([PAYLOAD, PAYLOAD, PAYLOAD]);
+});
+
 it('a packet with a large id is processed once over TCP, also after parking', async () => {
   const seen: ReceivedEvent[] = [];
+  const payloads: unknown[] = [];
   @Controller()
   class Consumer {
     constructor(private readonly faults: Faults) {}
 
     @EventPattern('paid')
     @Inbox('billing', { source: fromData })
-    receive(@InboxEnvelope() event: ReceivedEvent): void {
+    receive(@InboxEnvelope() event: ReceivedEvent, @Payload() payload: unknown): void {
+      payloads.push(payload);
       this.faults.meet('billing');
       seen.push(event);
     }
@@ -124,4 +163,5 @@ it('a packet with a large id is processed once over TCP, also after parking', as
   expect((await service.parked.list())[0]?.body.toString()).toBe(BODY);
   expect((await service.parked.redrive()).processed).toHaveLength(1);
   expect(seen).toMatchObject([{ id: LARGE, type: 'paid', payload: PAYLOAD }]);
+  expect(payloads).toEqual([PAYLOAD, PAYLOAD]);
 });

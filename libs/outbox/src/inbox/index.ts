@@ -15,7 +15,7 @@ export { ParkedMessageService, type RedriveResult } from './adapters/redrive/par
 export { ParkedMessageContext } from './adapters/redrive/redrive-message.js';
 export { type SettlingContext, settlingAdapter } from './adapters/settling/settling-adapter.js';
 export { ConsumerHealth } from './core/consumer-health.js';
-export { CrashGuard } from './core/crash-watch.js';
+export { CrashGuard } from './core/crash-guard.js';
 export type { InboxServices } from './core/guarded-handler.js';
 export type { AroundHandler } from './core/handler-context.js';
 export { InboxService } from './core/inbox.service.js';

@@ -1,13 +1,16 @@
+/** The inbox rejects a deeper body, and copying it could exhaust the stack. */
+const MAX_DEPTH = 1000;
+
 /**
  * Copies what a handler receives, so that its changes do not reach a retry. Unlike structuredClone, it leaves buffers and
  * the class instances of a custom deserializer as they are.
  */
-export function copyInput<T>(value: T, copies: Map<unknown, unknown> = new Map()): T {
-  if (!isPlain(value)) return value;
+export function copyInput<T>(value: T, copies: Map<unknown, unknown> = new Map(), depth = 0): T {
+  if (!isPlain(value) || depth > MAX_DEPTH) return value;
   if (!copies.has(value)) {
     const result = Array.isArray(value) ? [...value] : { ...value };
     copies.set(value, result);
-    for (const [key, member] of Object.entries(value)) Reflect.set(result, key, copyInput(member, copies));
+    for (const [key, member] of Object.entries(value)) Reflect.set(result, key, copyInput(member, copies, depth + 1));
   }
   return copies.get(value) as T; // the copy of this value
 }

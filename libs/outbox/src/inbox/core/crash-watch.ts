@@ -4,20 +4,13 @@ import { logLine } from '../../runtime/index.js';
 import type { FailedMessageKey, FailedMessageStore } from '../../store/inbox/index.js';
 import { peekMessage } from '../sources/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
+import type { CrashGuard } from './crash-guard.js';
+import type { GuardedHandler } from './guarded-handler.js';
 import { contentId } from './parking/parked-identity.js';
-import { SharedLock } from './shared-lock.js';
 
 /** Marks that a message may leave behind. The first can be a neighbour's fault; the second is its own. */
 const MAX_MARKS = 2;
 const MARK_TEXT = 'The handler has started. If this row stays, the process ended before the handler did.';
-
-/** What the messages of one inbox share. */
-export class CrashGuard {
-  readonly lock = new SharedLock();
-  hasSeenCrash = false;
-
-  constructor(readonly store: FailedMessageStore) {}
-}
 
 /**
  * Finds a broker message that kills the process, before the broker's delivery limit drops it together with its neighbours.
@@ -25,73 +18,104 @@ export class CrashGuard {
  *
  * First delivery: the message runs without a mark, which costs no statement.
  * Redelivered:    it runs with a mark, beside other messages.
- * One mark left:  it runs with a second mark, and alone.
+ * One mark left:  it runs with a second mark, and alone. The first mark stays until the message is accepted.
  * Two marks left: it is parked.
  *
- * Each culprit uses up deliveries of the messages behind it. So once a crash has been seen, a message that is near the delivery
+ * Each culprit uses up deliveries of the messages behind it. So shortly after a crash, a message that is near the delivery
  * limit is parked without running. While the database is unavailable a message runs unmarked, and fails by itself.
  */
 export class CrashWatch {
-  /** Until its handlers have run once in this process. */
-  private isSuspect: boolean;
-  /** Set from the attempt to write the mark until it has been removed. */
-  private mark: FailedMessageKey | undefined;
-  private unlock: (() => void) | undefined;
+  private readonly guard: CrashGuard;
+  private readonly store: FailedMessageStore;
+  /** Undefined for a first delivery. */
+  private readonly key: FailedMessageKey | undefined;
+  /** The marks that earlier processes left behind. Undefined until they have been read. */
+  private crashes: number | undefined;
+  /** Set from the attempt to write this round's mark until its removal begins. */
+  private marking: Promise<unknown> | undefined;
+  private leave: (() => void) | undefined;
 
   constructor(
-    private readonly guard: CrashGuard,
     private readonly broker: BrokerMessage,
-    private readonly consumer: string,
+    { inbox, consumer }: GuardedHandler,
   ) {
-    this.isSuspect = broker.mayHaveRunBefore === true;
+    this.guard = inbox.crashGuard;
+    this.store = inbox.crashMarks;
+    this.key = broker.mayHaveRunBefore ? { consumer, messageId: `running:${contentId(broker.raw())}` } : undefined;
   }
 
-  /** Resolves when the handlers may run, or with the error with which to park the message instead. Call `end()` either way. */
-  async begin(): Promise<NonRetryableError | undefined> {
-    const { lock, store } = this.guard;
-    if (!this.isSuspect) {
-      this.unlock = await lock.acquire('shared');
-      return undefined;
-    }
-    const mark = { consumer: this.consumer, messageId: `running:${contentId(this.broker.raw())}` };
-    const isAlone = ((await ignoringOutage(store.attemptsOf(mark))) ?? 0) > 0;
-    this.unlock = await lock.acquire(isAlone ? 'exclusive' : 'shared');
-    this.mark = mark;
-    const marks = (await ignoringOutage(store.count({ ...mark, eventType: undefined, error: MARK_TEXT }))) ?? 1;
-    // Unless it is alone, an earlier mark can be that of a duplicate that is running.
-    return this.judge(isAlone ? marks - 1 : 0);
+  /**
+   * Resolves when the handlers may run, or with the error with which to park the message instead. Call `end()` either way.
+   *
+   * @param isInOutage whether the last round found the database unavailable, so that a mark would only cost time.
+   */
+  async begin(isInOutage = false): Promise<NonRetryableError | undefined> {
+    const { guard } = this;
+    const key = isInOutage ? undefined : this.claimKey();
+    await guard.inOrder(key && this.readCrashes(key));
+    const unlock = await guard.lock.acquire(key && this.crashes ? 'exclusive' : 'shared');
+    this.leave = () => {
+      if (key !== undefined) guard.marked.delete(nameOf(key));
+      unlock();
+    };
+    this.marking = key && !guard.isStopping ? this.addMark(key) : undefined;
+    await guard.inOrder(this.marking);
+    return key && this.judge();
   }
 
   async end(): Promise<void> {
-    this.isSuspect = false;
-    await this.release();
+    await this.removeMark();
+    this.leave?.();
+    this.leave = undefined;
   }
 
   /** Takes the message out of the watch while it waits for others between `begin()` and `end()`. */
   async suspendDuring(wait: () => Promise<void>): Promise<void> {
-    await this.release();
+    await this.end();
     await wait();
     await this.begin();
   }
 
-  private async release(): Promise<void> {
-    if (this.mark !== undefined && (await ignoringOutage(this.guard.store.forget(this.mark))) !== undefined) {
-      this.mark = undefined;
-    }
-    this.unlock?.();
-    this.unlock = undefined;
+  /** Call it before the message is accepted. */
+  async forgetCrashes(): Promise<void> {
+    if (this.key !== undefined && this.crashes) await ignoringOutage(this.store.forget(this.key));
   }
 
-  private judge(crashes: number): NonRetryableError | undefined {
-    if (crashes > 0) {
-      this.guard.hasSeenCrash = true;
-      const raw = this.broker.raw();
-      const fields = { source: raw.source, message: peekMessage(raw)?.id, times: crashes };
-      new Logger('Inbox').error(logLine('a process ended while it handled this message', fields));
-    }
-    if (crashes >= MAX_MARKS) {
+  /** Undefined if the message needs no mark, or a duplicate of it has one in this process. */
+  private claimKey(): FailedMessageKey | undefined {
+    const { key, guard } = this;
+    if (key === undefined || guard.marked.has(nameOf(key))) return undefined;
+    guard.marked.set(nameOf(key), () => this.removeMark());
+    return key;
+  }
+
+  private async readCrashes(key: FailedMessageKey): Promise<void> {
+    if (this.crashes !== undefined) return;
+    this.crashes = await ignoringOutage(this.store.attemptsOf(key));
+    if (!this.crashes) return;
+    this.guard.noteCrash();
+    const raw = this.broker.raw();
+    const fields = { source: raw.source, message: peekMessage(raw)?.id, times: this.crashes };
+    new Logger('Inbox').error(logLine('a process seems to have ended while it handled this message', fields));
+  }
+
+  private addMark(key: FailedMessageKey): Promise<unknown> {
+    return ignoringOutage(this.store.count({ ...key, eventType: undefined, error: MARK_TEXT }));
+  }
+
+  private async removeMark(): Promise<void> {
+    const { key, marking } = this;
+    if (key === undefined || marking === undefined) return;
+    this.marking = undefined;
+    await marking;
+    const removed = await ignoringOutage(this.store.forget(key));
+    if (removed && this.crashes) await this.addMark(key);
+  }
+
+  private judge(): NonRetryableError | undefined {
+    if ((this.crashes ?? 0) >= MAX_MARKS) {
       return new NonRetryableError(
-        'The process ended repeatedly while it handled this message, the last time with no other one running. Fix the cause before you redrive it.',
+        'The process ended repeatedly while it handled this message. Fix the cause before you redrive it.',
       );
     }
     if (this.guard.hasSeenCrash && this.broker.isNearDeliveryLimit) {
@@ -101,6 +125,10 @@ export class CrashWatch {
     }
     return undefined;
   }
+}
+
+function nameOf({ consumer, messageId }: FailedMessageKey): string {
+  return `${messageId} ${consumer}`;
 }
 
 async function ignoringOutage(query: Promise<number>): Promise<number | undefined> {

@@ -1,8 +1,9 @@
 import type { EventDefinition } from '../../event/index.js';
+import type { FailedMessageStore } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import type { ConsumerHealth } from './consumer-health.js';
-import type { CrashGuard } from './crash-watch.js';
+import type { CrashGuard } from './crash-guard.js';
 import type { InboxService } from './inbox.service.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { FailedMessages } from './parking/failed-messages.js';
@@ -11,7 +12,8 @@ import type { FailedMessages } from './parking/failed-messages.js';
 export interface InboxServices {
   readonly service: InboxService;
   readonly failures: FailedMessages;
-  readonly crashes: CrashGuard;
+  readonly crashGuard: CrashGuard;
+  readonly crashMarks: FailedMessageStore;
   readonly health: ConsumerHealth;
   readonly shutdown: InboxShutdown;
   readonly telemetry: InboxTelemetry;

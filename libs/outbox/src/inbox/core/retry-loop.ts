@@ -3,6 +3,7 @@ import { DeliveryError, describeError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import { monotonicMs, runIsolated, waitFor } from '../../runtime/index.js';
 import type { RawMessage } from '../../store/inbox/index.js';
+import { withExactNumbers } from '../formats/exact-numbers.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { peekMessage } from '../sources/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
@@ -17,7 +18,7 @@ import { positionOf } from './order/position.js';
 /** Part of `sequence` and of Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
 
-/** Calls every handler of the message with its guards, interceptors and pipes, as the broker's server would. */
+/** Calls the handlers that are due with their guards, interceptors and pipes, as the broker's server would. */
 type CallHandlers<T> = (data: unknown) => Promise<T>;
 
 /**
@@ -40,6 +41,7 @@ export class RetryLoop implements Sender {
   private readonly stopping: AbortSignal;
   private readonly crashWatch: CrashWatch;
   private place: Place | undefined;
+  private isInOutage = false;
   /** Resolves with whether the current round may run. */
   private turn: Promise<boolean> | undefined;
 
@@ -51,7 +53,7 @@ export class RetryLoop implements Sender {
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
-    this.crashWatch = new CrashWatch(this.inbox.crashes, broker, handlers[0].consumer);
+    this.crashWatch = new CrashWatch(broker, handlers[0]);
   }
 
   /**
@@ -67,12 +69,18 @@ export class RetryLoop implements Sender {
     try {
       // The place is taken on arrival, because an asynchronous guard could reorder messages before the inbox sees them.
       if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
+      const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
+      const exactData = hasSource ? withExactNumbers(data, broker.raw().body) : data;
       while (decision === 'wait' && (await this.waitForRound())) {
-        const input = broker.canWait && broker.redelivers ? copyInput(data) : data;
+        const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
       }
       if (decision === 'accept') await this.accept();
+    } catch (error) {
+      // A fault of the inbox itself must not leave the message unsettled.
+      await tellBroker(broker, () => broker.deliverAgain?.(HANDOVER_MS));
+      throw error;
     } finally {
       this.place?.leave();
       endWork();
@@ -81,6 +89,11 @@ export class RetryLoop implements Sender {
     if (decision === 'wait') await tellBroker(broker, () => this.handOver());
     if (lastCall?.status === 'rejected') throw lastCall.reason;
     return lastCall?.value;
+  }
+
+  /** Whether the current round is meant for this handler. */
+  isDue(handler: GuardedHandler): boolean {
+    return this.messages.some((message) => message.handler === handler && !message.hasReachedInbox);
   }
 
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
@@ -124,6 +137,7 @@ export class RetryLoop implements Sender {
   /** Step 1. Resolves with false if no round may begin. Handlers whose retry is not due yet sit the round out. */
   private async waitForRound(): Promise<boolean> {
     const [next] = this.retries.toSorted((one, other) => one.dueAtMs - other.dueAtMs);
+    this.isInOutage = next?.reason === 'outage';
     this.turn = next === undefined ? this.takeTurn() : this.waitForRetry(next);
     if (!(await this.turn)) return false;
     const nowMs = Math.max(monotonicMs(), next?.dueAtMs ?? 0);
@@ -163,7 +177,7 @@ export class RetryLoop implements Sender {
    * the first kind and fails the second, so that duplicates and events of other types are still acknowledged.
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
-    const culpritError = await this.crashWatch.begin();
+    const culpritError = await this.crashWatch.begin(this.isInOutage);
     try {
       if (culpritError !== undefined) {
         await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
@@ -187,9 +201,10 @@ export class RetryLoop implements Sender {
     return broker.canWait && wouldHarm ? 'wait' : 'deliver-again';
   }
 
-  private accept(): Promise<void> {
+  private async accept(): Promise<void> {
+    await this.crashWatch.forgetCrashes();
     if (this.messages.every(({ outcome }) => outcome === 'ignored')) this.inbox.health.countIgnored();
-    return tellBroker(this.broker, () => this.broker.accept?.());
+    await tellBroker(this.broker, () => this.broker.accept?.());
   }
 
   private handOver(): void | Promise<void> {

@@ -75,7 +75,10 @@ function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: R
     get failures(): never {
       return rejectBrokers();
     },
-    get crashes(): never {
+    get crashGuard(): never {
+      return rejectBrokers();
+    },
+    get crashMarks(): never {
       return rejectBrokers();
     },
   };

@@ -1,9 +1,11 @@
 import { InboxRefusedError, InboxUnavailableError } from '../../../errors/index.js';
 import { isJson, mediaTypeOf } from '../../formats/media-type.js';
 
-/** The members of Express and Fastify requests that the inbox reads. */
+/** The members of Express and Fastify requests that the inbox uses. */
 export interface InboundRequest {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
+  /** The value of `@Body()`. */
+  body?: unknown;
   /** The bytes of the body, kept by `enableInboxRoutes` or by Nest's option `rawBody`. */
   readonly rawBody?: unknown;
   /** Set by the parser of `enableInboxRoutes` if the content type is JSON and the body is not. */

@@ -1,5 +1,6 @@
 import { InboxRefusedError } from '../../../errors/index.js';
 import type { ReceivedEvent } from '../../../event/index.js';
+import { withExactNumbers } from '../../formats/exact-numbers.js';
 import { headerTexts } from '../../formats/header-texts.js';
 import { decodeBody } from '../../formats/json-body.js';
 import { decodeHeaderValue, prefixedAttributes } from '../../formats/prefixed-attributes.js';
@@ -41,6 +42,7 @@ export function readRequest(
   const headers = headerTexts(request.headers);
   if (!source.verify) verifier.verify(headers, bytes);
   requireUnambiguousIds(request);
+  request.body = withExactNumbers(request.body, bytes);
   return readWithSource(source, { source: 'HTTP', contentType: headers['content-type'] ?? '', headers, body: bytes });
 }
 

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../../../errors/index.js';
-import { peekJson } from '../../../event/index.js';
+import { peekJson, quoteRoundedNumbers } from '../../../event/index.js';
 import type { ParkedMessage, RawMessage } from '../../../store/inbox/index.js';
 import { readBrokerMessage } from '../../core/broker-message.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
@@ -79,6 +79,6 @@ function payloadOf(message: ParkedMessage): unknown {
   const event = peekMessage(message);
   if (event !== undefined) return event.payload;
   const text = message.body.toString('utf8');
-  const body = peekJson(text) ?? text;
+  const body = peekJson(quoteRoundedNumbers(text)) ?? text;
   return isNestPacket(body) ? body.data : body;
 }

@@ -1,22 +1,15 @@
 import type { ModulesContainer } from '@nestjs/core';
-import { defaultIfEmpty, from, mergeAll } from 'rxjs';
 import { runDetached, runIsolated } from '../../../runtime/index.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import type { ServerState } from '../../core/consumer-health.js';
-import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.js';
+import type { InboxServices } from '../../core/guarded-handler.js';
 import { AggregateQueues } from '../../core/order/aggregate-queues.js';
-import { RetryLoop } from '../../core/retry-loop.js';
-import { attachMessages } from '../attached-messages.js';
 import { type HandlerMethod, isRegisteredAs } from '../discovery/handler-method.js';
 import type { InboxHandlers } from '../discovery/inbox-handlers.js';
-import { valuesOf } from '../inbox.interceptor.js';
 import { wrapMethod } from '../wrap-method.js';
 import type { BrokerAdapter, GuardedServer } from './broker-adapter.js';
-import { BrokerRequest } from './broker-request.js';
 import { microserviceServers } from './microservice-servers.js';
-
-/** A handler with its guards, interceptors and filters. Nest links the event handlers of one pattern through `next`. */
-type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { readonly next?: unknown };
+import { type NestHandler, Route } from './route.js';
 
 /** The members of Nest's `Server` that are used here, and the optional one of the library's servers. */
 interface MicroserviceServer {
@@ -25,13 +18,12 @@ interface MicroserviceServer {
   stopReceiving?(): void;
 }
 
-/** The handlers of one pattern. The server calls the first one, which calls the others. */
-interface Route {
+/** The handlers that Nest has registered for one pattern. The server calls the first one. */
+interface Registration {
   readonly isEvent: boolean;
-  readonly guarded: HandlerMethod[];
-  last: NestHandler;
-  /** Resolved for the first message, because a hybrid application delivers messages before `onModuleInit`. */
-  handlers?: readonly GuardedHandler[];
+  readonly members: { readonly call: NestHandler; readonly methods: readonly HandlerMethod[] }[];
+  /** Built for the first message, because a hybrid application delivers messages before `onModuleInit`. */
+  route?: Route;
 }
 
 /** Several inboxes can share a server, which is wrapped once for all of them. */
@@ -62,7 +54,7 @@ export async function superviseServers(
 class SupervisedServer {
   private readonly eventPatterns = new Set<unknown>();
   private readonly inboxes = new Set<InboxServices>();
-  private readonly routes: Route[] = [];
+  private readonly registrations: Registration[] = [];
   private readonly queues = new AggregateQueues();
   private readonly healthChecks = new Map<string, () => ServerState>();
 
@@ -74,22 +66,20 @@ class SupervisedServer {
 
   wrapHandlers(): void {
     wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, isEventHandler, extras) => {
-      const own: Route = { isEvent: isEventHandler === true, guarded: [], last: handler };
+      const own: Registration = { isEvent: isEventHandler === true, members: [] };
       // A proxy, because the handler reads the `next` property that Nest sets on its replacement.
       const proxy = new Proxy(handler, { apply: (_, __, args) => this.receive(own, handler, args) });
       addHandler(pattern, proxy, isEventHandler, extras);
-      const route = this.routes.find(({ last }) => last.next === proxy) ?? own;
-      route.last = handler;
-      if (route === own) this.routes.push(own);
-      for (const method of this.handlers.guardedMethods) {
-        if (isRegisteredAs(method, pattern, extras)) this.guard(route, method, pattern);
-      }
+      const registration = this.registrations.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
+      if (registration === own) this.registrations.push(own);
+      const methods = this.handlers.guardedMethods.filter((method) => isRegisteredAs(method, pattern, extras));
+      registration.members.push({ call: handler, methods });
+      if (methods.length > 0 && registration.isEvent) this.eventPatterns.add(pattern);
+      for (const method of methods) this.guard(method);
     });
   }
 
-  private guard(route: Route, method: HandlerMethod, pattern: unknown): void {
-    if (!route.guarded.includes(method)) route.guarded.push(method);
-    if (route.isEvent) this.eventPatterns.add(pattern);
+  private guard(method: HandlerMethod): void {
     if (this.inboxes.size === 0) this.attachAdapter(method);
     const { inbox } = this.handlers.inboxOf(method);
     if (this.inboxes.has(inbox)) return;
@@ -116,25 +106,24 @@ class SupervisedServer {
   }
 
   /** A message keeps the async context in which its client delivers it, because tracing libraries put its span there. */
-  private receive(route: Route, handler: NestHandler, args: unknown[]): Promise<unknown> {
-    const [data, context, ...others] = args;
-    const broker = route.guarded.length === 0 ? undefined : this.brokerMessageOf(context, data);
+  private receive(registration: Registration, handler: NestHandler, args: unknown[]): Promise<unknown> {
+    const [data, context] = args;
+    const isGuarded = registration.members.some(({ methods }) => methods.length > 0);
+    const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
     // If the server is not supported, InboxGuard reports that.
     if (broker === undefined) return runIsolated(() => handler(...args));
 
-    route.handlers ??= route.guarded.map((method) => this.handlers.require(method));
-    const handlers = route.handlers as [GuardedHandler, ...GuardedHandler[]]; // `guarded` is not empty
-    if (!route.isEvent) {
-      const request = new BrokerRequest(broker, handlers.at(-1) ?? handlers[0]);
-      attachMessages(Object(context), [request.message]);
-      return request.reply(() => runIsolated(() => handler(...args)));
-    }
-    const loop = new RetryLoop(broker, handlers, this.queues);
-    attachMessages(Object(context), loop.messages);
-    const values = loop.run(data, async (input) => valuesOf(await handler(input, context, ...others)));
-    const emitted = values.then((all) => all ?? []);
-    emitted.catch(() => undefined); // The server gets the error when it subscribes.
-    return Promise.resolve(from(emitted).pipe(mergeAll(), defaultIfEmpty(undefined)));
+    registration.route ??= this.routeOf(registration);
+    const { route, isEvent } = registration;
+    return isEvent ? Promise.resolve(route.receiveEvent(broker, args)) : route.reply(broker, handler, args);
+  }
+
+  private routeOf({ members }: Registration): Route {
+    const resolved = members.map(({ call, methods }) => ({
+      call,
+      guarded: methods.map((method) => this.handlers.require(method)),
+    }));
+    return new Route(resolved, this.queues);
   }
 
   private brokerMessageOf(context: unknown, data: unknown): BrokerMessage | undefined {
