@@ -11,7 +11,7 @@ import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
 import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
 import { CrashGuardModule } from './crash-guard.module.js';
-import { EVENT_HANDLERS } from './event/index.js';
+import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './event/index.js';
 import {
   type BrokerAdapter,
   ConsumerHealth,
@@ -137,8 +137,18 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         shutdown: InboxShutdown,
         telemetry: InboxTelemetry,
         crashGuard: CrashGuard,
+        options: ResolvedInboxOptions,
       ) => {
-        const services = { service: inbox, failures, crashGuard, crashMarks: failed, health, shutdown, telemetry };
+        const services = {
+          options,
+          service: inbox,
+          failures,
+          crashGuard,
+          crashMarks: failed,
+          health,
+          shutdown,
+          telemetry,
+        };
         return new InboxHandlers(discovery, services, dataSource, table);
       },
       inject: [
@@ -150,6 +160,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         InboxShutdown,
         InboxTelemetry,
         CrashGuard,
+        OPTIONS,
       ],
     },
     {
@@ -171,10 +182,10 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       useFactory: (
         handlers: InboxHandlers,
         host: HttpAdapterHost,
-        options: ResolvedInboxOptions,
         config: ApplicationConfig,
-      ) => new HttpAdapter(handlers, host, options).watchResponses(config),
-      inject: [InboxHandlers, HttpAdapterHost, OPTIONS, ApplicationConfig],
+        modules: ModulesContainer,
+      ) => new HttpAdapter(handlers, host, () => queuesOf(modules)).watchResponses(config),
+      inject: [InboxHandlers, HttpAdapterHost, ApplicationConfig, ModulesContainer],
     },
     {
       provide: InboxShutdown,
@@ -200,8 +211,11 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         source: DataSource,
         options: ResolvedInboxOptions,
       ) => {
-        const halfOfPool = Math.max(1, Math.floor(applicationPoolSize(source.options) / 2));
-        return new InProcessHandlers(handlers, caller, options.listenerConcurrency ?? halfOfPool);
+        const poolSize = applicationPoolSize(source.options);
+        const limit = options.listenerConcurrency ?? Math.max(1, Math.floor(poolSize / 2));
+        // A configured limit is never exceeded. Otherwise one connection always stays free for the application.
+        const ceiling = options.listenerConcurrency ?? Math.max(limit, poolSize - 1);
+        return new InProcessHandlers(handlers, caller, { limit, ceiling });
       },
       inject: [InboxHandlers, HandlerCaller, DATA_SOURCE, OPTIONS],
     },
@@ -212,4 +226,9 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       inject: [DATABASE, InboxHandlers, HandlerCaller],
     },
   ];
+}
+
+function queuesOf(modules: ModulesContainer): EventQueue[] {
+  // OutboxModule provides an EventQueue under this token.
+  return [...modules.values()].flatMap(({ providers }) => (providers.get(EVENT_QUEUE)?.instance as EventQueue) ?? []);
 }

@@ -26,8 +26,9 @@ import {
   withOptions,
 } from './config/index.js';
 import { OutboxDispatcher } from './dispatch/index.js';
-import { EmitsEventExplorer, OutboxService, SilentChangeDetector } from './emit/index.js';
+import { EmitsEventExplorer, OutboxQueue, OutboxService, SilentChangeDetector } from './emit/index.js';
 import { describeError } from './errors/index.js';
+import { EVENT_QUEUE } from './event/index.js';
 import { ListenerExplorer } from './inbox/index.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
@@ -165,6 +166,11 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       inject: [CONTEXT, NAMES, OPTIONS, EMITTED, DETECTOR, TELEMETRY],
     },
     {
+      provide: EVENT_QUEUE,
+      useFactory: (outbox: OutboxService, options: ResolvedOptions) => new OutboxQueue(outbox, options),
+      inject: [outboxToken(OutboxService, dataSource), OPTIONS],
+    },
+    {
       provide: outboxToken(OutboxDispatcher, dataSource),
       useFactory: (
         source: DataSource,
@@ -207,8 +213,8 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: OPTIONS,
-      useFactory: (options: OutboxModuleOptions, features: FeatureRoutes, { listeners }: ListenerExplorer) =>
-        resolveOptions(options, { features, listeners }),
+      useFactory: (options: OutboxModuleOptions, features: FeatureRoutes, { listeners, forms }: ListenerExplorer) =>
+        resolveOptions(options, { features, listeners, forms }),
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
     },
   ];

@@ -75,13 +75,16 @@ it('a message of RabbitMQ that is no event comes to whoever parks it', () => {
 });
 
 it('a handler in the process that was called around the inbox does not count as done', async () => {
-  const handler = { where: 'Shipping.onPlaced', consumer: 'shipping', types: new Set(['order.placed']) };
+  const handler = { where: 'Shipping.onPlaced', consumer: 'shipping', types: new Set(['order.placed']), form: {} };
   const handlers = {
     register: () => undefined,
     all: [{ handler, method: { isInProcess: true } }],
     instanceOf: () => ({}),
   };
-  const inProcess = new InProcessHandlers(handlers as never, { prepare: () => async () => undefined } as never, 1);
+  const inProcess = new InProcessHandlers(handlers as never, { prepare: () => async () => undefined } as never, {
+    limit: 1,
+    ceiling: 1,
+  });
   await expect(inProcess.handle('shipping', { type: 'order.placed', payload: {} } as never)).rejects.toThrow(
     /without its guard/,
   );

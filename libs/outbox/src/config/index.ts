@@ -2,6 +2,12 @@ export { refuseBareImport, withOptions } from './bare-import.js';
 export { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './feature-routes.js';
 export { optionalFunction } from './function-option.js';
 export { type DeliveryReport, type FailureReport, type OutboxHooks, resolveHooks } from './hooks.js';
+export {
+  type DestinationSettings,
+  isDestinationSetting,
+  type ListenerBatchOptions,
+  type ListenerForm,
+} from './listener-form.js';
 export type {
   Completion,
   DestinationOptions,
@@ -21,6 +27,7 @@ export type {
 } from './module-options.js';
 export { wholeNumber } from './number-option.js';
 export { resolveDatabaseTimeout } from './resolve-database-timeout.js';
+export { capabilitiesOf } from './resolve-destination.js';
 export { resolveOptions } from './resolve-options.js';
 export type { DeclaredListener } from './resolve-routing.js';
 export { identifier, resolveSchema, resolveTables } from './resolve-tables.js';

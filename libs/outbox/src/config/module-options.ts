@@ -189,8 +189,8 @@ export interface OutboxModuleOptions {
   /** Maps event types to destinations. */
   readonly routes: readonly RouteOptions[];
   /**
-   * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. An entry
-   * in `destinations` with the consumer's name replaces these settings. If unset, listeners are routed manually.
+   * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. Settings
+   * beside a listener override these, and an entry in `destinations` with the consumer's name replaces them. If unset, listeners are routed manually.
    */
   readonly listeners?: ListenerOptions;
   /** Schema of the tables; default `public`. */

@@ -1,4 +1,5 @@
 import { ConfigurationError } from '../errors/index.js';
+import type { TransportCapabilities } from '../transports/index.js';
 import { optionalFunction } from './function-option.js';
 import type { DestinationOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
@@ -48,6 +49,13 @@ export function resolveDestination(
   requireAtMost(where, resolved, 'retryBaseMs', 'retryCapMs');
   requireAtMost(where, resolved, 'pauseBaseMs', 'pauseCapMs');
   return resolved;
+}
+
+/** How the dispatcher calls the destination's transport. A batch listener gets whole claims, whatever else shares it. */
+export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination): TransportCapabilities {
+  return listenerBatch === undefined
+    ? transport.capabilities
+    : { ...transport.capabilities, batch: true, keepsOrderPerKey: true };
 }
 
 type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>;

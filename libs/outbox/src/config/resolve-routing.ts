@@ -1,9 +1,10 @@
 import { ConfigurationError } from '../errors/index.js';
 import { type EventClass, requireEventDefinition } from '../event/index.js';
-import type { ListenerOptions, OutboxModuleOptions, RouteOptions } from './module-options.js';
+import type { ListenerForm } from './listener-form.js';
+import type { DestinationOptions, ListenerOptions, OutboxModuleOptions, RouteOptions } from './module-options.js';
 import { resolveDestination } from './resolve-destination.js';
 import { resolveRoutes } from './resolve-routes.js';
-import type { ResolvedOptions } from './resolved-options.js';
+import type { ResolvedDestination, ResolvedOptions } from './resolved-options.js';
 
 /** One `@OnOutboxEvent` method. */
 export interface DeclaredListener {
@@ -19,16 +20,22 @@ export interface DeclaredListener {
 export interface DiscoveredRouting {
   /** The routes of each `forFeature` call. */
   readonly features: readonly (readonly RouteOptions[])[];
+  /** Empty unless the `listeners` option routes them. */
   readonly listeners: readonly DeclaredListener[];
+  /** What the listeners of each consumer declare, however they are routed. */
+  readonly forms?: ReadonlyMap<string, { readonly where: string; readonly form: ListenerForm }>;
 }
 
 type Routing = Pick<ResolvedOptions, 'destinations' | 'routes' | 'remoteDestinations' | 'hasUnknownListeners'>;
 
 /** Merges the configured destinations and routes with those of features and listeners. */
 export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
-  const { features = [], listeners = [] } = discovered ?? {};
+  const { features = [], listeners = [], forms } = discovered ?? {};
   const destinations = new Map(
-    Object.entries(options.destinations ?? {}).map(([name, given]) => [name, resolveDestination(name, given)]),
+    Object.entries(options.destinations ?? {}).map(([name, given]) => [
+      name,
+      withListenerForm(name, { configured: given }, forms),
+    ]),
   );
   const configured = new Set(destinations.keys());
   // Each list is checked separately, so that an error gives the position that the user wrote.
@@ -39,7 +46,8 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
   if (options.listeners !== undefined) {
     checkListenerOptions(options.listeners);
     for (const { consumer, where } of listeners) {
-      const destination = destinations.get(consumer) ?? resolveDestination(consumer, options.listeners);
+      const destination =
+        destinations.get(consumer) ?? withListenerForm(consumer, { defaults: options.listeners }, forms);
       if (destination.transport.attach === undefined) {
         throw new ConfigurationError(
           `${where} listens as "${consumer}", but the destination with that name does not use InProcessTransport. Rename one of them.`,
@@ -55,6 +63,21 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
     remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
     hasUnknownListeners: options.listeners !== undefined && discovered === undefined,
   };
+}
+
+/** Settings beside a listener replace those of the `listeners` option, and yield to an entry of `destinations`. */
+function withListenerForm(
+  name: string,
+  { defaults, configured }: { readonly defaults?: DestinationOptions; readonly configured?: DestinationOptions },
+  forms: DiscoveredRouting['forms'],
+): ResolvedDestination {
+  const base = (configured ?? defaults) as DestinationOptions; // resolveDestination() reports one that is missing
+  const declared = base?.transport?.attach === undefined ? undefined : forms?.get(name);
+  if (declared === undefined) return resolveDestination(name, base);
+  const { settings, batch } = declared.form;
+  const merged = { ...base, ...settings, ...configured, ...(batch && { batchSize: batch.size }) };
+  const where = Object.keys(settings).length === 0 ? undefined : `${declared.where}: options`;
+  return { ...resolveDestination(name, merged, where), ...(batch && { listenerBatch: { waitMs: batch.waitMs } }) };
 }
 
 function checkListenerOptions(options: ListenerOptions): void {

@@ -21,6 +21,8 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   readonly transport: Transport;
+  /** Set if its listener takes batches. */
+  readonly listenerBatch?: { readonly waitMs: number };
 }
 
 export interface ResolvedDispatcher extends Required<DispatcherOptions> {

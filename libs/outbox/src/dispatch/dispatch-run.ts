@@ -47,8 +47,8 @@ export class DispatchRun {
   private readonly writer: OutcomeWriter;
   private readonly competition = new ClaimCompetition();
   private readonly nextDue = new Alarm(() => this.wake());
-  /** No claim starts while this is set: the last one met contention or the rate limit. */
-  private readonly backOff = new Alarm(() => this.wake());
+  /** No claim starts while this is set: the last one met contention or the rate limit, or a batch is filling. */
+  private readonly backOff = new Alarm(() => this.claimNow());
   /** One claim is wanted after the running ones, unless another starts first. */
   private readonly deferred: Alarm = new Alarm(() =>
     this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.wake(),
@@ -96,8 +96,19 @@ export class DispatchRun {
 
   /** There may be work. Cheap, and always safe to call. */
   wake(): void {
+    if (!this.isWoken) this.letBatchFill();
+    this.claimNow();
+  }
+
+  private claimNow(): void {
     this.isWoken = true;
     this.step();
+  }
+
+  /** Delays the next claim by the `waitMs` of a batch listener, unless there is a backlog. */
+  private letBatchFill(): void {
+    const waitMs = this.parts.destination.listenerBatch?.waitMs ?? 0;
+    if (waitMs > 0 && !this.hasBacklog && this.options.mode === 'loop') this.backOff.within(waitMs);
   }
 
   private step({ flushes = false } = {}): void {
@@ -180,6 +191,7 @@ export class DispatchRun {
     this.hasBacklog = answer?.kind === 'claimed' && answer.claim.lastUs !== undefined && !answer.claim.isProbe;
     this.contentions =
       answer?.kind === 'contended' && !answer.madeProgress ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
+    if (answer?.kind === 'claimed') this.letBatchFill();
     if (this.contentions > 0) this.backOff.within(1 + this.parts.random() * CONTENTION_WAIT_MS);
     if (answer?.kind === 'nothing' && answer.throttledMs !== undefined && this.options.mode !== 'once') {
       this.backOff.within(answer.throttledMs);

@@ -1,3 +1,4 @@
+import { capabilitiesOf } from '../config/index.js';
 import { runIsolated, waitFor } from '../runtime/index.js';
 import type { ClaimedDelivery } from '../store/queue/index.js';
 import { held, type OutgoingEvent } from '../transports/index.js';
@@ -26,8 +27,9 @@ export async function publishChains(
   chains: readonly Chain[],
   draining: AbortSignal,
 ): Promise<Published[]> {
-  const { name: destination, transport } = parts.destination;
-  const takesChains = transport.capabilities.batch && transport.capabilities.keepsOrderPerKey;
+  const { name: destination } = parts.destination;
+  const { batch, keepsOrderPerKey } = capabilitiesOf(parts.destination);
+  const takesChains = batch && keepsOrderPerKey;
   const sendables: Sendable[] = [];
   for (const chain of chains) {
     for (const delivery of chain) {

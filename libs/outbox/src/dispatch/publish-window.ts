@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../config/index.js';
+import { capabilitiesOf, type ResolvedDestination } from '../config/index.js';
 import { monotonicMs } from '../runtime/index.js';
 import type { Room } from './claim-planner.js';
 import type { Chain, HeldClaim } from './held-claim.js';
@@ -35,8 +35,8 @@ export class PublishWindow {
     private readonly destination: ResolvedDestination,
     private readonly batchesInFlight: number,
   ) {
-    const { transport, concurrency, batchSize } = destination;
-    this.takesBatches = transport.capabilities.batch;
+    const { concurrency, batchSize } = destination;
+    this.takesBatches = capabilitiesOf(destination).batch;
     this.slots = batchesInFlight * (this.takesBatches ? 1 : Math.min(concurrency, batchSize));
   }
 
@@ -73,7 +73,7 @@ export class PublishWindow {
     // Followers have their own budget, so that a slow aggregate cannot use up the room of others. A rate limit is
     // charged at the claim, so everything claimed must start at once.
     const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
-    const startsLater = !(this.takesBatches && this.destination.transport.capabilities.keepsOrderPerKey);
+    const startsLater = !(this.takesBatches && capabilitiesOf(this.destination).keepsOrderPerKey);
     const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
     const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
     reserved.add(room);

@@ -4,4 +4,5 @@ export { attachOutbox, EmitsEvent, type EventFields, type MappedEvent } from './
 export { EmitsEventExplorer } from './emits-event-explorer.js';
 export type { ComputedEmitsEventOptions, EmitsEventOptions } from './emits-event-metadata.js';
 export { isEvents, OutboxService } from './outbox.service.js';
+export { OutboxQueue } from './outbox-queue.js';
 export { SilentChangeDetector } from './silent-change-detector.js';

@@ -125,6 +125,17 @@ export class OutboxService {
     return this.context.enlist(runner, work);
   }
 
+  /**
+   * Stores an event that needs no checks, in the ambient transaction or a new one.
+   *
+   * @internal
+   */
+  storePrepared(event: StorableEvent, options: StoreOptions): Promise<string[]> {
+    return this.context.run((manager) =>
+      this.context.withTicket(manager, 'storing a received event', (ticket) => this.write(ticket, [event], options)),
+    );
+  }
+
   private storeAll(ticket: BoundTicket, emissions: readonly Emission[]): Promise<string[]> {
     // Events that all belong to a trace of the caller's choice have been created there.
     if (emissions.every(({ options }) => carriesTrace(options.headers)))

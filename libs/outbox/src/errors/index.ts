@@ -8,7 +8,7 @@ export {
 } from './event-errors.js';
 export { InboxConflictError, InboxRefusedError, InboxUnavailableError, type RefusalStatus } from './inbox-errors.js';
 export { OutboxError, type OutboxErrorDetails } from './outbox-error.js';
-export { NonRetryableError, RetryLaterError } from './retry-control.js';
+export { DestinationUnavailableError, NonRetryableError, RetryLaterError } from './retry-control.js';
 export { ConnectionError, DeliveryError, OutOfRangeError, UnexpectedStateError } from './runtime-errors.js';
 export { ConfigurationError, DatabaseUnreachableError, SchemaVersionError } from './startup-errors.js';
 export {

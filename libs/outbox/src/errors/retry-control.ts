@@ -3,6 +3,7 @@ import { OutOfRangeError } from './runtime-errors.js';
 
 /** Longer delays overflow Node's timers. */
 const MAX_DELAY_MS = 2_147_483_647;
+const OUTAGE_RETRY_SECONDS = 5;
 
 /**
  * Thrown by a handler when no retry can succeed. The transaction is rolled back, and the event is parked or becomes a
@@ -43,5 +44,20 @@ export class RetryLaterError extends InboxUnavailableError {
     const boundedMs = Math.min(MAX_DELAY_MS, Math.max(1, Math.ceil(delayMs)));
     super(message, Math.ceil(boundedMs / 1000), options.cause);
     this.delayMs = boundedMs;
+  }
+}
+
+/**
+ * Thrown by a listener when the service that it calls is down for every event. No attempt is spent: the circuit breaker of
+ * the listener's destination opens, and closes again when a probe succeeds. In any other handler it defers the event.
+ *
+ * What to do: restore the service. The events wait without a time limit.
+ */
+export class DestinationUnavailableError extends InboxUnavailableError {
+  /** Distinguishes it from an outage of the inbox's database. */
+  override readonly code = 'DESTINATION_UNAVAILABLE';
+
+  constructor(message: string, options: { readonly cause?: unknown } = {}) {
+    super(message, OUTAGE_RETRY_SECONDS, options.cause);
   }
 }

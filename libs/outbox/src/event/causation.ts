@@ -30,3 +30,8 @@ export async function runCausedBy<T>(
 export function causationHeaders(): EventHeaders | undefined {
   return causes.getStore()?.headers;
 }
+
+/** Whether the library sets this header anew for each event, for its cause or its trace. */
+export function isPerEventHeader(name: string): boolean {
+  return [CORRELATION_ID, CAUSATION_ID, 'traceparent', 'tracestate'].includes(name);
+}

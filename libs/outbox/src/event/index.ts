@@ -1,5 +1,5 @@
 export { isEventBridgeEvent, isSnsNotification, type SnsNotification, snsAttributes } from './aws-envelope.js';
-export { causationHeaders, runCausedBy } from './causation.js';
+export { causationHeaders, isPerEventHeader, runCausedBy } from './causation.js';
 export { cloudEventToReceivedEvent, envelopeToCloudEvent, parseHeaders, parseSequence } from './cloud-event.js';
 export { parseTimestamp } from './declared-dates.js';
 export { declaredType } from './declared-type.js';
@@ -14,8 +14,17 @@ export {
   requireEventDefinition,
   type Upcast,
 } from './event-definition.js';
-export { EVENT_HANDLERS, type EventHandlers, type HandlerAttempt, type HandlerSlots } from './event-handlers.js';
+export {
+  type BatchDelivery,
+  type BatchOutcome,
+  EVENT_HANDLERS,
+  type EventHandlers,
+  type HandlerAttempt,
+  type HandlerSlots,
+  type ListenerAttempt,
+} from './event-handlers.js';
 export { newEventId, newEventIdAt } from './event-id.js';
+export { EVENT_QUEUE, type EventQueue, type QueuedEvent } from './event-queue.js';
 export {
   InexactJsonError,
   memberText,

@@ -41,6 +41,7 @@ export { InboxHandlers } from './nest/discovery/inbox-handlers.js';
 export { HandlerCaller } from './nest/handler-caller.js';
 export { InboxGuard, RequestReceiver } from './nest/inbox.guard.js';
 export { receivedEventOf } from './nest/inbox.interceptor.js';
+export type { BackgroundOptions, OnOutboxEventOptions } from './nest/listener-options.js';
 export { Listener, OnOutboxEvent } from './nest/on-outbox-event.decorator.js';
 export {
   InboxAttempt,

@@ -65,12 +65,7 @@ export class InboxTelemetry {
     message: Processing,
     work: () => Promise<R>,
   ): Promise<R> {
-    const operation: Attributes = {
-      [ATTRIBUTES.system]: SYSTEM,
-      [ATTRIBUTES.operationName]: 'process',
-      [ATTRIBUTES.operationType]: 'process',
-      [ATTRIBUTES.consumer]: message.consumer,
-    };
+    const operation = operationOf(message.consumer);
     const span = isTracing() ? startProcessSpan(message, operation) : undefined;
     const startedAt = monotonicMs();
     const finish = (outcome: InboxOutcome, errorType?: string): void => {
@@ -90,6 +85,16 @@ export class InboxTelemetry {
       finish(outcomeOf(error), errorTypeOf(error));
       throw error;
     }
+  }
+
+  /** A batch was committed. Its duration belongs to no single message, and is that of the dispatcher's publish. */
+  batchCommitted(
+    consumer: string,
+    { processed, duplicate }: Readonly<Record<'processed' | 'duplicate', number>>,
+  ): void {
+    this.consumed.add(processed + duplicate, operationOf(consumer));
+    this.messages.add(processed, attributesOf(consumer, 'processed'));
+    this.messages.add(duplicate, attributesOf(consumer, 'duplicate'));
   }
 
   /** A message was turned away before it could be processed. */
@@ -119,6 +124,15 @@ export class InboxTelemetry {
   parked(consumer: string): void {
     this.parkedMessages.add(1, { [ATTRIBUTES.consumer]: consumer });
   }
+}
+
+function operationOf(consumer: string): Attributes {
+  return {
+    [ATTRIBUTES.system]: SYSTEM,
+    [ATTRIBUTES.operationName]: 'process',
+    [ATTRIBUTES.operationType]: 'process',
+    [ATTRIBUTES.consumer]: consumer,
+  };
 }
 
 function attributesOf(consumer: string, outcome: InboxOutcome): Attributes {

@@ -5,6 +5,7 @@ export { connectNestjsCls } from './libraries/nestjs-cls.js';
 export { asNotStored } from './not-stored.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 export { dataSourceOf, type PgResult } from './pg-client.js';
+export { statementActivityOf } from './statement-activity.js';
 export { type TransactionTicket, ticketOf } from './transaction-bound-query.js';
 export { type BoundTicket, type CurrentManager, TransactionContext } from './transaction-context.js';
 export { endedError, rolledBackError } from './transaction-errors.js';

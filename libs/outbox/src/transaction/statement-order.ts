@@ -7,11 +7,17 @@ import { whenSettled } from './when-settled.js';
  */
 export class StatementOrder {
   private readonly running = new Set<Promise<unknown>>();
+  /** How many statements were sent. */
+  sent = 0;
   private lastStep: Promise<unknown> | undefined;
 
   /** True in a command, and in the subscribers that TypeORM calls around it. Their statements pass unchecked. */
   get isInCommand(): boolean {
     return currentContext().commandOf === this;
+  }
+
+  get isBusy(): boolean {
+    return this.running.size > 0;
   }
 
   asCommand<T>(work: () => T): T {
@@ -20,6 +26,7 @@ export class StatementOrder {
 
   sendStatement<T>(send: () => Promise<T>): Promise<T> {
     const result = send();
+    this.sent += 1;
     this.running.add(result);
     return whenSettled(result, () => this.running.delete(result));
   }

@@ -1,3 +1,4 @@
+import type { ListenerForm } from '../../config/index.js';
 import type { EventDefinition } from '../../event/index.js';
 import type { FailedMessageStore } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
@@ -7,9 +8,11 @@ import type { CrashGuard } from './crash-guard.js';
 import type { InboxService } from './inbox.service.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { FailedMessages } from './parking/failed-messages.js';
+import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
 /** The services of one InboxModule that a message needs. */
 export interface InboxServices {
+  readonly options: ResolvedInboxOptions;
   readonly service: InboxService;
   readonly failures: FailedMessages;
   readonly crashGuard: CrashGuard;
@@ -30,6 +33,11 @@ export interface GuardedHandler {
   readonly consumer: string;
   readonly keepResult: boolean;
   readonly onStale?: 'skip' | 'park' | undefined;
+  /** Set if the dispatcher calls it: for a listener and for a background route. */
+  readonly form: ListenerForm | undefined;
+  readonly isBackground: boolean;
+  /** The largest HTTP body, if it differs from that of the module. */
+  readonly maxBodyBytes: number | undefined;
   /** The event types that it takes; undefined means all. */
   readonly types: ReadonlySet<string> | undefined;
   /** The classes that `@InboxEvent` names for a type, in ascending order of version. */

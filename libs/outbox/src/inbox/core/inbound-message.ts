@@ -4,7 +4,7 @@ import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { isRealType } from '../sources/read-message.js';
 import { declaredTypeOf } from '../sources/unreadable-message.js';
-import { toEventInstance } from './event-instance.js';
+import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
 import { type Failure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
@@ -18,6 +18,10 @@ export interface Sender {
   readonly rejectsOtherTypes?: boolean;
   /** Whether the sender has its own timeout, so that a slow handler does not concern the health check. */
   readonly hasTimeout?: boolean;
+  /** Whether the message stands for several events, of which `read` returns the first. */
+  readonly isBatch?: boolean;
+  /** Replaces the transaction of one event: for a batch, a listener without a transaction, or a background route. */
+  readonly apply?: ApplyEvent | undefined;
 
   /**
    * Authenticates and parses the message. Returns a promise only if the source verifies asynchronously.
@@ -33,7 +37,7 @@ export interface Sender {
   waitForTurn?(event: ReceivedEvent): Promise<Retry | undefined>;
 
   /** The value of `@InboxAttempt()`. */
-  attemptOf(handler: GuardedHandler, event: ReceivedEvent, manager: EntityManager): Promise<HandlerAttempt>;
+  attemptOf(handler: GuardedHandler, event: ReceivedEvent, manager: () => EntityManager): Promise<HandlerAttempt>;
 
   /** Called after the commit, or for an ignored event. */
   succeed?(outcome: Outcome): void | Promise<void>;
@@ -82,14 +86,17 @@ export class InboundMessage {
 
   private verification: Promise<void> | undefined;
   private isVerified = false;
-  private abandonedWith: Error | undefined;
   private processing: Promise<unknown> | undefined;
-  private running: { readonly manager: EntityManager; readonly eventInstance: object | undefined } | undefined;
+  private applyEvent: ApplyEvent;
+  /** Set while the handler runs. */
+  private input: HandlerInput | undefined;
 
   constructor(
     readonly handler: GuardedHandler,
     readonly sender: Sender,
-  ) {}
+  ) {
+    this.applyEvent = sender.apply ?? applyInTransaction;
+  }
 
   /** Whether `process()` has been called for the current attempt. */
   get hasReachedInbox(): boolean {
@@ -136,7 +143,7 @@ export class InboundMessage {
 
   /** Like `process()`, but an event that is not a duplicate fails with this error, before its upcast and validation. */
   abandon(error: Error): Promise<unknown> {
-    this.abandonedWith = error;
+    this.applyEvent = failUnlessDuplicate(error);
     return this.process(() => Promise.reject(error));
   }
 
@@ -149,19 +156,16 @@ export class InboundMessage {
     this.processing = undefined;
   }
 
-  /** The value of `@InboxTransaction()`. @throws ConfigurationError outside the handler. */
-  requireManager(): EntityManager {
-    return this.running?.manager ?? this.throwNotRunning();
-  }
-
-  /** The value of `@InboxEvent()`. @throws ConfigurationError outside the handler. */
-  requireEventInstance(): object {
-    return this.running?.eventInstance ?? this.throwNotRunning();
+  /** What the parameter decorators provide. @throws ConfigurationError outside the handler. */
+  requireInput<Name extends keyof HandlerInput>(name: Name): NonNullable<HandlerInput[Name]> {
+    return this.input?.[name] ?? this.throwNotRunning();
   }
 
   /** The value of `@InboxAttempt()`. @throws ConfigurationError outside the handler. */
   requireAttempt(): Promise<HandlerAttempt> {
-    return this.sender.attemptOf(this.handler, this.event ?? this.throwNotRunning(), this.requireManager());
+    return this.sender.attemptOf(this.handler, this.event ?? this.throwNotRunning(), () =>
+      this.requireInput('manager'),
+    );
   }
 
   /** A retry reads the message again, because the handler may have changed the event. Its signature may have expired. */
@@ -211,16 +215,13 @@ export class InboundMessage {
   }
 
   private async apply(event: ReceivedEvent, callHandler: () => Promise<unknown>): Promise<unknown> {
-    const { inbox, where, consumer, keepResult, onStale } = this.handler;
+    const { inbox, where, consumer } = this.handler;
     const endWatch = this.sender.hasTimeout ? undefined : inbox.health.watchForStall(where);
     let handlerError: unknown;
     let applied: InboxResult<unknown>;
     try {
-      applied = await inbox.service.process({ consumer, event, keepResult, onStale }, async (manager) => {
-        if (this.abandonedWith !== undefined) throw this.abandonedWith;
-        // Validation follows the record, so that a duplicate stays one when the rules have become stricter.
-        const classes = this.handler.classesOf(event.type);
-        this.running = { manager, eventInstance: classes && (await toEventInstance(classes, event)) };
+      applied = await this.applyEvent(this.handler, event, async (input) => {
+        this.input = input;
         try {
           const result = await callHandler();
           this.handler.checkResult?.(result);
@@ -229,7 +230,7 @@ export class InboundMessage {
           handlerError = error;
           throw error;
         } finally {
-          this.running = undefined;
+          this.input = undefined;
         }
       });
     } catch (error) {

@@ -76,8 +76,8 @@ export interface InboxModuleOptions {
    */
   readonly globalEnhancers?: boolean;
   /**
-   * Maximum number of `@OnOutboxEvent` listeners that run at once, each on one connection; 1 to 10,000, default half of
-   * the DataSource's pool.
+   * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. Default: half of
+   * the DataSource's pool, and more for a consumer that would otherwise wait for the slow calls of others.
    */
   readonly listenerConcurrency?: number;
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
@@ -87,7 +87,7 @@ export interface InboxModuleOptions {
    * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
-  /** Wraps every handler inside its transaction, to restore context such as the tenant from the event's headers. */
+  /** Wraps every handler, inside its transaction if it has one, to restore context such as the tenant from the event's headers. */
   readonly aroundHandler?: AroundHandler;
   /** An observer of parked messages. */
   readonly hooks?: InboxHooks;

@@ -70,6 +70,34 @@ export class InboxService {
     return this.telemetry.processing(message, () => this.translating(message, work));
   }
 
+  /**
+   * Records the events of a batch listener in one statement, and calls the handler with the new ones, if there are any.
+   *
+   * @internal
+   */
+  async processBatch<Event extends InboxMessage['event']>(
+    consumer: string,
+    events: readonly Event[],
+    handler: (manager: EntityManager, fresh: readonly [Event, ...Event[]]) => Promise<unknown>,
+  ): Promise<void> {
+    const message = { consumer, event: events[0] as Event }; // a batch is not empty; the errors name its first event
+    const batch = events.map((event) => ({ event, entry: toProcessedEntry({ consumer, event }) }));
+    const apply = async (manager: EntityManager): Promise<number> => {
+      const entries = batch.map(({ entry }) => entry);
+      const recorded = new Set(
+        await this.recording(message, this.store.recordAll(manager, entries, this.limits.waitMs)),
+      );
+      for (const entry of entries) if (!recorded.has(entry.eventId)) await this.duplicate(manager, entry, undefined);
+      // A replay can put an event into a batch twice.
+      const [first, ...others] = events.filter(({ id }) => recorded.delete(id));
+      if (first === undefined) return 0;
+      await handler(manager, [first, ...others]);
+      return 1 + others.length;
+    };
+    const processed = await this.translating(message, () => this.inNewTransaction(message, apply));
+    this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
+  }
+
   private async inOwnTransaction<T>(
     message: InboxMessage,
     entry: ProcessedEntry,
@@ -78,12 +106,20 @@ export class InboxService {
     const deadlineMs = monotonicMs() + this.limits.waitMs;
     const leave = await this.inFlight.enter(JSON.stringify([entry.consumer, entry.eventId]), deadlineMs);
     if (leave === undefined) throw this.unavailable(message);
+    try {
+      return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()));
+    } finally {
+      leave();
+    }
+  }
+
+  private async inNewTransaction<T>(message: InboxMessage, work: (manager: EntityManager) => Promise<T>): Promise<T> {
     let opened: EntityManager | undefined;
     try {
       return await this.context.run(
         (manager) => {
           opened = manager;
-          return apply(manager, deadlineMs - monotonicMs());
+          return work(manager);
         },
         { isolationIfOpened: this.limits.isolation },
       );
@@ -92,8 +128,6 @@ export class InboxService {
       const isConnectionFailure = error instanceof ConnectionError || !(error instanceof OutboxError);
       if (opened === undefined && isConnectionFailure) throw this.unavailable(message, error);
       throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
-    } finally {
-      leave();
     }
   }
 
@@ -120,10 +154,7 @@ export class InboxService {
     message: InboxMessage,
     handler: (manager: EntityManager) => Promise<T>,
   ): Promise<InboxResult<T>> {
-    const recorded = await this.store.record(manager, entry, waitMs).catch((error: unknown) => {
-      // Only here: a statement of the handler that times out may do so for this message every time.
-      throw isCanceled(error) ? this.unavailable(message, error) : error;
-    });
+    const recorded = await this.recording(message, this.store.record(manager, entry, waitMs));
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
     if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };
@@ -134,6 +165,13 @@ export class InboxService {
       await this.store.keepResult(manager, entry.consumer, entry.eventId, text);
     }
     return { outcome: 'processed', result };
+  }
+
+  /** A cancelled record is transient. A statement of the handler that times out may do so for this message every time. */
+  private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
+    return record.catch((error: unknown) => {
+      throw isCanceled(error) ? this.unavailable(message, error) : error;
+    });
   }
 
   private async duplicate(

@@ -111,8 +111,12 @@ export class RetryLoop implements Sender {
     return { delayMs: HANDOVER_MS, dueAtMs: monotonicMs(), reason: 'deferral' };
   }
 
-  async attemptOf(handler: GuardedHandler, event: ReceivedEvent, manager: EntityManager): Promise<HandlerAttempt> {
-    const number = await handler.inbox.failures.attemptNumber(manager, handler.consumer, event.id);
+  async attemptOf(
+    handler: GuardedHandler,
+    event: ReceivedEvent,
+    manager: () => EntityManager,
+  ): Promise<HandlerAttempt> {
+    const number = await handler.inbox.failures.attemptNumber(manager(), handler.consumer, event.id);
     return { number, signal: this.stopping };
   }
 

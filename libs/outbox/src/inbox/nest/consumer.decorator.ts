@@ -1,11 +1,13 @@
 import { requireStalePolicy } from '../core/order/stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
+import { type ListenerForm, wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
 import { MAX_CONSUMER_CHARACTERS } from '../core/processed-entry.js';
 import type { InboxSource, InboxSourceFactory } from '../sources/inbox-source.js';
 import { InboxGuard } from './inbox.guard.js';
+import { type BackgroundOptions, toListenerForm } from './listener-options.js';
 
 /** Which events a consumer accepts, and how it processes them. */
 export interface InboxConsumerOptions {
@@ -17,14 +19,25 @@ export interface InboxConsumerOptions {
   readonly onStale?: 'skip' | 'park';
   /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */
   readonly events?: readonly (EventClass | string)[];
+  /**
+   * For an HTTP route: stores the event in the outbox, responds, and leaves the method to the dispatcher, with its retries and
+   * dead letters. It needs the `listeners` option of OutboxModule. Default false.
+   */
+  readonly background?: boolean | BackgroundOptions;
+  /** Largest HTTP body of this route; 1 to 32 MiB. Default: `maxBodyBytes` of InboxModule. */
+  readonly maxBodyBytes?: number;
   /** Injection token of the inbox's DataSource. Required only if there are several inboxes. */
   readonly dataSource?: InjectionToken;
 }
 
 export interface ConsumerDeclaration extends InboxConsumerOptions {
   readonly consumer: string;
+  /** Set if the dispatcher calls the method. */
+  readonly form?: ListenerForm | undefined;
 }
 
+/** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
+const MAX_ROUTE_BYTES = 32 * 1_048_576;
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
 
 /**
@@ -42,7 +55,8 @@ export function InboxConsumer(consumer: string, options: InboxConsumerOptions = 
       );
     }
     requireStalePolicy(consumer, options.onStale);
-    const declaration: ConsumerDeclaration = { ...options, consumer };
+    wholeNumber(`@Inbox('${consumer}'): maxBodyBytes`, options.maxBodyBytes, 1, 1, MAX_ROUTE_BYTES);
+    const declaration: ConsumerDeclaration = { form: backgroundForm(consumer, options), ...options, consumer };
     Reflect.defineMetadata(CONSUMER, declaration, (descriptor?.value as object | undefined) ?? target);
   };
 }
@@ -55,4 +69,23 @@ export function Inbox(consumer: string, options?: InboxConsumerOptions): MethodD
 /** What `@InboxConsumer` said of this very method or class (or a class that it extends). */
 export function findConsumer(target: object): ConsumerDeclaration | undefined {
   return Reflect.getMetadata(CONSUMER, target) as ConsumerDeclaration | undefined;
+}
+
+function backgroundForm(
+  consumer: string,
+  { background, keepResult, onStale }: InboxConsumerOptions,
+): ListenerForm | undefined {
+  if (background === undefined || background === false) return undefined;
+  const where = `@Inbox('${consumer}')`;
+  if (background !== true && (typeof background !== 'object' || background === null || 'batch' in background)) {
+    throw new ConfigurationError(
+      `${where}: "background" must be true, or an object with "transaction" and settings of a destination.`,
+    );
+  }
+  if (keepResult) {
+    throw new ConfigurationError(
+      `${where}: "keepResult" cannot be combined with "background", which responds before the method runs.`,
+    );
+  }
+  return toListenerForm(where, { ...(background === true ? {} : background), onStale });
 }

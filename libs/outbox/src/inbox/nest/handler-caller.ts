@@ -61,24 +61,33 @@ export class HandlerCaller {
     });
   }
 
-  /** Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages. */
-  prepare(instance: object, handler: HandlerMethod): HandlerCall {
+  /**
+   * Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages.
+   *
+   * @param options.skipsEnhancers for a background route, whose guards and interceptors have seen its request.
+   */
+  prepare(instance: object, handler: HandlerMethod, { skipsEnhancers = false } = {}): HandlerCall {
     let method: unknown = Reflect.get(instance, handler.name);
-    let call = this.build(instance, handler);
+    let call = this.build(instance, handler, skipsEnhancers);
     return (message, data, context) => {
       // A test or an instrumentation can replace the method after startup.
       if (Reflect.get(instance, handler.name) !== method) {
         method = Reflect.get(instance, handler.name);
-        call = this.build(instance, handler);
+        call = this.build(instance, handler, skipsEnhancers);
       }
       return call(message, data, context);
     };
   }
 
-  private build(instance: object, { name, controller, method: declared }: HandlerMethod): HandlerCall {
+  private build(
+    instance: object,
+    { name, controller, method: declared }: HandlerMethod,
+    skipsEnhancers: boolean,
+  ): HandlerCall {
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
-    const hasEnhancers = this.hasGlobalEnhancers() || [controller, declared, method].some(hasOwnEnhancers);
+    const hasEnhancers =
+      !skipsEnhancers && (this.hasGlobalEnhancers() || [controller, declared, method].some(hasOwnEnhancers));
     const call = this.creator.create(
       instance as Parameters<ExternalContextCreator['create']>[0],
       method,

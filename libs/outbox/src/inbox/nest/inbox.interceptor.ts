@@ -47,10 +47,11 @@ export function hasInboxInterceptor(method: object): boolean {
 /**
  * Returns the event that InboxGuard admitted, for use in interceptors. The event may be a duplicate.
  *
- * @returns undefined if the handler has no guard or the message is not one of its events.
+ * @returns undefined if the handler has no guard or is a batch listener, or the message is not one of its events.
  */
 export function receivedEventOf(context: ExecutionContext): ReceivedEvent | undefined {
-  return messageOf(context)?.event;
+  const message = messageOf(context);
+  return message?.sender.isBatch ? undefined : message?.event;
 }
 
 function interceptorsOf(method: object): readonly unknown[] {

@@ -2,43 +2,51 @@ import 'reflect-metadata';
 import { applyDecorators } from '@nestjs/common';
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
-import { Inbox, type InboxConsumerOptions } from './consumer.decorator.js';
+import { type ConsumerDeclaration, Inbox } from './consumer.decorator.js';
+import { type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 import { addDefaultParameters } from './listener-parameters.js';
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
 
 /**
  * Makes a method of a provider or controller the handler of events that a destination with InProcessTransport delivers.
- * The event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in
+ * By default the event is recorded and the method runs in one transaction; guards, interceptors and pipes apply as elsewhere in
  * Nest. A first parameter without a decorator receives the validated event, as with `@InboxEvent`.
  *
  * @param consumer Name of the destination. The `listeners` option of OutboxModule creates and routes it.
- * @param parts The event types, optionally followed by `{ onStale }`.
- * @throws ConfigurationError at class definition if no event is named.
+ * @param parts The event types, optionally followed by options: `transaction`, `batch`, `onStale` and the settings of a destination.
+ * @throws ConfigurationError at class definition if no event is named, or the options contradict each other.
  */
 export function OnOutboxEvent(
   consumer: string,
-  ...parts:
-    | readonly [EventClass, ...EventClass[]]
-    | readonly [EventClass, ...EventClass[], Pick<InboxConsumerOptions, 'onStale'>]
+  ...parts: readonly [EventClass, ...EventClass[]] | readonly [EventClass, ...EventClass[], OnOutboxEventOptions]
 ): MethodDecorator {
   const events = [...parts].filter((part): part is EventClass => typeof part !== 'object');
-  const options = parts.find((part) => typeof part === 'object');
+  const options = [...parts].find((part): part is OnOutboxEventOptions => typeof part === 'object');
   if (events.length === 0) {
     throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Pass at least one event class.`);
   }
   return applyDecorators(
-    Listener(consumer, { ...options, events }),
+    Listener(consumer, options, events),
     (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) =>
       addDefaultParameters(prototype, member, descriptor.value, events),
   );
 }
 
 /** Marks a listener. Without `events`, it takes the classes of its event parameter. */
-export function Listener(consumer: string, options?: InboxConsumerOptions): MethodDecorator {
-  return applyDecorators(Inbox(consumer, options), (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
-    Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
-  });
+export function Listener(
+  consumer: string,
+  options: OnOutboxEventOptions = {},
+  events?: readonly EventClass[],
+): MethodDecorator {
+  const form = toListenerForm(`@OnOutboxEvent('${consumer}')`, options);
+  const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false };
+  return applyDecorators(
+    Inbox(consumer, declaration),
+    (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
+      Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
+    },
+  );
 }
 
 export function isInProcessHandler(method: object): boolean {

@@ -8,15 +8,18 @@ import { messageOf } from './attached-messages.js';
 /** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 
+/** The name and position of each of the inbox's decorators on a method. */
+const DECORATORS = Symbol('nestjs-transactional-outbox:inbox-decorators');
+
 /** Called at startup, when every class is defined. */
 type EventClasses = () => readonly EventClass[];
 
 const EventParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireEventInstance(),
+  requireMessage(context).requireInput('instance'),
 );
 
-const EnvelopeParameter = createParamDecorator(
-  (_: unknown, context: ExecutionContext) => requireMessage(context).event,
+const EnvelopeParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
+  requireMessage(context).requireInput('envelope'),
 );
 
 const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
@@ -24,7 +27,7 @@ const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionCon
 );
 
 const TransactionParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireManager(),
+  requireMessage(context).requireInput('manager'),
 );
 
 /**
@@ -55,7 +58,7 @@ export function InboxEnvelope(): ParameterDecorator {
   return parameter('@InboxEnvelope', EnvelopeParameter());
 }
 
-/** The attempt number and an abort signal, as a HandlerAttempt. */
+/** The attempt number and an abort signal, as a HandlerAttempt. A listener gets a ListenerAttempt, with an idempotency key. */
 export function InboxAttempt(): ParameterDecorator {
   return parameter('@InboxAttempt', AttemptParameter());
 }
@@ -73,6 +76,13 @@ export function inboxParametersOf(prototype: object, member: string): readonly E
   return (Reflect.getMetadata(PARAMETERS, prototype, member) as EventClasses | undefined)?.();
 }
 
+export function inboxDecoratorsOf(
+  prototype: object,
+  member: string,
+): readonly { readonly name: string; readonly index: number }[] {
+  return Reflect.getMetadata(DECORATORS, prototype, member) ?? [];
+}
+
 /** Adds to the method's own classes, which hide those of a method that it overrides. */
 export function addEventClasses(prototype: object, member: string | symbol, classes: EventClasses): void {
   const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as EventClasses | undefined;
@@ -85,6 +95,8 @@ function parameter(name: string, decorate: ParameterDecorator, classes: EventCla
       throw new ConfigurationError(`${name} must decorate a handler parameter, not a constructor parameter.`);
     }
     addEventClasses(prototype, member, classes);
+    const earlier: readonly object[] = Reflect.getOwnMetadata(DECORATORS, prototype, member) ?? [];
+    Reflect.defineMetadata(DECORATORS, [...earlier, { name, index }], prototype, member);
     decorate(prototype, member, index);
     hideTypeFromPipes(prototype, member, index);
   };

@@ -40,6 +40,9 @@ export interface InboxStore {
    */
   record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome>;
 
+  /** Like `record`, for several events of one consumer. @returns the ids that were new. */
+  recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]>;
+
   /** The record of an event as this transaction sees it; undefined when there is none. */
   find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined>;
 

@@ -16,6 +16,7 @@ import { findProcessedEventSql } from './find-processed-event.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 import { keepProcessedResultSql } from './keep-processed-result.sql.js';
 import { recordProcessedEventSql } from './record-processed-event.sql.js';
+import { recordProcessedEventsSql } from './record-processed-events.sql.js';
 
 /**
  * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
@@ -35,6 +36,7 @@ type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly 
 /** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
 export class PostgresInboxStore implements InboxStore {
   private readonly recordStatement: Statement;
+  private readonly recordAllStatement: Statement;
   private readonly lockPositionSql: string;
   private readonly savePositionSql: string;
   private readonly findSql: string;
@@ -43,6 +45,7 @@ export class PostgresInboxStore implements InboxStore {
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
   constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
     this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
+    this.recordAllStatement = statementOf('outbox_inbox', recordProcessedEventsSql(names), { preparesStatements });
     this.lockPositionSql = lockPositionSql(names);
     this.savePositionSql = savePositionSql(names);
     this.findSql = findProcessedEventSql(names);
@@ -51,11 +54,22 @@ export class PostgresInboxStore implements InboxStore {
 
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
     const { consumer, eventId, eventType, contentDigest } = entry;
-    const values = [consumer, eventId, eventType, byteaText(contentDigest), String(Math.max(1, Math.ceil(waitMs)))];
+    const values = [consumer, eventId, eventType, byteaText(contentDigest), lockTimeout(waitMs)];
     const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
+  }
+
+  async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]> {
+    const events = entries.map((entry) => ({
+      id: entry.eventId,
+      type: entry.eventType,
+      digest: entry.contentDigest.toString('hex'),
+    }));
+    const values = [entries[0]?.consumer, JSON.stringify(events), lockTimeout(waitMs)];
+    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordAllStatement, values }));
+    return JSON.parse(String(rows[0]?.recorded ?? '[]'));
   }
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
@@ -82,6 +96,11 @@ export class PostgresInboxStore implements InboxStore {
   isTransient(error: unknown): boolean {
     return isTransientError(error, TRANSIENT);
   }
+}
+
+/** Zero would mean no limit. */
+function lockTimeout(waitMs: number): string {
+  return String(Math.max(1, Math.ceil(waitMs)));
 }
 
 function toProcessedEvent(row: ProcessedRow): ProcessedEvent {

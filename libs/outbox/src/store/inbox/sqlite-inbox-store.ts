@@ -33,6 +33,12 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
     return rows.length === 1 ? { isRecorded: true } : { isRecorded: false, earlier: undefined };
   }
 
+  async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[]): Promise<string[]> {
+    const recorded: string[] = [];
+    for (const entry of entries) if ((await this.record(manager, entry)).isRecorded) recorded.push(entry.eventId);
+    return recorded;
+  }
+
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
     const [row]: { content_digest: Uint8Array; result: string | null }[] = await manager.query(
       `select content_digest, result from ${this.names.processed} where consumer_name = ? and event_id = ?`,

@@ -16,9 +16,12 @@ import {
   type ResolvedInboxOptions,
 } from '../../inbox/index.js';
 import { InboxTelemetry } from '../../telemetry/index.js';
+import { MemoryEventQueue } from './memory-event-queue.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 import { TestListeners } from './test-listeners.js';
+
+const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_INFINITY };
 
 /** The production inbox pipeline on a store in memory. All DataSources share that store. */
 export function memoryInboxProviders(
@@ -29,6 +32,7 @@ export function memoryInboxProviders(
   const handlerTokens = dataSources.map((dataSource) => outboxToken(InboxHandlers, dataSource));
   return [
     { provide: MAX_BODY_BYTES, useValue: options.maxBodyBytes },
+    MemoryEventQueue,
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
       provide: InboxService,
@@ -44,30 +48,37 @@ export function memoryInboxProviders(
     })),
     {
       provide: RequestReceiver,
-      useFactory: (host: HttpAdapterHost, ...inboxes: InboxHandlers[]): RequestReceiver => {
+      useFactory: (host: HttpAdapterHost, queue: MemoryEventQueue, ...inboxes: InboxHandlers[]): RequestReceiver => {
         // Not in a lifecycle hook, because most unit tests never call init().
         for (const inbox of inboxes) inbox.register();
-        const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, options));
+        const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, () => [queue]));
         return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };
       },
-      inject: [HttpAdapterHost, ...handlerTokens],
+      inject: [HttpAdapterHost, MemoryEventQueue, ...handlerTokens],
     },
     {
       provide: TestListeners,
-      useFactory: (creator: ExternalContextCreator, modules: ModulesContainer, ...inboxes: InboxHandlers[]) => {
+      useFactory: (
+        creator: ExternalContextCreator,
+        modules: ModulesContainer,
+        queue: MemoryEventQueue,
+        ...inboxes: InboxHandlers[]
+      ) => {
         const caller = new HandlerCaller(creator, modules, options);
         return new TestListeners(
-          inboxes.map((inbox) => new InProcessHandlers(inbox, caller, Number.POSITIVE_INFINITY)),
+          inboxes.map((inbox) => new InProcessHandlers(inbox, caller, UNLIMITED)),
           outbox,
+          queue,
         );
       },
-      inject: [ExternalContextCreator, ModulesContainer, ...handlerTokens],
+      inject: [ExternalContextCreator, ModulesContainer, MemoryEventQueue, ...handlerTokens],
     },
   ];
 }
 
 function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: ResolvedInboxOptions): InboxServices {
   return {
+    options,
     service,
     telemetry,
     health: new ConsumerHealth(options.stalledAfterMs),

@@ -25,6 +25,12 @@ export class MemoryInboxStore implements InboxStore {
     return { isRecorded: true };
   }
 
+  async recordAll(manager: unknown, entries: readonly ProcessedEntry[]): Promise<string[]> {
+    const recorded: string[] = [];
+    for (const entry of entries) if ((await this.record(manager, entry)).isRecorded) recorded.push(entry.eventId);
+    return recorded;
+  }
+
   async find(_manager: unknown, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
     return this.records.get(keyOf(consumer, eventId));
   }

@@ -1,9 +1,13 @@
 import type { EmitOptions } from '../../emit/index.js';
 import { ConfigurationError } from '../../errors/index.js';
+import type { ReceivedEvent } from '../../event/index.js';
 import type { InProcessHandlers } from '../../inbox/index.js';
 import { runDetached } from '../../runtime/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
+import type { MemoryEventQueue } from './memory-event-queue.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
+
+type Outcome = 'processed' | 'duplicate';
 
 /** Delivers events to the `@OnOutboxEvent` methods of a module that imports OutboxTestingModule. */
 export class TestListeners {
@@ -11,6 +15,7 @@ export class TestListeners {
   constructor(
     private readonly inboxes: readonly InProcessHandlers[],
     private readonly options: RecordingOutboxOptions,
+    private readonly queue: MemoryEventQueue,
   ) {}
 
   /**
@@ -25,13 +30,65 @@ export class TestListeners {
     event: object,
     options: EmitOptions & { readonly id?: string } = {},
   ): Promise<Record<string, 'processed' | 'duplicate'>> {
+    const outcomes: Record<string, Outcome> = {};
+    const delivered = await this.deliverReceived(await this.receive(event, options));
+    for (const [consumer, [outcome]] of Object.entries(delivered)) if (outcome) outcomes[consumer] = outcome;
+    return outcomes;
+  }
+
+  /**
+   * Like `deliver`, for several events. A batch listener gets them together, as from the dispatcher.
+   *
+   * @returns for each consumer, the outcomes of its events.
+   * @throws the first error of a listener; ConfigurationError if an event has no listener.
+   */
+  async deliverAll(
+    events: readonly object[],
+    options: EmitOptions = {},
+  ): Promise<Record<string, ('processed' | 'duplicate')[]>> {
+    const received: ReceivedEvent[] = [];
+    for (const event of events) received.push(...(await this.receive(event, options)));
+    return this.deliverReceived(received);
+  }
+
+  /**
+   * Runs the methods of background routes for the requests that were stored so far, in their order.
+   *
+   * @returns how many there were.
+   * @throws the first error of a method. Its event stays stored for the next call.
+   */
+  async runBackground(): Promise<number> {
+    let count = 0;
+    for (let next = this.queue.waiting[0]; next !== undefined; next = this.queue.waiting[0]) {
+      const { consumer, event } = next;
+      const inbox = this.inboxes.find(({ consumers }) => consumers.includes(consumer));
+      await runDetached(() => inbox?.handle(consumer, event));
+      this.queue.waiting.shift();
+      count += 1;
+    }
+    return count;
+  }
+
+  private async receive(event: object, options: EmitOptions & { readonly id?: string }): Promise<ReceivedEvent[]> {
     const sender = new RecordingOutbox(this.options);
     const recorded = isRecorded(event) ? [event] : await sender.emit([event], options).then(() => sender.events);
-    const outcomes: Record<string, 'processed' | 'duplicate'> = {};
-    for (const { destinations: _destinations, deliverAt: _deliverAt, ...envelope } of recorded) {
-      const received = { ...envelope, id: options.id ?? envelope.id, source: '/nestjs-transactional-outbox' };
-      for (const { inbox, consumer } of this.listenersOf(envelope.type))
-        outcomes[consumer] = await runDetached(() => inbox.handle(consumer, received));
+    return recorded.map(({ destinations: _destinations, deliverAt: _deliverAt, ...envelope }) => ({
+      ...envelope,
+      id: options.id ?? envelope.id,
+      source: '/nestjs-transactional-outbox',
+    }));
+  }
+
+  private async deliverReceived(events: readonly ReceivedEvent[]): Promise<Record<string, Outcome[]>> {
+    const byConsumer = new Map<string, { readonly inbox: InProcessHandlers; readonly own: ReceivedEvent[] }>();
+    for (const event of events) {
+      for (const { inbox, consumer } of this.listenersOf(event.type)) {
+        byConsumer.set(consumer, { inbox, own: [...(byConsumer.get(consumer)?.own ?? []), event] });
+      }
+    }
+    const outcomes: Record<string, Outcome[]> = {};
+    for (const [consumer, { inbox, own }] of byConsumer) {
+      outcomes[consumer] = await (inbox.takesBatches(consumer) ? asBatch : oneByOne)(inbox, consumer, own);
     }
     return outcomes;
   }
@@ -45,6 +102,28 @@ export class TestListeners {
       `No @OnOutboxEvent method handles "${type}". Add the listener to the providers of the testing module.`,
     );
   }
+}
+
+async function oneByOne(
+  inbox: InProcessHandlers,
+  consumer: string,
+  events: readonly ReceivedEvent[],
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const event of events) outcomes.push(await runDetached(() => inbox.handle(consumer, event)));
+  return outcomes;
+}
+
+async function asBatch(
+  inbox: InProcessHandlers,
+  consumer: string,
+  events: readonly ReceivedEvent[],
+): Promise<Outcome[]> {
+  const deliveries = events.map((event) => ({ event, attempt: 1 }));
+  const outcomes = await runDetached(() => inbox.handleBatch(consumer, deliveries, new AbortController().signal));
+  const failure = outcomes.find((outcome) => typeof outcome === 'object');
+  if (failure !== undefined) throw failure.error;
+  return outcomes as Outcome[]; // without a failure or a timeout, nothing is held
 }
 
 function isRecorded(event: object): event is EmittedEvent {

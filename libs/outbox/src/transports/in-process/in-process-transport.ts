@@ -1,12 +1,19 @@
 import {
   ConfigurationError,
+  DestinationUnavailableError,
   describeError,
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
   RetryLaterError,
 } from '../../errors/index.js';
-import { EVENT_HANDLERS, type EventEnvelope, type EventHandlers, type ReceivedEvent } from '../../event/index.js';
+import {
+  type BatchOutcome,
+  EVENT_HANDLERS,
+  type EventEnvelope,
+  type EventHandlers,
+  type ReceivedEvent,
+} from '../../event/index.js';
 import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transport.js';
@@ -22,7 +29,7 @@ export interface InProcessTransportOptions {
 /**
  * Delivers to the `@OnOutboxEvent` handlers of the same application: the destination's name is that of the consumer.
  * Each consumer is a separate destination with its own attempts, dead letters and order. `delivered` means that the
- * handler's effect is committed, together with the record that this consumer has processed the event.
+ * handler has returned, and that its transaction, if it has one, is committed with the record of the event.
  */
 export class InProcessTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: true };
@@ -58,19 +65,30 @@ export class InProcessTransport implements Transport {
 
   /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
   async acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
-    return this.#handlers.get(destination)?.slots?.().acquire(destination, signal);
+    return this.#handlers.get(destination)?.slots?.(destination)?.acquire(destination, signal);
   }
 
-  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    if (signal.aborted) return Promise.resolve(batch.map(() => held));
-    return Promise.all(batch.map((event) => this.#handleUntilAborted(event, signal)));
+  async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    if (signal.aborted) return batch.map(() => held);
+    const destination = batch[0]?.destination ?? '';
+    const handlers = this.#handlers.get(destination);
+    if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
+      return Promise.all(batch.map((event) => this.#handleUntilAborted(event, signal)));
+    }
+    const deliveries = batch.map(({ envelope, attempt }) => ({
+      event: toReceivedEvent(envelope, this.#source),
+      attempt,
+    }));
+    return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
   #handleUntilAborted(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     const handled = this.#handle(event, signal);
     return untilAborted(handled, signal, () => {
       // The listener continues and keeps its connection, so it still counts after the dispatcher frees its slot.
-      void handled.finally(this.#handlers.get(event.destination)?.slots?.().occupy(event.destination));
+      void handled.finally(
+        this.#handlers.get(event.destination)?.slots?.(event.destination)?.occupy(event.destination),
+      );
       this.#waitAtShutdown?.(handled);
       return unanswered;
     });
@@ -85,16 +103,23 @@ export class InProcessTransport implements Transport {
         number: attempt,
         signal,
       });
-      return outcome === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
+      return toPublishOutcome(outcome);
     } catch (error) {
-      return withCause(failureOf(error), error);
+      return toPublishOutcome({ error });
     }
   }
+}
+
+function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
+  if (outcome === 'processed') return delivered;
+  if (outcome === 'duplicate') return { kind: 'delivered', duplicate: true };
+  return outcome === 'held' ? held : withCause(failureOf(outcome.error), outcome.error);
 }
 
 function failureOf(error: unknown): PublishOutcome {
   const text = describeError(error);
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
+  if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };
   if (error instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: error.delayMs };
   if (error instanceof InboxUnavailableError) {
     return { kind: 'defer', reason: text, delayMs: error.retryAfterSeconds * 1000 };

@@ -1,6 +1,8 @@
 import type { INestApplication } from '@nestjs/common';
-import { type AbstractHttpAdapter, ModulesContainer } from '@nestjs/core';
+import { type AbstractHttpAdapter, MetadataScanner, ModulesContainer } from '@nestjs/core';
 import { ConfigurationError } from '../../../errors/index.js';
+import { methodOf } from '../../nest/attached-messages.js';
+import { findConsumer } from '../../nest/consumer.decorator.js';
 import { hasInboxInterceptor } from '../../nest/inbox.interceptor.js';
 import { expressRoutes } from './express-routes.js';
 import { fastifyRoutes } from './fastify-routes.js';
@@ -31,7 +33,9 @@ export function enableInboxRoutes(app: INestApplication): void {
   }
   if (hasInboxParser(adapter)) return;
   ENABLED.add(adapter.getInstance());
-  const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter, largestLimit(app));
+  const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter);
+  const moduleLimit = largestLimit(app);
+  const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.keys()]);
   // Nest calls these with the final path, including prefix and version, and a handler with the method's metadata.
   for (const method of ['post', 'put', 'patch', 'all'] as const) {
     const original = adapter[method];
@@ -39,7 +43,7 @@ export function enableInboxRoutes(app: INestApplication): void {
       const [path, handler] = args;
       const register = (): unknown => Reflect.apply(original, adapter, args);
       return typeof handler === 'function' && hasInboxInterceptor(handler)
-        ? addRoute(register, method, path)
+        ? addRoute(register, routeLimit(handler, controllers) ?? moduleLimit, method, path)
         : register();
     };
   }
@@ -47,6 +51,20 @@ export function enableInboxRoutes(app: INestApplication): void {
 
 export function hasInboxParser(adapter: AbstractHttpAdapter): boolean {
   return ENABLED.has(adapter.getInstance());
+}
+
+/** Nest passes a handler with the metadata of its method, but not that of its class. The guard enforces the exact limit. */
+function routeLimit(handler: object, controllers: readonly unknown[]): number | undefined {
+  const own = findConsumer(handler);
+  if (own !== undefined) return own.maxBodyBytes;
+  const method = methodOf(handler);
+  const limits = controllers
+    .filter((controller) => typeof controller === 'function')
+    .filter(({ prototype }) =>
+      new MetadataScanner().getAllMethodNames(prototype).some((name) => prototype[name] === method),
+    )
+    .flatMap((controller) => findConsumer(controller)?.maxBodyBytes ?? []);
+  return limits.length === 0 ? undefined : Math.max(...limits);
 }
 
 /** With several inboxes, the guard enforces the smaller limits. */

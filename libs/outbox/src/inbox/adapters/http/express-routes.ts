@@ -3,7 +3,7 @@ import { withholdAcknowledgement } from './acknowledgement.js';
 import { bodyParser, type Middleware } from './express-parser.js';
 
 type Method = 'post' | 'put' | 'patch' | 'all';
-type RegisterRoute = (register: () => unknown, method: Method, path: unknown) => void;
+type RegisterRoute = (register: () => unknown, limit: number, method: Method, path: unknown) => void;
 
 interface Router {
   readonly stack: { readonly name: string }[];
@@ -16,18 +16,17 @@ interface Express extends Record<Method, (path: unknown, ...middleware: Middlewa
 }
 
 /** Returns a function that registers an inbox route and puts its parser ahead of the application's parsers. */
-export function expressRoutes(adapter: AbstractHttpAdapter, limit: number): RegisterRoute {
+export function expressRoutes(adapter: AbstractHttpAdapter): RegisterRoute {
   const express = adapter.getInstance<Express>();
-  const parser = bodyParser(adapter, limit);
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
   const { stack } = express._router ?? express.router;
   const marker = stack.at(-1);
 
-  return (register, method, path) => {
+  return (register, limit, method, path) => {
     const position = stack.findIndex(
       (layer) => layer === marker || /^(json|raw|text|urlencoded)Parser$/.test(layer.name),
     );
-    express[method](path, watchResponse, parser);
+    express[method](path, watchResponse, bodyParser(adapter, limit));
     stack.splice(position, 0, ...stack.splice(-1));
     register();
   };

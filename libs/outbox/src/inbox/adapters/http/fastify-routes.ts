@@ -23,11 +23,12 @@ interface Fastify {
 const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
 
 /** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
-export function fastifyRoutes(adapter: AbstractHttpAdapter, bodyLimit: number): (register: () => unknown) => void {
+export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => unknown, bodyLimit: number) => void {
   const root = adapter.getInstance<Fastify>();
-  const parser = bodyParser(root.getDefaultJsonParser('remove', 'remove'), bodyLimit);
+  const parseJson = root.getDefaultJsonParser('remove', 'remove');
 
-  return (register) => {
+  return (register, bodyLimit) => {
+    const parser = bodyParser(parseJson, bodyLimit);
     root.register(async (scope) => {
       scope.removeAllContentTypeParsers();
       scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, parser);

@@ -2,8 +2,11 @@ import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
 import { ConfigurationError } from '../../../errors/index.js';
+import type { EventQueue } from '../../../event/index.js';
+import type { ApplyEvent } from '../../core/apply-event.js';
+import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage } from '../../core/inbound-message.js';
-import type { ResolvedInboxOptions } from '../../core/resolve-inbox-options.js';
+import { storeForLater } from '../../core/stored-event.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import { attachMessages } from '../../nest/attached-messages.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
@@ -15,20 +18,35 @@ import { HttpSender } from './http-sender.js';
 /** Receives events over HTTP, on Express and on Fastify. */
 export class HttpAdapter extends RequestReceiver implements CanActivate {
   private readonly verifier: WebhookVerifier;
+  /** By consumer. */
+  private readonly stores = new Map<string, ApplyEvent>();
 
   constructor(
     private readonly handlers: InboxHandlers,
     private readonly host: HttpAdapterHost,
-    private readonly options: ResolvedInboxOptions,
+    /** Returns the outboxes of the application, which may be created after the inbox. */
+    private readonly findQueues: () => readonly EventQueue[],
   ) {
     super();
-    this.verifier = new WebhookVerifier(options);
+    this.verifier = new WebhookVerifier(handlers.inbox.options);
   }
 
   /** Makes it the first global guard. Call it before Nest registers the routes. */
   watchResponses(config: ApplicationConfig): this {
     if (this.handlers.guardedMethods.some(({ isRoute }) => isRoute)) config.getGlobalGuards().unshift(this);
     return this;
+  }
+
+  /** @throws ConfigurationError if a background route could not store its events, or could not be called later. */
+  onApplicationBootstrap(): void {
+    for (const { handler } of this.handlers.all) {
+      if (!handler.isBackground) continue;
+      this.storeFor(handler);
+      if (this.handlers.instanceOf(handler.controller) !== undefined) continue;
+      throw new ConfigurationError(
+        `${handler.where} runs in the background, so its controller must not be request-scoped.`,
+      );
+    }
   }
 
   /** Keeps a request that the application's guards or interceptors stop from being acknowledged. It rejects nothing. */
@@ -52,11 +70,31 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     if (context.getType() !== 'http') throw unsupportedContext(context, handler.where);
     const http = context.switchToHttp();
     const { httpAdapter } = this.host;
-    const settings = { platform: httpAdapter.getType(), verifier: this.verifier, limits: this.options };
-    const sender = new HttpSender(handler, http.getRequest(), http.getResponse(), httpAdapter, settings);
+    const { maxBodyBytes, retryAfterSeconds } = handler.inbox.options;
+    const limits = { maxBodyBytes: handler.maxBodyBytes ?? maxBodyBytes, retryAfterSeconds };
+    const settings = { platform: httpAdapter.getType(), verifier: this.verifier, limits };
+    const store = handler.isBackground ? this.storeFor(handler) : undefined;
+    const sender = new HttpSender(handler, http.getRequest(), http.getResponse(), httpAdapter, settings, store);
     const message = new InboundMessage(handler, sender);
     attachMessages(http.getRequest(), [message]);
     return message;
+  }
+
+  private storeFor({ consumer, where }: GuardedHandler): ApplyEvent {
+    const known = this.stores.get(consumer);
+    if (known !== undefined) return known;
+    const queues = this.findQueues();
+    const queue = queues.find((one) => one.delivers(consumer));
+    if (queue === undefined) {
+      const cause =
+        queues.length === 0 ? 'OutboxModule is not imported' : `no outbox has an in-process destination "${consumer}"`;
+      throw new ConfigurationError(
+        `${where} runs in the background, so its events are stored in the outbox, but ${cause}. Import OutboxModule with listeners: { transport: new InProcessTransport() }.`,
+      );
+    }
+    const store = storeForLater(queue);
+    this.stores.set(consumer, store);
+    return store;
   }
 }
 

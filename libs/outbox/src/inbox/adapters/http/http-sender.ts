@@ -10,6 +10,7 @@ import {
 } from '../../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
 import type { PlatformResponse } from '../../../runtime/index.js';
+import type { ApplyEvent } from '../../core/apply-event.js';
 import type { Failure } from '../../core/failure.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import type { Outcome, Sender } from '../../core/inbound-message.js';
@@ -35,6 +36,8 @@ export class HttpSender implements Sender {
     private readonly response: Response,
     private readonly platform: AbstractHttpAdapter,
     private readonly settings: ReadSettings,
+    /** Set for a background route. */
+    readonly apply: ApplyEvent | undefined,
   ) {
     // A provider sends all types to one endpoint, and disables an endpoint that keeps failing.
     this.rejectsOtherTypes = handler.source === undefined;

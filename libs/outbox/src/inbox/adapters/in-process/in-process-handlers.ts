@@ -1,32 +1,36 @@
-import { ConfigurationError } from '../../../errors/index.js';
-import type { EventHandlers, HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
-import type { GuardedHandler } from '../../core/guarded-handler.js';
-import { InboundMessage } from '../../core/inbound-message.js';
+import type {
+  BatchDelivery,
+  BatchOutcome,
+  EventHandlers,
+  HandlerAttempt,
+  HandlerSlots,
+  ReceivedEvent,
+} from '../../../event/index.js';
+import { fromStoredEvent, isStoredEvent } from '../../core/stored-event.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
-import type { HandlerCall, HandlerCaller } from '../../nest/handler-caller.js';
-import { dispatcherAsSender, InProcessContext } from './in-process-context.js';
-import { ListenerFailureLog } from './listener-failure-log.js';
-import { ListenerSlots } from './listener-slots.js';
+import type { HandlerCaller } from '../../nest/handler-caller.js';
+import { BatchRun } from './batch-run.js';
+import { Listener, noListenerError } from './listener.js';
+import { ListenerSlots, type SlotLimits } from './listener-slots.js';
 
-interface Listener {
-  readonly handler: GuardedHandler;
-  /** Undefined for a request-scoped listener, which cannot be called. */
-  readonly call: HandlerCall | undefined;
+/** The methods of one consumer. They all have the same form. */
+interface Consumer {
+  readonly listeners: Listener[];
+  readonly backgroundRoutes: Listener[];
+  readonly needsSlot: boolean;
+  /** See BatchRun. */
+  readonly smallerSizes: Map<string, number>;
 }
 
-/** By consumer, then by event type. */
-type Listeners = ReadonlyMap<string, ReadonlyMap<string, Listener>>;
-
-/** The `@OnOutboxEvent` handlers of the application. */
+/** The methods that the dispatcher calls: `@OnOutboxEvent` listeners and background routes. */
 export class InProcessHandlers implements EventHandlers {
-  private readonly failures = new ListenerFailureLog();
-  private listeners: Listeners | undefined;
-  private createdSlots: ListenerSlots | undefined;
+  private byName: ReadonlyMap<string, Consumer> | undefined;
+  private createdSlots: HandlerSlots | undefined;
 
   constructor(
     private readonly handlers: InboxHandlers,
     private readonly caller: HandlerCaller,
-    private readonly concurrency: number,
+    private readonly limits: SlotLimits,
   ) {}
 
   get consumers(): readonly string[] {
@@ -38,53 +42,72 @@ export class InProcessHandlers implements EventHandlers {
     this.prepare();
   }
 
-  slots(): ListenerSlots {
-    this.createdSlots ??= new ListenerSlots(this.concurrency, this.consumers.length);
+  slots(consumer: string): HandlerSlots | undefined {
+    if (!this.prepare().get(consumer)?.needsSlot) return undefined;
+    this.createdSlots ??= new ListenerSlots(
+      this.limits,
+      [...this.prepare().values()].filter((one) => one.needsSlot).length,
+    );
     return this.createdSlots;
   }
 
   typesOf(consumer: string): ReadonlySet<string> | undefined {
-    const byType = this.prepare().get(consumer);
-    return byType && new Set(byType.keys());
+    const listeners = this.prepare().get(consumer)?.listeners;
+    return listeners && new Set(listeners.flatMap(({ handler }) => [...(handler.types ?? [])]));
+  }
+
+  takesBatches(consumer: string): boolean {
+    return this.prepare().get(consumer)?.listeners[0]?.form.batch !== undefined;
   }
 
   async handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {
-    const { handler, call } = this.prepare().get(consumer)?.get(event.type) ?? {};
-    if (handler === undefined || call === undefined) {
-      throw new ConfigurationError(
-        `no handler of consumer "${consumer}" accepts "${event.type}", or the handler is request-scoped. Put @OnOutboxEvent on a method of a singleton provider.`,
-      );
+    const { listeners = [], backgroundRoutes = [] } = this.prepare().get(consumer) ?? {};
+    const isStored = backgroundRoutes.length > 0 && isStoredEvent(consumer, event);
+    const received = isStored ? fromStoredEvent(event) : event;
+    const listener = (isStored ? backgroundRoutes : listeners).find((one) => one.takes(received));
+    if (listener === undefined) throw noListenerError(consumer, received);
+    return listener.handle(received, attempt);
+  }
+
+  async handleBatch(
+    consumer: string,
+    deliveries: readonly BatchDelivery[],
+    signal: AbortSignal,
+  ): Promise<BatchOutcome[]> {
+    const { listeners: [listener] = [], smallerSizes = new Map() } = this.prepare().get(consumer) ?? {};
+    if (listener === undefined) return deliveries.map(({ event }) => ({ error: noListenerError(consumer, event) }));
+    const run = new BatchRun(listener, smallerSizes, signal);
+    const outcomes = await run.run(deliveries);
+    if (signal.aborted) {
+      // The rollback waits for a statement that is running, and keeps its connection until then.
+      void run.finished.finally(this.slots(consumer)?.occupy(consumer));
+      listener.handler.inbox.shutdown.unfinished.add(run.finished);
     }
-    const context = new InProcessContext(event, attempt);
-    try {
-      await call(new InboundMessage(handler, dispatcherAsSender(context)), event.payload, context);
-    } catch (thrown) {
-      const error = this.caller.watch.explain(thrown, handler.where) ?? thrown;
-      const isCommitted = context.outcome !== undefined;
-      const phrase = isCommitted ? 'interceptor failed after the listener committed' : 'listener failed';
-      this.failures.report(phrase, handler.where, event, error);
-      if (!isCommitted) throw error;
-    }
-    if (context.outcome === undefined) {
-      throw new ConfigurationError(`${handler.where} was called without its guard, and its event was not recorded.`);
-    }
-    return context.outcome;
+    return outcomes;
   }
 
   /** Does all the work that is the same for every event, once. */
-  private prepare(): Listeners {
-    if (this.listeners !== undefined) return this.listeners;
+  private prepare(): ReadonlyMap<string, Consumer> {
+    if (this.byName !== undefined) return this.byName;
     this.handlers.register();
-    const listeners = new Map<string, Map<string, Listener>>();
+    const byName = new Map<string, Consumer>();
     for (const { method, handler } of this.handlers.all) {
-      if (!method.isInProcess) continue;
+      const { form, isBackground } = handler;
+      if (form === undefined) continue;
       const instance = this.handlers.instanceOf(method.controller);
-      const listener = { handler, call: instance && this.caller.prepare(instance, method) };
-      const byType = listeners.get(handler.consumer) ?? new Map<string, Listener>();
-      for (const type of handler.types ?? []) byType.set(type, listener);
-      listeners.set(handler.consumer, byType);
+      const call = instance && this.caller.prepare(instance, method, { skipsEnhancers: isBackground });
+      const consumer = byName.get(handler.consumer) ?? {
+        listeners: [],
+        backgroundRoutes: [],
+        needsSlot: form.transaction,
+        smallerSizes: new Map(),
+      };
+      (isBackground ? consumer.backgroundRoutes : consumer.listeners).push(
+        new Listener(handler, form, call, this.caller.watch),
+      );
+      byName.set(handler.consumer, consumer);
     }
-    this.listeners = listeners;
-    return listeners;
+    this.byName = byName;
+    return byName;
   }
 }

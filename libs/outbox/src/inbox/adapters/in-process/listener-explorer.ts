@@ -1,4 +1,5 @@
 import { Logger, type OnModuleInit } from '@nestjs/common';
+import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { DeclaredListener, OutboxModuleOptions } from '../../../config/index.js';
 import { ConfigurationError } from '../../../errors/index.js';
@@ -6,10 +7,13 @@ import { logLine } from '../../../runtime/index.js';
 import { findConsumer } from '../../nest/consumer.decorator.js';
 import { isInProcessHandler } from '../../nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../../nest/parameter.decorators.js';
+import { type FormedListener, mergeForms } from '../../nest/startup/check-listeners.js';
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
+  /** By consumer. They also apply to listeners that are routed manually. */
+  readonly forms: ReadonlyMap<string, FormedListener>;
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
 
@@ -21,6 +25,7 @@ export class ListenerExplorer implements OnModuleInit {
       [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
     );
     this.listeners = options?.listeners ? this.discover(options) : [];
+    this.forms = mergeForms([...this.provided].flatMap((candidate) => this.listenersOf(candidate)));
   }
 
   /** The class behind a factory or a value is known only now, after the routes were fixed. */
@@ -63,20 +68,25 @@ export class ListenerExplorer implements OnModuleInit {
       const declared = this.listenersOf(listed);
       if (declared.length > 0) return declared;
       throw new ConfigurationError(
-        `listeners.classes[${index}] has no @OnOutboxEvent method. Remove it, or check for a circular import.`,
+        `listeners.classes[${index}] has no @OnOutboxEvent method and no background route. Remove it, or check for a circular import.`,
       );
     });
   }
 
-  private listenersOf(candidate: unknown): DeclaredListener[] {
+  private listenersOf(candidate: unknown): (DeclaredListener & FormedListener)[] {
     if (typeof candidate !== 'function' || typeof candidate.prototype !== 'object') return [];
     return this.scanner.getAllMethodNames(candidate.prototype).flatMap((name) => {
       const method: object = candidate.prototype[name];
-      const declaration = isInProcessHandler(method) ? findConsumer(method) : undefined;
-      if (declaration === undefined) return [];
-      const events = declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? [];
+      const declaration = findConsumer(method) ?? findConsumer(candidate);
+      const isBackgroundRoute = Boolean(declaration?.background) && Reflect.hasMetadata(PATH_METADATA, method);
+      if (declaration?.form === undefined || !(isInProcessHandler(method) || isBackgroundRoute)) return [];
+      // A background route stores its events for its own destination, so nothing is routed to it.
+      const events = isBackgroundRoute
+        ? []
+        : (declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? []);
       return {
         consumer: declaration.consumer,
+        form: declaration.form,
         events: events.filter((event) => typeof event !== 'string'),
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),

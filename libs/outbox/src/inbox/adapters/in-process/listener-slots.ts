@@ -1,4 +1,15 @@
 import type { HandlerSlots } from '../../../event/index.js';
+import { monotonicMs, runDetached } from '../../../runtime/index.js';
+
+/** A call that has run this long no longer keeps another consumer from starting. */
+const SLOW_MS = 50;
+
+export interface SlotLimits {
+  /** How many listeners run at once. */
+  readonly limit: number;
+  /** How many may run while some of them are slow. */
+  readonly ceiling: number;
+}
 
 interface ConsumerState {
   running: number;
@@ -6,20 +17,24 @@ interface ConsumerState {
 }
 
 /**
- * Limits how many listeners run at once, because each holds a connection of the application's pool. A free slot goes to
- * the consumer that has the fewest, and one of several consumers never takes all of them.
+ * Limits how many listeners run at once, because each holds a connection of the application's pool.
+ *
+ * - A free slot goes to the consumer that has the fewest, and one of several consumers never takes all of them.
+ * - If slow calls fill the slots, a consumer that has no call running gets an extra one, up to the ceiling.
  */
 export class ListenerSlots implements HandlerSlots {
   /** Least recently served first. */
   private readonly consumers = new Map<string, ConsumerState>();
+  /** Oldest first. */
+  private readonly calls = new Set<{ readonly slowAtMs: number }>();
   private readonly limitPerConsumer: number;
-  private running = 0;
+  private recheck: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly limit: number,
+    private readonly limits: SlotLimits,
     consumerCount: number,
   ) {
-    this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limit - 1) : limit;
+    this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
   }
 
   acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
@@ -33,7 +48,7 @@ export class ListenerSlots implements HandlerSlots {
       };
       signal.addEventListener('abort', leave);
       waiting.add(leave);
-      this.admitNext();
+      this.admit();
     });
   }
 
@@ -41,22 +56,47 @@ export class ListenerSlots implements HandlerSlots {
     const state = this.stateOf(consumer);
     this.consumers.delete(consumer);
     this.consumers.set(consumer, state);
+    const call = { slowAtMs: monotonicMs() + SLOW_MS };
     state.running += 1;
-    this.running += 1;
+    this.calls.add(call);
     return () => {
       state.running -= 1;
-      this.running -= 1;
-      this.admitNext();
+      this.calls.delete(call);
+      this.admit();
     };
   }
 
-  private admitNext(): void {
-    if (this.running >= this.limit) return;
-    const [next] = [...this.consumers.values()]
-      .filter(({ running, waiting }) => waiting.size > 0 && running < this.limitPerConsumer)
-      .sort((one, other) => one.running - other.running);
-    const [admit] = next?.waiting ?? [];
-    admit?.();
+  private admit(): void {
+    for (let next = this.nextConsumer(); next !== undefined && this.hasSlotFor(next); next = this.nextConsumer()) {
+      const [start] = next.waiting;
+      start?.();
+    }
+  }
+
+  private nextConsumer(): ConsumerState | undefined {
+    let next: ConsumerState | undefined;
+    for (const state of this.consumers.values()) {
+      if (state.waiting.size > 0 && state.running < (next?.running ?? this.limitPerConsumer)) next = state;
+    }
+    return next;
+  }
+
+  private hasSlotFor({ running }: ConsumerState): boolean {
+    const { limit, ceiling } = this.limits;
+    if (this.calls.size < limit) return true;
+    if (running > 0 || this.calls.size >= ceiling) return false;
+    // Once this call is slow, fewer than `limit` are not.
+    const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
+    if (waitMs > 0) this.recheckIn(waitMs);
+    return waitMs <= 0;
+  }
+
+  private recheckIn(ms: number): void {
+    const recheck = (): void => {
+      this.recheck = undefined;
+      this.admit();
+    };
+    this.recheck ??= runDetached(() => setTimeout(recheck, Math.ceil(ms)).unref());
   }
 
   private stateOf(consumer: string): ConsumerState {

@@ -63,7 +63,7 @@ function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler,
   return {
     read: (source) => readBrokerMessage(parked, source),
     attemptOf: async ({ consumer }, event, manager) => ({
-      number: await inbox.failures.attemptNumber(manager, consumer, event.id),
+      number: await inbox.failures.attemptNumber(manager(), consumer, event.id),
       signal: inbox.shutdown.signal,
     }),
     fail(failure) {

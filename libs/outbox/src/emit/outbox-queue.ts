@@ -1,0 +1,32 @@
+import type { ResolvedOptions } from '../config/index.js';
+import { type EventQueue, newEventId, orderingKey, type QueuedEvent } from '../event/index.js';
+import type { OutboxService } from './outbox.service.js';
+
+/** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */
+export class OutboxQueue implements EventQueue {
+  constructor(
+    private readonly outbox: OutboxService,
+    private readonly options: ResolvedOptions,
+  ) {}
+
+  delivers(destination: string): boolean {
+    return this.options.destinations.get(destination)?.transport.attach !== undefined;
+  }
+
+  async add({ destination, isOrdered, dedupe, ...event }: QueuedEvent): Promise<boolean> {
+    const id = newEventId();
+    const [storedId] = await this.outbox.storePrepared(
+      {
+        ...event,
+        id,
+        payloadBytes: Buffer.byteLength(event.payload),
+        headers: '{}',
+        version: 1,
+        orderingKey: isOrdered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
+        destinations: [destination],
+      },
+      { dedupe },
+    );
+    return storedId === id;
+  }
+}

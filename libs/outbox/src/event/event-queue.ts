@@ -1,0 +1,23 @@
+/** Under which each outbox provides its EventQueue. */
+export const EVENT_QUEUE = Symbol.for('nestjs-transactional-outbox:event-queue');
+
+/** An event that the inbox has received, for the dispatcher to deliver to one listener. */
+export interface QueuedEvent {
+  readonly destination: string;
+  readonly type: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  readonly isOrdered: boolean;
+  /** JSON text that PostgreSQL's `jsonb` can hold. */
+  readonly payload: string;
+  /** Another event with this digest is not stored within `windowMs`. */
+  readonly dedupe: { readonly digest: Buffer; readonly windowMs: number };
+}
+
+/** The inbox's access to an outbox of the same application. */
+export interface EventQueue {
+  /** Whether the outbox has an in-process destination with this name. */
+  delivers(destination: string): boolean;
+  /** Resolves after the commit, with false for a duplicate. */
+  add(event: QueuedEvent): Promise<boolean>;
+}

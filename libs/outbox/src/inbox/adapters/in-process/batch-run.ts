@@ -1,0 +1,152 @@
+import { DeliveryError, InboxUnavailableError } from '../../../errors/index.js';
+import type { BatchDelivery, BatchOutcome, ReceivedEvent } from '../../../event/index.js';
+import { runIsolated } from '../../../runtime/index.js';
+import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
+import { positionOf } from '../../core/order/position.js';
+import { headersKey, runInBatchContext } from './batch-context.js';
+import { InProcessContext } from './in-process-context.js';
+import { type Listener, noListenerError } from './listener.js';
+import { type Plannable, planBatches } from './plan-batches.js';
+
+/** Bounds what is remembered about events that another process has finished. */
+const MAX_REMEMBERED = 10_000;
+
+interface Item extends BatchDelivery, Plannable {
+  /** Set if it cannot be part of any call. It gets this error in its turn. */
+  readonly problem?: { readonly error: unknown };
+  outcome?: BatchOutcome;
+}
+
+/**
+ * Takes the events of one claim through a batch listener, one call after another, and finds the culprit of a failure:
+ *
+ * - A call that fails is rolled back, and its halves run in turn. Only an event that fails alone gets the error.
+ * - The later events of that event's aggregate are held.
+ * - When the time is up, the running call is rolled back and the rest is held. That call's events run in calls of half the
+ *   size next time, and only an event that has had the whole time alone gets the timeout.
+ */
+export class BatchRun {
+  /** Resolves when the last transaction has ended, which can be after `run()` has resolved. */
+  finished: Promise<void> = Promise.resolve();
+  private readonly failedAggregates = new Set<string | undefined>();
+  private running: readonly Item[] = [];
+  private calls = 0;
+
+  /** @param smallerSizes by event id, for events whose call has timed out. All runs of the listener share it. */
+  constructor(
+    private readonly listener: Listener,
+    private readonly smallerSizes: Map<string, number>,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** Resolves at the latest when the signal aborts. Never rejects. */
+  async run(deliveries: readonly BatchDelivery[]): Promise<BatchOutcome[]> {
+    const items = deliveries.map((delivery) => this.toItem(delivery));
+    this.finished = this.runAll(planBatches(items));
+    await this.untilAborted(this.finished).catch(() => this.noteTimeout());
+    for (const { event, outcome } of items) if (outcome !== undefined) this.smallerSizes.delete(event.id);
+    return items.map(({ outcome }) => outcome ?? 'held');
+  }
+
+  private toItem(delivery: BatchDelivery): Item {
+    const { event } = delivery;
+    const { batch } = this.listener.form;
+    const maxSize = this.smallerSizes.get(event.id) ?? batch?.size ?? 1;
+    const keyOf = batch?.groupBy ?? (this.listener.handler.inbox.options.aroundHandler && headersKey);
+    try {
+      if (!this.listener.takes(event)) throw noListenerError(this.listener.handler.consumer, event);
+      return { ...delivery, maxSize, key: keyOf && runIsolated(() => keyOf(event)) };
+    } catch (error) {
+      return { ...delivery, maxSize: 1, key: event, problem: { error } };
+    }
+  }
+
+  private async runAll(batches: Item[][]): Promise<void> {
+    for (let batch = batches.shift(); batch !== undefined && !this.signal.aborted; batch = batches.shift()) {
+      const items = batch.filter(({ event }) => !this.failedAggregates.has(aggregateOf(event)));
+      if (items.length > 0) batches.unshift(...(await this.runOne(items)));
+    }
+  }
+
+  /** Returns the halves of a call that has failed. */
+  private async runOne(items: Item[]): Promise<Item[][]> {
+    const [first] = items as [Item]; // it is not empty
+    let applied: readonly ReceivedEvent[] | undefined;
+    this.running = items;
+    this.calls += 1;
+    try {
+      if (first.problem !== undefined) throw first.problem.error;
+      const events = items.map(({ event }) => event);
+      const attempt = { number: Math.max(...items.map((item) => item.attempt)), signal: this.signal };
+      const apply = this.applying(events, (fresh) => {
+        applied = fresh;
+      });
+      const payloads = events.map(({ payload }) => payload);
+      await runIsolated(() => this.listener.call(new InProcessContext(first.event, attempt), payloads, apply));
+      const processed = new Set(applied);
+      for (const item of items) item.outcome = processed.has(item.event) ? 'processed' : 'duplicate';
+      return [];
+    } catch (error) {
+      if (this.signal.aborted) return [];
+      // Smaller calls would meet the same outage.
+      const isOutage = error instanceof InboxUnavailableError && applied === undefined;
+      const half = Math.ceil(items.length / 2);
+      if (items.length > 1 && !isOutage) return [items.slice(0, half), items.slice(half)];
+      for (const item of items) this.fail(item, error);
+      return [];
+    }
+  }
+
+  /** Records all events in one statement, and calls the listener with the new ones. */
+  private applying(
+    events: readonly ReceivedEvent[],
+    onRecorded: (fresh: readonly ReceivedEvent[]) => void,
+  ): ApplyEvent {
+    return async (handler, _first, call) => {
+      const { service, options } = handler.inbox;
+      const context = { around: options.aroundHandler, isGrouped: this.listener.form.batch?.groupBy !== undefined };
+      await service.processBatch(handler.consumer, events, (manager, fresh) => {
+        onRecorded(fresh);
+        const work = runInBatchContext(fresh, context, async () => {
+          const instances: (object | undefined)[] = [];
+          for (const event of fresh) instances.push(await instanceFor(handler, event));
+          return call({ manager, instance: instances, envelope: fresh });
+        });
+        return this.untilAborted(work);
+      });
+      return { outcome: 'processed', result: undefined };
+    };
+  }
+
+  private fail(item: Item, error: unknown): void {
+    item.outcome = { error };
+    const aggregate = aggregateOf(item.event);
+    if (aggregate !== undefined) this.failedAggregates.add(aggregate);
+  }
+
+  private noteTimeout(): void {
+    const unfinished = this.running.filter(({ outcome }) => outcome === undefined);
+    const [only] = unfinished;
+    if (only !== undefined && unfinished.length === 1 && this.calls === 1) {
+      only.outcome = { error: new DeliveryError(`${this.listener.handler.where} did not finish in time.`) };
+      return;
+    }
+    if (this.smallerSizes.size > MAX_REMEMBERED) this.smallerSizes.clear();
+    for (const { event } of unfinished) this.smallerSizes.set(event.id, Math.ceil(unfinished.length / 2));
+  }
+
+  /** Rejects as soon as the signal aborts. */
+  private untilAborted<T>(work: Promise<T>): Promise<T> {
+    const { signal } = this;
+    return new Promise((resolve, reject) => {
+      const abort = (): void => reject(signal.reason);
+      signal.addEventListener('abort', abort);
+      if (signal.aborted) abort();
+      work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+    });
+  }
+}
+
+function aggregateOf(event: ReceivedEvent): string | undefined {
+  return positionOf(event)?.aggregate;
+}

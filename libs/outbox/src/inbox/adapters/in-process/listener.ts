@@ -1,0 +1,83 @@
+import { createHash } from 'node:crypto';
+import type { ListenerForm } from '../../../config/index.js';
+import { ConfigurationError } from '../../../errors/index.js';
+import type { HandlerAttempt, ListenerAttempt, ReceivedEvent } from '../../../event/index.js';
+import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../../core/apply-event.js';
+import type { GuardedHandler } from '../../core/guarded-handler.js';
+import { InboundMessage, type Sender } from '../../core/inbound-message.js';
+import type { GlobalEnhancerWatch } from '../../nest/global-enhancer-watch.js';
+import type { HandlerCall } from '../../nest/handler-caller.js';
+import { IdleTransactionWatch } from './idle-transaction-watch.js';
+import { InProcessContext } from './in-process-context.js';
+import { ListenerFailureLog } from './listener-failure-log.js';
+
+/** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
+export class Listener {
+  private readonly failures = new ListenerFailureLog();
+  private readonly idleWatch = new IdleTransactionWatch();
+
+  /** @param callHandler undefined for a request-scoped listener, which cannot be called. */
+  constructor(
+    readonly handler: GuardedHandler,
+    readonly form: ListenerForm,
+    private readonly callHandler: HandlerCall | undefined,
+    private readonly enhancers: GlobalEnhancerWatch,
+  ) {}
+
+  takes({ type }: ReceivedEvent): boolean {
+    return this.handler.types?.has(type) ?? true;
+  }
+
+  handle(event: ReceivedEvent, attempt: HandlerAttempt | undefined): Promise<'processed' | 'duplicate'> {
+    const apply = this.form.transaction ? applyInTransaction : applyWithoutTransaction;
+    return this.call(new InProcessContext(event, attempt), event.payload, apply);
+  }
+
+  /** Takes one message through the method's enhancers. @param data the value of `@Payload()`. */
+  async call(context: InProcessContext, data: unknown, apply: ApplyEvent): Promise<'processed' | 'duplicate'> {
+    const { where } = this.handler;
+    if (this.callHandler === undefined) {
+      throw new ConfigurationError(`${where} is request-scoped. Put it on a singleton provider or controller.`);
+    }
+    try {
+      await this.callHandler(new InboundMessage(this.handler, this.senderFor(context, apply)), data, context);
+    } catch (thrown) {
+      const error = this.enhancers.explain(thrown, where) ?? thrown;
+      const isCommitted = context.outcome !== undefined;
+      const phrase = isCommitted ? 'interceptor failed after the listener committed' : 'listener failed';
+      this.failures.report(phrase, where, context.event, error);
+      if (!isCommitted) throw error;
+    }
+    if (context.outcome === undefined) {
+      throw new ConfigurationError(`${where} was called without its guard, and its event was not recorded.`);
+    }
+    return context.outcome;
+  }
+
+  private senderFor(context: InProcessContext, apply: ApplyEvent): Sender {
+    return {
+      isBatch: this.form.batch !== undefined,
+      read: () => context.event,
+      apply: (handler, event, call) =>
+        apply(handler, event, (input) => this.idleWatch.during(handler.where, input.manager, () => call(input))),
+      attemptOf: async ({ consumer }) => (this.form.batch ? context.attempt : withKey(consumer, context)),
+      succeed(outcome) {
+        if (outcome !== 'ignored') context.outcome = outcome;
+      },
+      fail: ({ error }) => Promise.reject(error),
+    };
+  }
+}
+
+export function noListenerError(consumer: string, { type }: ReceivedEvent): ConfigurationError {
+  return new ConfigurationError(
+    `no handler of consumer "${consumer}" accepts "${type}". Put @OnOutboxEvent on a method of a singleton provider.`,
+  );
+}
+
+function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {
+  const idempotencyKey = createHash('sha256')
+    .update(JSON.stringify([consumer, event.id]))
+    .digest('base64url');
+  return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
+}

@@ -1,0 +1,79 @@
+import { createHash } from 'node:crypto';
+import { InboxUnavailableError } from '../../errors/index.js';
+import type { EventQueue, QueuedEvent, ReceivedEvent } from '../../event/index.js';
+import type { ApplyEvent } from './apply-event.js';
+import { positionOf } from './order/position.js';
+import { toProcessedEntry } from './processed-entry.js';
+
+/** The length of the outbox's columns for a type and an aggregate. */
+const MAX_CHARACTERS = 255;
+/** Escapes of NUL and of lone surrogates, which `jsonb` rejects. */
+const UNSTORABLE_ESCAPE = /\\u(0000|d[89a-f])/;
+
+/** A received event as the payload of an outbox event. If `jsonb` cannot hold it, it is stored as text under `json`. */
+type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?: string; createdAt?: string | null };
+
+/**
+ * Stores the event of a background route in an outbox, instead of calling its handler. The dispatcher later delivers it to
+ * the same handler, which then records it under its own id.
+ */
+export function storeForLater(queue: EventQueue): ApplyEvent {
+  return async ({ consumer, inbox: { options } }, event) => {
+    const queued = toQueuedEvent(consumer, event, options.dedupeWindowMs);
+    try {
+      return { outcome: (await queue.add(queued)) ? 'processed' : 'duplicate', result: undefined };
+    } catch (error) {
+      throw new InboxUnavailableError(
+        `consumer "${consumer}" could not store event ${event.id}. Deliver it again later.`,
+        options.retryAfterSeconds,
+        error,
+      );
+    }
+  };
+}
+
+/** Whether an outbox event is one that `storeForLater` has stored for the consumer. */
+export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent): boolean {
+  return aggregateType === aggregateTypeOf(consumer);
+}
+
+/** The event as it was received. */
+export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
+  const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
+  const stored: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;
+  return {
+    ...stored,
+    sequence: stored.sequence === undefined ? undefined : BigInt(stored.sequence),
+    createdAt: stored.createdAt == null ? undefined : new Date(stored.createdAt),
+  };
+}
+
+/** @throws InboxRefusedError (400) for an event that could never be recorded. */
+export function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
+  const { contentDigest } = toProcessedEntry({ consumer, event });
+  const json = JSON.stringify({ ...event, sequence: event.sequence?.toString() });
+  const position = positionOf(event);
+  // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.
+  const digest = createHash('sha256')
+    .update(JSON.stringify([consumer, event.id]))
+    .update(contentDigest)
+    .digest();
+  return {
+    destination: consumer,
+    type: fit(`${aggregateTypeOf(consumer)}.${event.type}`),
+    aggregateType: aggregateTypeOf(consumer),
+    aggregateId: fit(position?.aggregate ?? event.id),
+    isOrdered: position !== undefined,
+    payload: UNSTORABLE_ESCAPE.test(json) ? JSON.stringify({ json }) : json,
+    dedupe: { digest, windowMs },
+  };
+}
+
+function aggregateTypeOf(consumer: string): string {
+  return `inbox.${consumer}`;
+}
+
+/** A text that is too long for its column is replaced by its digest, so that different ones stay apart. */
+function fit(text: string): string {
+  return text.length <= MAX_CHARACTERS ? text : `sha256:${createHash('sha256').update(text).digest('hex')}`;
+}

@@ -1,0 +1,83 @@
+import { isDeepStrictEqual } from 'node:util';
+import { INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import type { ListenerForm } from '../../../config/index.js';
+import { ConfigurationError } from '../../../errors/index.js';
+import { consumerOf } from '../discovery/describe-handler.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
+import { InboxInterceptor } from '../inbox.interceptor.js';
+import { inboxDecoratorsOf } from '../parameter.decorators.js';
+
+/** A method that the dispatcher calls. */
+export interface FormedListener {
+  readonly consumer: string;
+  readonly where: string;
+  readonly form: ListenerForm;
+}
+
+/**
+ * The form of each consumer. Its listeners share one destination, so they must agree.
+ *
+ * @throws ConfigurationError
+ */
+export function mergeForms(listeners: readonly FormedListener[]): ReadonlyMap<string, FormedListener> {
+  const merged = new Map<string, FormedListener>();
+  for (const listener of listeners) {
+    const { consumer, where, form } = listener;
+    const earlier = merged.get(consumer);
+    const conflict = earlier && conflictOf(earlier.form, form);
+    if (earlier !== undefined && conflict !== undefined) {
+      throw new ConfigurationError(
+        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own name.`,
+      );
+    }
+    merged.set(consumer, { ...listener, form: { ...form, settings: { ...earlier?.form.settings, ...form.settings } } });
+  }
+  return merged;
+}
+
+function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined {
+  if (one.batch !== undefined || other.batch !== undefined) return 'a batch listener must be its only method';
+  if (one.transaction !== other.transaction) return 'they differ in "transaction"';
+  const [name] =
+    Object.entries(one.settings).find(
+      ([key, value]) => key in other.settings && !isDeepStrictEqual(value, Reflect.get(other.settings, key)),
+    ) ?? [];
+  return name && `they differ in "${name}"`;
+}
+
+/** Checks that a method can be called in the form that it declares. @throws ConfigurationError */
+export function checkListener(method: HandlerMethod): void {
+  const problem = problemOf(method);
+  if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
+}
+
+function problemOf(handler: HandlerMethod): string | undefined {
+  const { controller, name, method, isRoute, subscription } = handler;
+  const declaration = consumerOf(handler);
+  const decorators = inboxDecoratorsOf(controller.prototype, name);
+  if (declaration?.form === undefined) return undefined;
+  if (declaration.form.transaction === false && decorators.some((one) => one.name === '@InboxTransaction')) {
+    return 'has "transaction: false", so @InboxTransaction() has nothing to provide. Remove one of them.';
+  }
+  const hasOwnForm = !declaration.form.transaction || declaration.form.batch !== undefined;
+  if (!declaration.background) {
+    return hasOwnForm && (isRoute || subscription)
+      ? 'is a listener with "batch" or "transaction: false", and cannot also be a route or a broker handler.'
+      : undefined;
+  }
+  if (subscription !== undefined)
+    return 'has "background", which is for HTTP routes. A broker keeps its messages itself.';
+  if (!isRoute) return undefined;
+
+  const parameters: Record<string, { index: number }> =
+    Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {};
+  const foreign = Object.values(parameters).find(({ index }) => !decorators.some((one) => one.index === index));
+  if (foreign !== undefined) {
+    return `runs in the background, where there is no request for its parameter ${foreign.index + 1}. Use @InboxEvent, @InboxEnvelope, @InboxTransaction and @InboxAttempt; a source can copy request headers into the event.`;
+  }
+  const interceptors: readonly unknown[] = Reflect.getMetadata(INTERCEPTORS_METADATA, method) ?? [];
+  if (interceptors.some((interceptor) => !(interceptor instanceof InboxInterceptor))) {
+    return 'runs in the background, so an interceptor on the method would never run. Put it on the class to intercept the request, or use "aroundHandler".';
+  }
+  return undefined;
+}
