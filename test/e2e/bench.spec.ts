@@ -54,6 +54,18 @@ describe('the bench', () => {
     600_000,
   );
 
+  it('measures the whole job on every side', async () => {
+    const child = start(['--quick', '--only', 'whole-job', '--json']);
+    expect(await child.exited, child.lines.join('\n')).toBe(0);
+    const { parts } = JSON.parse(await child.waitForLine(/^\{"whole-job"/))['whole-job'];
+    const figures = Object.values<{ ours: number; against: number }>(parts).flatMap(({ ours, against }) => [
+      ours,
+      against,
+    ]);
+    expect(figures.filter((value) => value > 0)).toHaveLength(20);
+    expect(await leftBehind()).toEqual([]);
+  }, 300_000);
+
   it('refuses arguments that make no sense, with exit code 2', async () => {
     const child = start(['--out', '/nowhere/results.json']);
     expect(await child.exited).toBe(2);

@@ -3,6 +3,7 @@ import { fork } from 'node:child_process';
 export interface Child {
   /** The next message that it sends. Rejects when the process ends without one. */
   next(): Promise<unknown>;
+  send(message: object): void;
   /** Calls `listener` with every further message. */
   onMessage(listener: (message: unknown) => void): void;
   /** Disconnects it, and resolves when it is gone. */
@@ -26,6 +27,7 @@ export function startProcess(program: string, args: readonly string[] = []): Chi
           throw new Error(`the process "${program}" ended without a message`);
         }),
       ]),
+    send: (message) => void child.send(message),
     onMessage: (listener) => void child.on('message', listener),
     stop: async () => {
       if (child.connected) child.disconnect();

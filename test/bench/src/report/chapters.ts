@@ -8,8 +8,8 @@ export interface Chapter {
 export const CHAPTERS: readonly Chapter[] = [
   {
     title: 'From commit to effect',
-    text: 'Use this benchmark for capacity planning. Most others isolate one step, so their rates can be much higher.',
-    ids: ['end-to-end'],
+    text: 'Use these benchmarks for capacity planning. Most others isolate one step, so their rates can be much higher.',
+    ids: ['whole-job', 'end-to-end'],
   },
   {
     title: 'Emitting and consuming',

@@ -25,8 +25,10 @@ import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
 import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
+import { wholeJob } from './whole-job.js';
 
 export const targets: readonly Target[] = [
+  wholeJob,
   endToEnd,
   rawLoop,
   peers,

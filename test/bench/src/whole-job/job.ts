@@ -1,0 +1,35 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DataSource } from 'typeorm';
+
+export const NOTE = 'x'.repeat(250);
+export const INSERT_ORDER = 'insert into orders (id) values ($1)';
+export const INSERT_SHIPMENT = 'insert into shipments (id) values ($1)';
+export const INSERT_SHIPMENTS = 'insert into shipments (id) select unnest($1::int[])';
+export const MAIL_CALL_MS = 200;
+/** Calls of the mail service at once: the library's default. */
+export const MAIL_CALLS = 32;
+
+/** What the handler does for an order. */
+export type Effect = 'insert' | 'mail';
+
+/** Runs the effect of some orders and notes when it began and ended. */
+export type Apply = (orders: readonly number[], effect: () => Promise<unknown>) => Promise<void>;
+
+/** An application that places orders and applies the effect of each. It runs until its process ends. */
+export interface Shop {
+  /** Inserts the order and stores its event in one transaction. */
+  place(order: number): Promise<unknown>;
+  /** Stores many events in one transaction. */
+  fill(orders: readonly number[]): Promise<unknown>;
+}
+
+export type StartShop = (url: string, effect: Effect, apply: Apply) => Promise<Shop>;
+
+export function callMailService(): Promise<void> {
+  return sleep(MAIL_CALL_MS);
+}
+
+/** With TypeORM's default pool of 10. */
+export function connect(url: string): Promise<DataSource> {
+  return new DataSource({ type: 'postgres', url }).initialize();
+}

@@ -1,0 +1,73 @@
+import type { BenchDatabase } from '../measure/bench-server.js';
+import { type Child, startProcess } from '../measure/child-process.js';
+import { until } from '../measure/until.js';
+import type { Bench } from '../targets/target.js';
+import type { Effect } from './job.js';
+import type { Round, RoundResult } from './rounds.js';
+import type { SideName } from './sides.js';
+
+export interface Workload extends Round {
+  readonly effect: Effect;
+  readonly warmUpOrders: number;
+}
+
+interface Running {
+  readonly name: SideName;
+  readonly child: Child;
+  readonly database: BenchDatabase;
+}
+
+export type Results = ReadonlyMap<SideName, readonly RoundResult[]>;
+
+/** Gives each side a process and a database, and runs their rounds in turn, every second one in reverse order. */
+export async function measureSides(
+  bench: Bench,
+  workload: Workload,
+  [name, ...others]: readonly SideName[],
+  running: readonly Running[] = [],
+): Promise<Results> {
+  if (name === undefined) return runRounds(bench, workload, running);
+  return bench.server.withDatabase(async (database) => {
+    await database.query('create table orders (id int primary key)');
+    await database.query('create table shipments (id int primary key)');
+    const child = startProcess('whole-job', [name, workload.effect, database.url]);
+    try {
+      await child.next();
+      return await measureSides(bench, workload, others, [...running, { name, child, database }]);
+    } finally {
+      await child.stop();
+    }
+  });
+}
+
+async function runRounds(
+  { repeats, progress }: Bench,
+  workload: Workload,
+  sides: readonly Running[],
+): Promise<Results> {
+  const results = new Map<SideName, RoundResult[]>(sides.map(({ name }) => [name, []]));
+  for (let round = 0; round <= repeats; round += 1) {
+    for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
+      const result = await runRound(side, workload, round === 0 ? workload.warmUpOrders : workload.orders);
+      if (workload.load === 'paced') progress.sample(side.name, round, repeats, result.p50Ms, 'ms');
+      else progress.sample(side.name, round, repeats, result.perSecond, 'events/s');
+      if (round > 0) results.get(side.name)?.push(result);
+    }
+  }
+  return results;
+}
+
+async function runRound(
+  { name, child, database }: Running,
+  { load, effect }: Workload,
+  orders: number,
+): Promise<RoundResult> {
+  child.send({ load, orders } satisfies Round);
+  const result = (await child.next()) as RoundResult; // see processes/whole-job.ts
+  const isStored = async (): Promise<boolean> => {
+    const [row] = await database.query<{ count: number }>('select count(*)::int from shipments');
+    return row?.count === result.applied;
+  };
+  if (effect === 'insert') await until(isStored, { failure: `${name} did not store each effect once` });
+  return result;
+}

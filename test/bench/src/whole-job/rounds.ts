@@ -1,0 +1,86 @@
+import { EventEmitter, once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { percentile } from '../measure/statistics.js';
+import { until } from '../measure/until.js';
+import type { Apply, Shop } from './job.js';
+
+export const WRITERS = 8;
+/** Writers wait while this many orders have no effect yet, so that the rate is one that can be sustained. */
+export const MAX_LAG = 500;
+export const PACED_PER_SECOND = 100;
+
+export interface Round {
+  readonly load: 'sustained' | 'backlog' | 'paced';
+  readonly orders: number;
+}
+
+export interface RoundResult {
+  readonly perSecond: number;
+  /** From the start of an order's transaction to the end of its effect. Not for a backlog. */
+  readonly p50Ms: number;
+  readonly p99Ms: number;
+  readonly nodeUsPerOrder: number;
+  /** Effects since the start of the process. */
+  readonly applied: number;
+}
+
+/** Puts load on a shop, and times the effects. */
+export class Rounds {
+  private readonly progress = new EventEmitter().setMaxListeners(WRITERS);
+  private readonly placedAt: number[] = [];
+  private readonly appliedAt: number[] = [];
+  private applied = 0;
+  private firstEffectAt: number | undefined;
+  private lastEffectAt = 0;
+
+  readonly apply: Apply = async (orders, effect) => {
+    this.firstEffectAt ??= performance.now();
+    await effect();
+    this.lastEffectAt = performance.now();
+    for (const order of orders) this.appliedAt[order] = this.lastEffectAt;
+    this.applied += orders.length;
+    this.progress.emit('applied');
+  };
+
+  async run(shop: Shop, { load, orders: count }: Round): Promise<RoundResult> {
+    const orders = Array.from({ length: count }, (_, index) => this.applied + index);
+    const total = this.applied + count;
+    const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
+    this.firstEffectAt = undefined;
+    if (load === 'backlog') await shop.fill(orders);
+    else await (load === 'paced' ? this.placePaced(shop, orders) : this.placeSustained(shop, orders));
+    await until(() => this.applied >= total, { failure: 'not every effect was applied', withinMs: 150_000 });
+
+    const { user, system } = process.cpuUsage(cpuBefore);
+    const fromMs = load === 'backlog' ? (this.firstEffectAt ?? startedAt) : startedAt;
+    const waits = orders.map((order) => (this.appliedAt[order] ?? 0) - (this.placedAt[order] ?? 0));
+    return {
+      perSecond: (count / (this.lastEffectAt - fromMs)) * 1000,
+      p50Ms: percentile(waits, 0.5),
+      p99Ms: percentile(waits, 0.99),
+      nodeUsPerOrder: (user + system) / count,
+      applied: this.applied,
+    };
+  }
+
+  private async placeSustained(shop: Shop, orders: readonly number[]): Promise<void> {
+    const left = orders.values();
+    const write = async (): Promise<void> => {
+      for (const order of left) {
+        while (order - this.applied > MAX_LAG) await once(this.progress, 'applied');
+        await this.place(shop, order);
+      }
+    };
+    await Promise.all(Array.from({ length: WRITERS }, write));
+  }
+
+  private async placePaced(shop: Shop, orders: readonly number[]): Promise<void> {
+    const spacingMs = 1000 / PACED_PER_SECOND;
+    await Promise.all(orders.map((order, index) => sleep(index * spacingMs).then(() => this.place(shop, order))));
+  }
+
+  private place(shop: Shop, order: number): Promise<unknown> {
+    this.placedAt[order] = performance.now();
+    return shop.place(order);
+  }
+}
