@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -82,7 +83,8 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
       `select id, aggregateid from outbox_event where type = 'charge.requested'`,
     );
     expect(charges.map(({ aggregateid }) => aggregateid)).toEqual([order?.id]);
-    expect(chargeKeys).toEqual([charges[0]?.id, charges[0]?.id]);
+    const key = createHash('sha256').update(JSON.stringify(['payments', charges[0]?.id])).digest('base64url');
+    expect(chargeKeys).toEqual([key, key]);
   });
 });
 
