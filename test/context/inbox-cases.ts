@@ -5,10 +5,12 @@ import { Redis } from 'ioredis';
 import {
   type AroundHandler,
   Inbox,
+  InboxAttempt,
   InboxEnvelope,
   InboxEvent,
   InboxModule,
   InboxService,
+  type ListenerAttempt,
   NonRetryableError,
   nestClientSource,
   OnOutboxEvent,
@@ -96,6 +98,49 @@ export const INBOX_CASES: readonly CallbackCase[] = [
       await serveTenants({
         outbox: { listeners: { transport: new InProcessTransport() } },
         imports: [InboxModule.forRoot({ migrate: 'auto', aroundHandler, listenerConcurrency: 2 })],
+        providers: [Listener],
+      });
+    },
+  },
+
+  {
+    title: 'a listener without a transaction, and the backoff beside it',
+    callbacks: ['listener', 'DestinationOptions.backoff'],
+    async run(probe) {
+      const backoff = probe.background('DestinationOptions.backoff', () => 0);
+      @Injectable()
+      class Listener {
+        @OnOutboxEvent('listener', OrderNoted, { transaction: false, backoff })
+        async onNoted(@InboxEnvelope() { headers }: ReceivedEvent, @InboxAttempt() { number }: ListenerAttempt) {
+          probe.expectContext('listener', headers?.tenant);
+          requests.enterWith('left by a listener');
+          if (number === 1) throw new Error('failed');
+        }
+      }
+      await serveTenants({
+        outbox: { listeners: { transport: new InProcessTransport() } },
+        imports: [InboxModule.forRoot({ migrate: 'auto', aroundHandler: restoreTenant })],
+        providers: [Listener],
+      });
+    },
+  },
+
+  {
+    title: 'a batch listener that groups by tenant',
+    callbacks: ['listener', 'ListenerBatchOptions.groupBy'],
+    async run(probe) {
+      const groupBy = probe.background('ListenerBatchOptions.groupBy', ({ headers }: ReceivedEvent) => headers.tenant);
+      @Injectable()
+      class Listener {
+        @OnOutboxEvent('listener', OrderNoted, { batch: { waitMs: 50, groupBy } })
+        async onNoted(@InboxEnvelope() events: ReceivedEvent[]): Promise<void> {
+          for (const { headers } of events) probe.expectContext('listener', headers.tenant);
+          requests.enterWith('left by a listener');
+        }
+      }
+      await serveTenants({
+        outbox: { listeners: { transport: new InProcessTransport() } },
+        imports: [InboxModule.forRoot({ migrate: 'auto', aroundHandler: restoreTenant })],
         providers: [Listener],
       });
     },
