@@ -9,11 +9,16 @@ const DAY_MS = 86_400_000;
 const MIB = 1_048_576;
 const MAX_NAME_CHARACTERS = 100;
 
-/** Applies the defaults of one destination and checks its numbers against each other. */
+/**
+ * Applies the defaults of one destination and checks its numbers against each other.
+ *
+ * @param origins where each option was written, if they come from several places. Messages name it instead of `where`.
+ */
 export function resolveDestination(
   name: string,
   options: DestinationOptions,
   where = `destinations.${name}`,
+  origins?: ReadonlyMap<string, string>,
 ): ResolvedDestination {
   if (name.trim() === '' || name.length > MAX_NAME_CHARACTERS) {
     throw new ConfigurationError(
@@ -25,8 +30,10 @@ export function resolveDestination(
       `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }).`,
     );
   }
+  const whereOf: WhereOf = (...keys) =>
+    [...new Set(keys.flatMap((key) => origins?.get(key) ?? []))].join(' and ') || where;
   const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
-    wholeNumber(`${where}.${key}`, options[key], fallback, min, max);
+    wholeNumber(`${whereOf(key)}.${key}`, options[key], fallback, min, max);
   const resolved: ResolvedDestination = {
     name,
     transport: options.transport,
@@ -34,8 +41,8 @@ export function resolveDestination(
     batchBytes: number('batchBytes', 16 * MIB, 1024, 1024 * MIB),
     batchesInFlight: number('batchesInFlight', 2, 1, 16),
     concurrency: number('concurrency', 16, 1, 256),
-    rateLimit: resolveRateLimit(`${where}.rateLimit`, options.rateLimit),
-    backoff: optionalFunction(`${where}.backoff`, options.backoff),
+    rateLimit: resolveRateLimit(`${whereOf('rateLimit')}.rateLimit`, options.rateLimit),
+    backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
@@ -45,9 +52,9 @@ export function resolveDestination(
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
   };
-  requireLess(where, resolved, 'publishTimeoutMs', 'leaseMs', 'a publish would outlive its lease and be sent twice');
-  requireAtMost(where, resolved, 'retryBaseMs', 'retryCapMs');
-  requireAtMost(where, resolved, 'pauseBaseMs', 'pauseCapMs');
+  requireLess(whereOf, resolved, 'publishTimeoutMs', 'leaseMs', 'a publish would outlive its lease and be sent twice');
+  requireAtMost(whereOf, resolved, 'retryBaseMs', 'retryCapMs');
+  requireAtMost(whereOf, resolved, 'pauseBaseMs', 'pauseCapMs');
   return resolved;
 }
 
@@ -58,6 +65,7 @@ export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination
     : { ...transport.capabilities, batch: true, keepsOrderPerKey: true };
 }
 
+type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
 type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>;
 
 function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
@@ -73,14 +81,22 @@ function resolveRateLimit(where: string, options: DestinationOptions['rateLimit'
   };
 }
 
-function requireLess(where: string, options: ResolvedDestination, low: NumberKey, high: NumberKey, why: string): void {
+function requireLess(
+  whereOf: WhereOf,
+  options: ResolvedDestination,
+  low: NumberKey,
+  high: NumberKey,
+  why: string,
+): void {
   if (options[low] < options[high]) return;
   throw new ConfigurationError(
-    `${where}: "${low}" (${options[low]}) must be less than "${high}" (${options[high]}), or ${why}.`,
+    `${whereOf(low, high)}: "${low}" (${options[low]}) must be less than "${high}" (${options[high]}), or ${why}.`,
   );
 }
 
-function requireAtMost(where: string, options: ResolvedDestination, low: NumberKey, high: NumberKey): void {
+function requireAtMost(whereOf: WhereOf, options: ResolvedDestination, low: NumberKey, high: NumberKey): void {
   if (options[low] <= options[high]) return;
-  throw new ConfigurationError(`${where}: "${low}" (${options[low]}) must not exceed "${high}" (${options[high]}).`);
+  throw new ConfigurationError(
+    `${whereOf(low, high)}: "${low}" (${options[low]}) must not exceed "${high}" (${options[high]}).`,
+  );
 }

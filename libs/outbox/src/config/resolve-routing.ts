@@ -23,7 +23,7 @@ export interface DiscoveredRouting {
   /** Empty unless the `listeners` option routes them. */
   readonly listeners: readonly DeclaredListener[];
   /** What the listeners of each consumer declare, however they are routed. */
-  readonly forms?: ReadonlyMap<string, { readonly where: string; readonly form: ListenerForm }>;
+  readonly forms?: ReadonlyMap<string, readonly { readonly where: string; readonly form: ListenerForm }[]>;
 }
 
 type Routing = Pick<ResolvedOptions, 'destinations' | 'routes' | 'remoteDestinations' | 'hasUnknownListeners'>;
@@ -74,10 +74,22 @@ function withListenerForm(
   const base = (configured ?? defaults) as DestinationOptions; // resolveDestination() reports one that is missing
   const declared = base?.transport?.attach === undefined ? undefined : forms?.get(name);
   if (declared === undefined) return resolveDestination(name, base);
-  const { settings, batch } = declared.form;
-  const merged = { ...base, ...settings, ...configured, ...(batch && { batchSize: batch.size }) };
-  const where = Object.keys(settings).length === 0 ? undefined : `${declared.where}: options`;
-  return { ...resolveDestination(name, merged, where), ...(batch && { listenerBatch: { waitMs: batch.waitMs } }) };
+  const layers = [
+    { where: 'listeners', settings: defaults },
+    ...declared.map(({ where, form }) => ({ where: `${where}: options`, settings: form.settings })),
+    { where: `destinations.${name}`, settings: configured },
+  ];
+  const given = layers.flatMap(({ where, settings }) =>
+    Object.entries(settings ?? {}).flatMap(([key, value]) => (value === undefined ? [] : { where, key, value })),
+  );
+  const batch = declared[0]?.form.batch;
+  const settings = Object.fromEntries(given.map(({ key, value }) => [key, value]));
+  const merged = { ...settings, transport: base.transport, ...(batch && { batchSize: batch.size }) };
+  const origins = new Map(given.map(({ key, where }) => [key, where]));
+  return {
+    ...resolveDestination(name, merged, undefined, origins),
+    ...(batch && { listenerBatch: { waitMs: batch.waitMs } }),
+  };
 }
 
 function checkListenerOptions(options: ListenerOptions): void {

@@ -37,10 +37,11 @@ const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy'];
  * @throws ConfigurationError
  */
 export function toListenerForm(where: string, options: OnOutboxEventOptions): ListenerForm {
-  const { transaction = true, batch, onStale } = options;
   const reject = (problem: string): never => {
     throw new ConfigurationError(`${where}: ${problem}`);
   };
+  if (!isRecord(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
+  const { transaction = true, batch, onStale } = options;
   if (typeof transaction !== 'boolean') reject('"transaction" must be true or false.');
   if (!transaction && batch !== undefined) reject('"batch" needs a transaction. Remove it or "transaction: false".');
   if (!transaction && onStale !== undefined)
@@ -58,8 +59,12 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
   return { transaction, settings, batch: batch === undefined ? undefined : resolveBatch(where, batch) };
 }
 
+function isRecord(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
 function resolveBatch(where: string, batch: ListenerBatchOptions): ListenerForm['batch'] {
-  if (typeof batch !== 'object' || batch === null || Object.keys(batch).some((name) => !BATCH_OPTIONS.includes(name))) {
+  if (!isRecord(batch) || Object.keys(batch).some((name) => !BATCH_OPTIONS.includes(name))) {
     throw new ConfigurationError(
       `${where}: "batch" is ${JSON.stringify(batch)}. Use the form { size: 100, waitMs: 50 }.`,
     );

@@ -7,13 +7,13 @@ import { logLine } from '../../../runtime/index.js';
 import { findConsumer } from '../../nest/consumer.decorator.js';
 import { isInProcessHandler } from '../../nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../../nest/parameter.decorators.js';
-import { type FormedListener, mergeForms } from '../../nest/startup/check-listeners.js';
+import { type FormedListener, groupForms } from '../../nest/startup/check-listeners.js';
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
   /** By consumer. They also apply to listeners that are routed manually. */
-  readonly forms: ReadonlyMap<string, FormedListener>;
+  readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
 
@@ -25,7 +25,7 @@ export class ListenerExplorer implements OnModuleInit {
       [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
     );
     this.listeners = options?.listeners ? this.discover(options) : [];
-    this.forms = mergeForms([...this.provided].flatMap((candidate) => this.listenersOf(candidate)));
+    this.forms = groupForms([...this.provided].flatMap((candidate) => this.listenersOf(candidate)));
   }
 
   /** The class behind a factory or a value is known only now, after the routes were fixed. */

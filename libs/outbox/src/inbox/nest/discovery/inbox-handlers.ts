@@ -7,7 +7,7 @@ import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.j
 import { methodOf } from '../attached-messages.js';
 import { addBrokerErrorFilter } from '../broker-error.filter.js';
 import { addInboxInterceptor } from '../inbox.interceptor.js';
-import { checkListener, mergeForms } from '../startup/check-listeners.js';
+import { checkListener, groupForms } from '../startup/check-listeners.js';
 import { refuseSharedEvents } from '../startup/refuse-shared-events.js';
 import { refuseUnsafeMethods } from '../startup/refuse-unsafe-methods.js';
 import { chooseInbox } from './choose-inbox.js';
@@ -75,7 +75,7 @@ export class InboxHandlers {
     const called = own.filter(({ method }) => isCalled(method));
     refuseSharedEvents(called.map(({ handler }) => handler));
     for (const { method } of called) checkListener(method);
-    mergeForms(called.flatMap(({ handler: { consumer, where, form } }) => (form ? { consumer, where, form } : [])));
+    groupForms(called.flatMap(({ handler: { consumer, where, form } }) => (form ? { consumer, where, form } : [])));
     for (const { method, handler } of own) {
       const ofClass = this.byClass.get(method.controller) ?? new Map<unknown, GuardedHandler>();
       this.byClass.set(method.controller, ofClass.set(method.method, handler));

@@ -15,24 +15,25 @@ export interface FormedListener {
 }
 
 /**
- * The form of each consumer. Its listeners share one destination, so they must agree.
+ * Groups listeners by consumer. Those of one consumer share a destination, so their forms must agree.
  *
  * @throws ConfigurationError
  */
-export function mergeForms(listeners: readonly FormedListener[]): ReadonlyMap<string, FormedListener> {
-  const merged = new Map<string, FormedListener>();
+export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<string, readonly FormedListener[]> {
+  const groups = new Map<string, readonly FormedListener[]>();
   for (const listener of listeners) {
     const { consumer, where, form } = listener;
-    const earlier = merged.get(consumer);
-    const conflict = earlier && conflictOf(earlier.form, form);
-    if (earlier !== undefined && conflict !== undefined) {
+    const group = groups.get(consumer) ?? [];
+    for (const earlier of group) {
+      const conflict = conflictOf(earlier.form, form);
+      if (conflict === undefined) continue;
       throw new ConfigurationError(
         `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own name.`,
       );
     }
-    merged.set(consumer, { ...listener, form: { ...form, settings: { ...earlier?.form.settings, ...form.settings } } });
+    groups.set(consumer, [...group, listener]);
   }
-  return merged;
+  return groups;
 }
 
 function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined {
