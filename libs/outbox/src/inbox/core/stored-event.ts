@@ -1,16 +1,18 @@
 import { createHash } from 'node:crypto';
 import { InboxUnavailableError } from '../../errors/index.js';
-import type { EventQueue, QueuedEvent, ReceivedEvent } from '../../event/index.js';
+import { type EventQueue, type QueuedEvent, type ReceivedEvent, toPayloadJson } from '../../event/index.js';
 import type { ApplyEvent } from './apply-event.js';
 import { positionOf } from './order/position.js';
 import { toProcessedEntry } from './processed-entry.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
-/** Escapes of NUL and of lone surrogates, which `jsonb` rejects. */
-const UNSTORABLE_ESCAPE = /\\u(0000|d[89a-f])/;
+/** Above this size, `jsonb` takes too much time and memory for the many values of a document. */
+const MAX_DOCUMENT_BYTES = 1_048_576;
+/** `jsonb` writes out all digits of such a number, up to sixty times its length. */
+const NUMBER_WITH_EXPONENT = /[:,[]-?\d(?:\.\d+)?e[+-]\d+[,\]}]/;
 
-/** A received event as the payload of an outbox event. If `jsonb` cannot hold it, it is stored as text under `json`. */
+/** A received event as the payload of an outbox event. If it does not suit `jsonb`, it is stored as text under `json`. */
 type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?: string; createdAt?: string | null };
 
 /**
@@ -43,6 +45,10 @@ export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
   const stored: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;
   return {
     ...stored,
+    // JSON has no undefined, so these can be missing.
+    payload: stored.payload,
+    aggregateType: stored.aggregateType,
+    aggregateId: stored.aggregateId,
     sequence: stored.sequence === undefined ? undefined : BigInt(stored.sequence),
     createdAt: stored.createdAt == null ? undefined : new Date(stored.createdAt),
   };
@@ -51,7 +57,6 @@ export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
 /** @throws InboxRefusedError (400) for an event that could never be recorded. */
 export function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
   const { contentDigest } = toProcessedEntry({ consumer, event });
-  const json = JSON.stringify({ ...event, sequence: event.sequence?.toString() });
   const position = positionOf(event);
   // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.
   const digest = createHash('sha256')
@@ -64,9 +69,26 @@ export function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: 
     aggregateType: aggregateTypeOf(consumer),
     aggregateId: fit(position?.aggregate ?? event.id),
     isOrdered: position !== undefined,
-    payload: UNSTORABLE_ESCAPE.test(json) ? JSON.stringify({ json }) : json,
+    payload: toPayloadText({ ...event, sequence: event.sequence?.toString() }),
     dedupe: { digest, windowMs },
   };
+}
+
+/** A document is readable in the dashboard and in SQL, while text can hold anything. */
+function toPayloadText(stored: object): string {
+  const json = JSON.stringify(stored);
+  const isDocument = json.length <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json) && couldBeEmitted(json);
+  return isDocument ? json : JSON.stringify({ json });
+}
+
+/** The later steps rely on the checks of `emit()`: no NUL, no lone surrogate and a limited depth. */
+function couldBeEmitted(json: string): boolean {
+  try {
+    toPayloadJson(JSON.parse(json), MAX_DOCUMENT_BYTES);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function aggregateTypeOf(consumer: string): string {
