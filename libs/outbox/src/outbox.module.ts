@@ -167,7 +167,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     },
     {
       provide: EVENT_QUEUE,
-      useFactory: (outbox: OutboxService, options: ResolvedOptions) => new OutboxQueue(outbox, options),
+      useFactory: (outbox: OutboxService, options: ResolvedOptions) => new OutboxQueue(outbox, options, dataSource),
       inject: [outboxToken(OutboxService, dataSource), OPTIONS],
     },
     {

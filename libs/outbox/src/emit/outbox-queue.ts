@@ -7,6 +7,7 @@ export class OutboxQueue implements EventQueue {
   constructor(
     private readonly outbox: OutboxService,
     private readonly options: ResolvedOptions,
+    readonly dataSource: unknown,
   ) {}
 
   delivers(destination: string): boolean {

@@ -16,6 +16,8 @@ export interface QueuedEvent {
 
 /** The inbox's access to an outbox of the same application. */
 export interface EventQueue {
+  /** Token of the outbox's DataSource. An inbox prefers the outbox on its own. */
+  readonly dataSource?: unknown;
   /** Whether the outbox has an in-process destination with this name. */
   delivers(destination: string): boolean;
   /** Resolves after the commit, with false for a duplicate. */
