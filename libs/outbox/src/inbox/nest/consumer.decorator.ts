@@ -24,7 +24,7 @@ export interface InboxConsumerOptions {
    * dead letters. It needs the `listeners` option of OutboxModule. Default false.
    */
   readonly background?: boolean | BackgroundOptions;
-  /** Largest HTTP body of this route; 1 to 32 MiB. Default: `maxBodyBytes` of InboxModule. */
+  /** Largest HTTP body of this route; 1 to 32 MiB. Default: `maxBodyBytes` of InboxModule, at most 32 MiB in the background. */
   readonly maxBodyBytes?: number;
   /** Injection token of the inbox's DataSource. Required only if there are several inboxes. */
   readonly dataSource?: InjectionToken;
@@ -37,7 +37,15 @@ export interface ConsumerDeclaration extends InboxConsumerOptions {
 }
 
 /** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
-const MAX_ROUTE_BYTES = 32 * 1_048_576;
+export const MAX_ROUTE_BYTES = 32 * 1_048_576;
+const ROUTE_OPTIONS: readonly (keyof InboxConsumerOptions)[] = [
+  'keepResult',
+  'source',
+  'onStale',
+  'events',
+  'maxBodyBytes',
+  'dataSource',
+];
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
 
 /**
@@ -81,6 +89,10 @@ function backgroundForm(
     throw new ConfigurationError(
       `${where}: "background" must be true, or an object with "transaction" and settings of a destination.`,
     );
+  }
+  const misplaced = background === true ? undefined : ROUTE_OPTIONS.find((name) => name in background);
+  if (misplaced !== undefined) {
+    throw new ConfigurationError(`${where}: "${misplaced}" belongs beside "background", not inside it.`);
   }
   if (keepResult) {
     throw new ConfigurationError(

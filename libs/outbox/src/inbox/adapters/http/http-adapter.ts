@@ -1,4 +1,4 @@
-import type { CanActivate, ExecutionContext } from '@nestjs/common';
+import { type CanActivate, type ExecutionContext, Logger } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
 import { ConfigurationError } from '../../../errors/index.js';
@@ -9,10 +9,12 @@ import { InboundMessage } from '../../core/inbound-message.js';
 import { storeForLater } from '../../core/stored-event.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import { attachMessages } from '../../nest/attached-messages.js';
+import { MAX_ROUTE_BYTES } from '../../nest/consumer.decorator.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import { RequestReceiver } from '../../nest/inbox.guard.js';
 import { hasInboxInterceptor } from '../../nest/inbox.interceptor.js';
 import { allowAcknowledgement, withholdAcknowledgement } from './acknowledgement.js';
+import { hasInboxParser } from './enable-inbox-routes.js';
 import { HttpSender } from './http-sender.js';
 
 /** Receives events over HTTP, on Express and on Fastify. */
@@ -39,7 +41,8 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
 
   /** @throws ConfigurationError if a background route could not store its events, or could not be called later. */
   onApplicationBootstrap(): void {
-    for (const { handler } of this.handlers.all) {
+    for (const { handler, method } of this.handlers.all) {
+      if (method.isRoute) this.warnAboutLimit(handler);
       if (!handler.isBackground) continue;
       this.storeFor(handler);
       if (this.handlers.instanceOf(handler.controller) !== undefined) continue;
@@ -70,8 +73,7 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     if (context.getType() !== 'http') throw unsupportedContext(context, handler.where);
     const http = context.switchToHttp();
     const { httpAdapter } = this.host;
-    const { maxBodyBytes, retryAfterSeconds } = handler.inbox.options;
-    const limits = { maxBodyBytes: handler.maxBodyBytes ?? maxBodyBytes, retryAfterSeconds };
+    const limits = { maxBodyBytes: bodyLimitOf(handler), retryAfterSeconds: handler.inbox.options.retryAfterSeconds };
     const settings = { platform: httpAdapter.getType(), verifier: this.verifier, limits };
     const store = handler.isBackground ? this.storeFor(handler) : undefined;
     const sender = new HttpSender(handler, http.getRequest(), http.getResponse(), httpAdapter, settings, store);
@@ -80,22 +82,38 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     return message;
   }
 
+  /** The application's parser rejects a larger body before the inbox sees it, and some senders never retry. */
+  private warnAboutLimit({ maxBodyBytes, where }: GuardedHandler): void {
+    const { httpAdapter } = this.host;
+    if (maxBodyBytes === undefined || !httpAdapter || hasInboxParser(httpAdapter)) return;
+    new Logger('Inbox').warn(
+      `${where} has "maxBodyBytes", but the limit of the application's body parser applies first. Call enableInboxRoutes(app) before the application listens.`,
+    );
+  }
+
   private storeFor({ consumer, where }: GuardedHandler): ApplyEvent {
     const known = this.stores.get(consumer);
     if (known !== undefined) return known;
     const queues = this.findQueues();
-    const queue = queues.find((one) => one.delivers(consumer));
+    const candidates = queues.filter((one) => one.delivers(consumer));
+    const queue = candidates.find(({ dataSource }) => dataSource === this.handlers.dataSource) ?? candidates[0];
     if (queue === undefined) {
       const cause =
         queues.length === 0 ? 'OutboxModule is not imported' : `no outbox has an in-process destination "${consumer}"`;
       throw new ConfigurationError(
-        `${where} runs in the background, so its events are stored in the outbox, but ${cause}. Import OutboxModule with listeners: { transport: new InProcessTransport() }.`,
+        `${where} runs in the background, so its events are stored in the outbox in PostgreSQL, but ${cause}. Import OutboxModule with listeners: { transport: new InProcessTransport() }.`,
       );
     }
     const store = storeForLater(queue);
     this.stores.set(consumer, store);
     return store;
   }
+}
+
+/** The limit of InboxModule can be higher than what a background route can store. */
+function bodyLimitOf({ maxBodyBytes, isBackground, inbox }: GuardedHandler): number {
+  const limit = maxBodyBytes ?? inbox.options.maxBodyBytes;
+  return isBackground ? Math.min(limit, MAX_ROUTE_BYTES) : limit;
 }
 
 /** A call that is not a request gets here only if no other adapter has attached a message to it. */
