@@ -1,9 +1,17 @@
+import { InboxConflictError, InboxRefusedError } from '../../errors/index.js';
 import { type EventQueue, newEventId, type QueuedEvent, type ReceivedEvent } from '../../event/index.js';
+
+interface Delivery {
+  readonly consumer: string;
+  readonly event: ReceivedEvent;
+  /** The number of the next attempt. */
+  readonly attempt: number;
+}
 
 /** Keeps the events of background routes until a test delivers them. */
 export class MemoryEventQueue implements EventQueue {
   /** Oldest first. */
-  readonly waiting: { readonly consumer: string; readonly event: ReceivedEvent }[] = [];
+  private readonly waiting: Delivery[] = [];
   private readonly digests = new Set<string>();
 
   delivers(): boolean {
@@ -23,7 +31,23 @@ export class MemoryEventQueue implements EventQueue {
       sequence: undefined,
       createdAt: undefined,
     };
-    this.waiting.push({ consumer: destination, event });
+    this.waiting.push({ consumer: destination, event, attempt: 1 });
     return true;
+  }
+
+  /** Delivers the waiting events in turn, and returns their number. An event that fails stays first, unless no retry can help. */
+  async drain(deliver: (delivery: Delivery) => Promise<unknown>): Promise<number> {
+    let count = 0;
+    for (let next = this.waiting.shift(); next !== undefined; next = this.waiting.shift()) {
+      try {
+        await deliver(next);
+      } catch (error) {
+        const isDead = error instanceof InboxRefusedError || error instanceof InboxConflictError;
+        if (!isDead) this.waiting.unshift({ ...next, attempt: next.attempt + 1 });
+        throw error;
+      }
+      count += 1;
+    }
+    return count;
   }
 }

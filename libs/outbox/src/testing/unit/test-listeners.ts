@@ -55,18 +55,16 @@ export class TestListeners {
    * Runs the methods of background routes for the requests that were stored so far, in their order.
    *
    * @returns how many there were.
-   * @throws the first error of a method. Its event stays stored for the next call.
+   * @throws the first error of a method. Its event stays stored for the next call, unless it is invalid or the error is a
+   *   NonRetryableError.
    */
-  async runBackground(): Promise<number> {
-    let count = 0;
-    for (let next = this.queue.waiting[0]; next !== undefined; next = this.queue.waiting[0]) {
-      const { consumer, event } = next;
+  runBackground(): Promise<number> {
+    return this.queue.drain(async ({ consumer, event, attempt }) => {
       const inbox = this.inboxes.find(({ consumers }) => consumers.includes(consumer));
-      await runDetached(() => inbox?.handle(consumer, event));
-      this.queue.waiting.shift();
-      count += 1;
-    }
-    return count;
+      await runDetached(() =>
+        inbox?.handle(consumer, event, { number: attempt, signal: new AbortController().signal }),
+      );
+    });
   }
 
   private async receive(event: object, options: EmitOptions & { readonly id?: string }): Promise<ReceivedEvent[]> {
