@@ -1,4 +1,9 @@
-import { DeliveryError, InboxUnavailableError } from '../../../errors/index.js';
+import {
+  DeliveryError,
+  DestinationUnavailableError,
+  InboxUnavailableError,
+  RetryLaterError,
+} from '../../../errors/index.js';
 import type { BatchDelivery, BatchOutcome, ReceivedEvent } from '../../../event/index.js';
 import { runIsolated } from '../../../runtime/index.js';
 import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
@@ -21,7 +26,8 @@ interface Item extends BatchDelivery, Plannable {
  * Takes the events of one claim through a batch listener, one call after another, and finds the culprit of a failure:
  *
  * - A call that fails is rolled back, and its halves run in turn. Only an event that fails alone gets the error.
- * - The later events of that event's aggregate are held.
+ * - The later events of that event's aggregate are held, and its retries run alone.
+ * - An outage has no culprit, and smaller calls would meet it too. The whole call gets the error, and the rest is held.
  * - When the time is up, the running call is rolled back and the rest is held. That call's events run in calls of half the
  *   size next time, and only an event that has had the whole time alone gets the timeout.
  */
@@ -31,8 +37,9 @@ export class BatchRun {
   private readonly failedAggregates = new Set<string | undefined>();
   private running: readonly Item[] = [];
   private calls = 0;
+  private hasMetOutage = false;
 
-  /** @param smallerSizes by event id, for events whose call has timed out. All runs of the listener share it. */
+  /** @param smallerSizes by event id, for events that have failed or whose call has timed out. All runs of the listener share it. */
   constructor(
     private readonly listener: Listener,
     private readonly smallerSizes: Map<string, number>,
@@ -44,7 +51,6 @@ export class BatchRun {
     const items = deliveries.map((delivery) => this.toItem(delivery));
     this.finished = this.runAll(planBatches(items));
     await this.untilAborted(this.finished).catch(() => this.noteTimeout());
-    for (const { event, outcome } of items) if (outcome !== undefined) this.smallerSizes.delete(event.id);
     return items.map(({ outcome }) => outcome ?? 'held');
   }
 
@@ -62,7 +68,8 @@ export class BatchRun {
   }
 
   private async runAll(batches: Item[][]): Promise<void> {
-    for (let batch = batches.shift(); batch !== undefined && !this.signal.aborted; batch = batches.shift()) {
+    for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
+      if (this.signal.aborted || this.hasMetOutage) return;
       const items = batch.filter(({ event }) => !this.failedAggregates.has(aggregateOf(event)));
       if (items.length > 0) batches.unshift(...(await this.runOne(items)));
     }
@@ -71,28 +78,36 @@ export class BatchRun {
   /** Returns the halves of a call that has failed. */
   private async runOne(items: Item[]): Promise<Item[][]> {
     const [first] = items as [Item]; // it is not empty
-    let applied: readonly ReceivedEvent[] | undefined;
+    let recorded: ReadonlySet<ReceivedEvent> | undefined;
     this.running = items;
     this.calls += 1;
     try {
       if (first.problem !== undefined) throw first.problem.error;
-      const events = items.map(({ event }) => event);
+      // If the call fails, its halves must not see what the listener has changed.
+      const events = items.map(({ event }) => (items.length > 1 ? copyOf(event) : event));
       const attempt = { number: Math.max(...items.map((item) => item.attempt)), signal: this.signal };
-      const apply = this.applying(events, (fresh) => {
-        applied = fresh;
-      });
+      // Nest takes the value of `@Payload()` before the new events are known, and reads it afterwards.
       const payloads = events.map(({ payload }) => payload);
-      await runIsolated(() => this.listener.call(new InProcessContext(first.event, attempt), payloads, apply));
-      const processed = new Set(applied);
-      for (const item of items) item.outcome = processed.has(item.event) ? 'processed' : 'duplicate';
+      const apply = this.applying(events, (fresh) => {
+        recorded = new Set(fresh);
+        payloads.splice(0, payloads.length, ...fresh.map(({ payload }) => payload));
+      });
+      const context = new InProcessContext(events[0] as ReceivedEvent, attempt);
+      await runIsolated(() => this.listener.call(context, payloads, apply));
+      for (const [index, item] of items.entries()) {
+        item.outcome = recorded?.has(events[index] as ReceivedEvent) ? 'processed' : 'duplicate';
+        this.smallerSizes.delete(item.event.id);
+      }
       return [];
     } catch (error) {
       if (this.signal.aborted) return [];
-      // Smaller calls would meet the same outage.
-      const isOutage = error instanceof InboxUnavailableError && applied === undefined;
+      // After the record, a transient error of the database can be that of one event, such as a deadlock.
+      this.hasMetOutage =
+        error instanceof DestinationUnavailableError || (recorded === undefined && isInboxOutage(error));
       const half = Math.ceil(items.length / 2);
-      if (items.length > 1 && !isOutage) return [items.slice(0, half), items.slice(half)];
-      for (const item of items) this.fail(item, error);
+      if (this.hasMetOutage) for (const item of items) item.outcome = { error };
+      else if (items.length === 1) this.blame(first, error);
+      else return [items.slice(0, half), items.slice(half)];
       return [];
     }
   }
@@ -118,8 +133,9 @@ export class BatchRun {
     };
   }
 
-  private fail(item: Item, error: unknown): void {
+  private blame(item: Item, error: unknown): void {
     item.outcome = { error };
+    this.limitNextCall([item], 1);
     const aggregate = aggregateOf(item.event);
     if (aggregate !== undefined) this.failedAggregates.add(aggregate);
   }
@@ -128,11 +144,15 @@ export class BatchRun {
     const unfinished = this.running.filter(({ outcome }) => outcome === undefined);
     const [only] = unfinished;
     if (only !== undefined && unfinished.length === 1 && this.calls === 1) {
-      only.outcome = { error: new DeliveryError(`${this.listener.handler.where} did not finish in time.`) };
-      return;
+      this.blame(only, new DeliveryError(`${this.listener.handler.where} did not finish in time.`));
+    } else {
+      this.limitNextCall(unfinished, Math.ceil(unfinished.length / 2));
     }
+  }
+
+  private limitNextCall(items: readonly Item[], size: number): void {
     if (this.smallerSizes.size > MAX_REMEMBERED) this.smallerSizes.clear();
-    for (const { event } of unfinished) this.smallerSizes.set(event.id, Math.ceil(unfinished.length / 2));
+    for (const { event } of items) this.smallerSizes.set(event.id, size);
   }
 
   /** Rejects as soon as the signal aborts. */
@@ -145,6 +165,15 @@ export class BatchRun {
       work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
     });
   }
+}
+
+/** A guard can defer one event with RetryLaterError, before anything is recorded. */
+function isInboxOutage(error: unknown): boolean {
+  return error instanceof InboxUnavailableError && !(error instanceof RetryLaterError);
+}
+
+function copyOf(event: ReceivedEvent): ReceivedEvent {
+  return { ...event, headers: { ...event.headers }, payload: structuredClone(event.payload) };
 }
 
 function aggregateOf(event: ReceivedEvent): string | undefined {
