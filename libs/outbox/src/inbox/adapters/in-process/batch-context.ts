@@ -20,13 +20,34 @@ export function runInBatchContext<T>(
   handler: () => Promise<T>,
 ): Promise<T> {
   if (others.length === 0) return runInEventContext({ event: first }, around, handler);
-  return around === undefined ? handler() : runAround(isGrouped ? first : sharedPart(first), around, handler);
+  if (around === undefined) return handler();
+  return isGrouped ? runAround(first, around, handler) : runAroundSharedPart(first, around, handler);
 }
 
-function sharedPart(event: ReceivedEvent): ReceivedEvent {
+/** Fails if a member that is not shared has been read, even if the hook has caught the error and chosen a default. */
+async function runAroundSharedPart<T>(
+  event: ReceivedEvent,
+  around: AroundHandler,
+  handler: () => Promise<T>,
+): Promise<T> {
+  let readMember: string | undefined;
+  const check = (): void => {
+    if (readMember !== undefined) throwNotShared(readMember);
+  };
   const shared = { ...event, headers: sharedHeaders(event.headers) };
-  for (const member of OWN_MEMBERS) Object.defineProperty(shared, member, { get: () => throwNotShared(member) });
-  return shared;
+  for (const member of OWN_MEMBERS) {
+    const get = (): void => {
+      readMember = member;
+      check();
+    };
+    Object.defineProperty(shared, member, { get });
+  }
+  const result = await runAround(shared, around, () => {
+    check();
+    return handler();
+  });
+  check();
+  return result;
 }
 
 function throwNotShared(member: string): never {
