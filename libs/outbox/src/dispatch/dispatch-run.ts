@@ -46,12 +46,14 @@ export class DispatchRun {
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
   private readonly competition = new ClaimCompetition();
-  private readonly nextDue = new Alarm(() => this.wake());
-  /** No claim starts while this is set: the last one met contention or the rate limit, or a batch is filling. */
+  private readonly nextDue = new Alarm(() => this.claimNow());
+  /** No claim starts while this is set: the last one met contention or the rate limit. */
   private readonly backOff = new Alarm(() => this.claimNow());
+  /** No claim starts while this is set: new events are gathering for a batch listener. */
+  private readonly filling = new Alarm(() => this.claimNow());
   /** One claim is wanted after the running ones, unless another starts first. */
   private readonly deferred: Alarm = new Alarm(() =>
-    this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.wake(),
+    this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.claimNow(),
   );
   private readonly linger = new Alarm(() => this.step({ flushes: true }));
   private readonly eviction = new Alarm(() => this.evict(LONGEST_WAIT_MS));
@@ -59,6 +61,8 @@ export class DispatchRun {
   private isWoken = true;
   /** The last claim was full, so several may run at once. */
   private hasBacklog = false;
+  /** The last claim that found anything was full. Unlike `hasBacklog`, it stays set while the rest waits behind that claim. */
+  private wasFull = false;
   /** It is repeated after the next write or wake-up. */
   private hasFailedClaim = false;
   private isConnecting = false;
@@ -108,7 +112,17 @@ export class DispatchRun {
   /** Delays the next claim by the `waitMs` of a batch listener, unless there is a backlog. */
   private letBatchFill(): void {
     const waitMs = this.parts.destination.listenerBatch?.waitMs ?? 0;
-    if (waitMs > 0 && !this.hasBacklog && this.options.mode === 'loop') this.backOff.within(waitMs);
+    const isCatchingUp =
+      this.wasFull && (this.tasks > 0 || !this.writer.isEmpty || this.deferred.isSet || this.backOff.isSet);
+    if (waitMs > 0 && !isCatchingUp && this.options.mode === 'loop') this.filling.within(waitMs);
+  }
+
+  private noteFullness({ deliveries, lastUs }: Claim): void {
+    this.wasFull = lastUs !== undefined || deliveries.length >= this.parts.destination.batchSize;
+    if (this.wasFull && this.filling.isSet) {
+      this.filling.clear();
+      this.isWoken = true;
+    }
   }
 
   private step({ flushes = false } = {}): void {
@@ -122,7 +136,7 @@ export class DispatchRun {
     if (window.hasWaiting && mode !== 'once') this.eviction.within(LONGEST_WAIT_MS / 4);
     const isOver = draining.aborted || (mode !== 'loop' && !this.backOff.isSet && !this.deferred.isSet);
     if (isOver && this.tasks === 0 && writer.isEmpty) {
-      for (const alarm of [this.nextDue, this.backOff, this.deferred, this.eviction]) alarm.clear();
+      for (const alarm of [this.nextDue, this.backOff, this.filling, this.deferred, this.eviction]) alarm.clear();
       this.end = undefined;
       end();
     } else if (!this.isWoken || this.parts.breaker.remainingMs() > 0) {
@@ -148,7 +162,7 @@ export class DispatchRun {
 
   private reserve(): Room | undefined {
     const { breaker, connection } = this.parts;
-    const isPaused = this.backOff.isSet || this.isConnecting || breaker.remainingMs() > 0;
+    const isPaused = this.backOff.isSet || this.filling.isSet || this.isConnecting || breaker.remainingMs() > 0;
     if (isPaused || this.hasStoppedClaiming || this.options.draining.aborted || !this.writer.acceptsClaims)
       return undefined;
     if (connection.isConnected) return this.window.reserve();
@@ -191,7 +205,6 @@ export class DispatchRun {
     this.hasBacklog = answer?.kind === 'claimed' && answer.claim.lastUs !== undefined && !answer.claim.isProbe;
     this.contentions =
       answer?.kind === 'contended' && !answer.madeProgress ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
-    if (answer?.kind === 'claimed') this.letBatchFill();
     if (this.contentions > 0) this.backOff.within(1 + this.parts.random() * CONTENTION_WAIT_MS);
     if (answer?.kind === 'nothing' && answer.throttledMs !== undefined && this.options.mode !== 'once') {
       this.backOff.within(answer.throttledMs);
@@ -208,6 +221,7 @@ export class DispatchRun {
       });
     }
     if (claim.deliveries.length === 0) return;
+    this.noteFullness(claim);
     const lease = new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff);
     const chains = chainsOf(claim);
     const hasFollowers = chains.length < claim.deliveries.length;
