@@ -56,6 +56,7 @@ describe('the demo', () => {
       lost: 0,
       outOfOrder: 0,
       inventory: { received: 5, distinct: 5, reservations: 5 },
+      confirmations: 5,
       dualWrite: { naive: { ghosts: 2, missing: 2 }, outbox: { ghosts: 0, missing: 0 } },
     });
     const addressIn = (line: string): string => /http:\S+/.exec(line)?.[0] ?? '';
@@ -65,6 +66,7 @@ describe('the demo', () => {
     const dashboard = addressIn(await child.waitForLine(/^ {3}http:\S+\/outbox /, 1000));
     expect(await (await fetch(`${dashboard}/api/overview`)).json()).toMatchObject({
       destinations: [
+        { name: 'confirmation', status: 'healthy' },
         { name: 'expiry', status: 'healthy' },
         { name: 'inventory', status: 'healthy' },
         { name: 'shipping', status: 'healthy' },
@@ -95,6 +97,7 @@ describe('the demo', () => {
           lost: 0,
           outOfOrder: 0,
           inventory: { received: 5, distinct: 5, reservations: 5 },
+          confirmations: 5,
         });
         expect([...(await leftBehind()), ...(await leftInBroker(transport))]).toEqual([]);
       },
@@ -108,8 +111,8 @@ describe('the demo', () => {
     const { relay, ...delivery } = JSON.parse(child.lines.at(-1) ?? '');
     expect(delivery).toMatchObject({ received: 8, distinct: 5, shipments: 5, lost: 0, outOfOrder: 0 });
     const { orders, atTheEnd } = relay;
-    // Before: 5 placed to both consumers, 3 paid and 1 cancelled. Each order since was placed and paid: three deliveries.
-    const committed = 5 * 2 + 3 + 1 * 2 + 3 * orders;
+    // Before: 5 placed to three consumers, 3 paid and 1 cancelled. Each order since was placed and paid: four deliveries.
+    const committed = 5 * 3 + 3 + 1 * 2 + 4 * orders;
     expect(atTheEnd).toEqual({ committed, delivered: committed, pending: 0, dead: 0 });
     expect(relay).toMatchObject({
       switches: [

@@ -21,6 +21,8 @@ export interface Figures extends ConsumerFigures {
   /** Deliveries of an event of an order after a later event of the same order, to the same consumer. */
   readonly outOfOrder: number;
   readonly inventory: ConsumerFigures & { readonly reservations: number };
+  /** Orders for which the confirmation listener has called the mailer and returned. */
+  readonly confirmations: number;
 }
 
 export type AllFigures = Figures & { readonly transport: TransportName; readonly dualWrite?: DualWriteFigures };
@@ -47,6 +49,9 @@ export async function countFigures(orders: Database, shipping: Database): Promis
       ...(await countConsumer(shipping, 'inventory')),
       reservations: await shipping.count('select count(*) from reservations'),
     },
+    confirmations: await orders.count(
+      "select count(*) from outbox_event_status where destination = 'confirmation' and state = 'done'",
+    ),
   };
 }
 
@@ -62,6 +67,7 @@ export function expectedFigures(transport: TransportName, orders: number, resent
     lost: 0,
     outOfOrder: 0,
     inventory: { received: orders, distinct: orders, reservations: orders },
+    confirmations: orders,
     dualWrite: { naive: { ghosts: 2, missing: 2 }, outbox: { ghosts: 0, missing: 0 } },
   };
 }
@@ -88,7 +94,8 @@ export async function countConsumer(shipping: Database, consumer: string): Promi
 /** Events that were committed and that one of its consumers has not processed. */
 export async function countLost(orders: Database, shipping: Database): Promise<number> {
   const stated = await orders.rows<{ event_id: string; destination: string }>(
-    'select event_id, destination from outbox_event_status',
+    // A listener without a transaction leaves no record in the inbox.
+    "select event_id, destination from outbox_event_status where destination <> 'confirmation'",
   );
   // Each destination is named as the consumer that it leads to.
   return shipping.count(

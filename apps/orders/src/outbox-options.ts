@@ -13,11 +13,13 @@ export async function outboxOptions(environment: Environment) {
     destinations: {
       shipping: { transport: transportTo('shipping') },
       inventory: { transport: transportTo('inventory') },
+      confirmation: { transport: new InProcessTransport() },
       expiry: { transport: new InProcessTransport() },
     },
     routes: [
       { events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] },
       { events: [OrderPlaced, OrderCancelled], to: ['inventory'] },
+      { events: [OrderPlaced], to: ['confirmation'] },
       { events: [PaymentOverdue], to: ['expiry'] },
     ],
     retention: { deliveredForMs: 30 * 24 * 3_600_000 },

@@ -41,9 +41,14 @@ describe('orders', () => {
           migrationsRun: true,
         }),
         OutboxModule.forRoot({
-          destinations: { shipping: { transport: shipping }, expiry: { transport: new InProcessTransport() } },
+          destinations: {
+            shipping: { transport: shipping },
+            confirmation: { transport: new InProcessTransport() },
+            expiry: { transport: new InProcessTransport() },
+          },
           routes: [
             { events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] },
+            { events: [OrderPlaced], to: ['confirmation'] },
             { events: [PaymentOverdue], to: ['expiry'] },
           ],
           dispatcher: { schedule: false },

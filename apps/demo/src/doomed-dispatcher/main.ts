@@ -20,7 +20,7 @@ const shipping = {
 await NestFactory.createApplicationContext(
   await appModule(environment, {
     destinations: { shipping, expiry: destinations.expiry },
-    routes: routes.filter(({ to }) => !to.includes('inventory')),
+    routes: routes.filter(({ to }) => to.includes('shipping') || to.includes('expiry')),
     dispatcher,
     relay,
   }),

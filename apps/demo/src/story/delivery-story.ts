@@ -106,6 +106,9 @@ export class DeliveryStory {
         : `${resent} were sent twice because the first delivery was not recorded; the broker dropped the duplicates. Shipped twice: ${doubleShipments}.`,
     );
     narrator.say(`lost: ${figures.lost}; out of order: ${figures.outOfOrder}`);
+    narrator.say(
+      `confirmations: ${figures.confirmations} for ${plural(figures.orders, 'order')}, from a listener with "transaction: false" to a stand-in mailer`,
+    );
     return figures;
   }
 }

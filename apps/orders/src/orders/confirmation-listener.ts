@@ -1,0 +1,15 @@
+import { Injectable } from '@nestjs/common';
+import { InboxAttempt, type ListenerAttempt, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { OrderPlaced } from 'order-events';
+import { StandInMailer } from './stand-in-mailer.js';
+
+@Injectable()
+export class ConfirmationListener {
+  constructor(private readonly mailer: StandInMailer) {}
+
+  /** A mail cannot be rolled back, so this runs at least once. The key lets the mail service drop a repetition. */
+  @OnOutboxEvent('confirmation', OrderPlaced, { transaction: false })
+  confirm(order: OrderPlaced, @InboxAttempt() { idempotencyKey }: ListenerAttempt): Promise<void> {
+    return this.mailer.send({ subject: `Order ${order.orderId} is confirmed`, idempotencyKey });
+  }
+}
