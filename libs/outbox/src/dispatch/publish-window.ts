@@ -3,8 +3,8 @@ import { monotonicMs } from '../runtime/index.js';
 import type { Room } from './claim-planner.js';
 import type { Chain, HeldClaim } from './held-claim.js';
 
-/** The window claims ahead what it expects to start within this time, which covers the round trip of a claim. */
-const LOOK_AHEAD_MS = 25;
+/** The window claims ahead what it expects to start within this time, so that a backlog is taken in large claims. */
+const LOOK_AHEAD_MS = 100;
 /** What could not start within this time goes back to the queue, for other dispatchers. */
 export const LONGEST_WAIT_MS = 1000;
 /** The weight of one call in the moving geometric mean of their durations. */
