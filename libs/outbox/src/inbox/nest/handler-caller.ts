@@ -1,9 +1,15 @@
 import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from '@nestjs/common';
-import { GUARDS_METADATA, INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import {
+  GUARDS_METADATA,
+  INTERCEPTORS_METADATA,
+  PIPES_METADATA,
+  ROUTE_ARGS_METADATA,
+} from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { UnexpectedStateError } from '../../errors/index.js';
 import type { InboundMessage } from '../core/inbound-message.js';
 import { attachMessages } from './attached-messages.js';
+import { directCall } from './direct-call.js';
 import type { HandlerMethod } from './discovery/handler-method.js';
 import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
@@ -38,6 +44,7 @@ export class HandlerCaller {
   private readonly creator: ExternalContextCreator;
   private readonly guards: EnhancerCreator<CanActivate>;
   private readonly interceptors: EnhancerCreator<NestInterceptor>;
+  private readonly pipes: EnhancerCreator<PipeTransform>;
 
   /** Nest has no options for what differs here, so this derives an object from its creator and leaves the original alone. */
   constructor(
@@ -48,11 +55,11 @@ export class HandlerCaller {
     const { watch } = this;
     this.guards = this.withGlobals('guardsContextCreator', 'canActivate', (guard) => watch.guard(guard));
     this.interceptors = this.withGlobals('interceptorsContextCreator', 'intercept', (one) => watch.interceptor(one));
-    const pipes = this.withGlobals<PipeTransform>('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
+    this.pipes = this.withGlobals('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
     this.creator = Object.assign(Object.create(original), {
       guardsContextCreator: this.guards,
       interceptorsContextCreator: this.interceptors,
-      pipesContextCreator: pipes,
+      pipesContextCreator: this.pipes,
       // Nest looks for the module of a class only among the providers.
       getContextModuleKey: (target: unknown) =>
         original.getContextModuleKey(target as never) || moduleOf(modules, target),
@@ -79,15 +86,15 @@ export class HandlerCaller {
     };
   }
 
-  private build(
-    instance: object,
-    { name, controller, method: declared }: HandlerMethod,
-    skipsEnhancers: boolean,
-  ): HandlerCall {
+  private build(instance: object, handler: HandlerMethod, skipsEnhancers: boolean): HandlerCall {
+    const { name, controller, method: declared } = handler;
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
-    const hasEnhancers =
-      !skipsEnhancers && (this.hasGlobalEnhancers() || [controller, declared, method].some(hasOwnEnhancers));
+    const targets = [controller, declared, method];
+    const hasEnhancers = !skipsEnhancers && (this.hasGlobalEnhancers() || targets.some(hasOwnEnhancers));
+    const direct = hasEnhancers || this.hasPipes(targets) ? undefined : directCall(instance, method, handler);
+    if (direct !== undefined) return (message, _, context) => message.process(() => direct(message, context));
+
     const call = this.creator.create(
       instance as Parameters<ExternalContextCreator['create']>[0],
       method,
@@ -108,6 +115,10 @@ export class HandlerCaller {
 
   private hasGlobalEnhancers(): boolean {
     return this.guards.getGlobalMetadata().length + this.interceptors.getGlobalMetadata().length > 0;
+  }
+
+  private hasPipes(targets: readonly object[]): boolean {
+    return this.pipes.getGlobalMetadata().length > 0 || targets.some((one) => Reflect.hasMetadata(PIPES_METADATA, one));
   }
 
   /** Leaves the global enhancers out or wraps them. The inbox's own global guard concerns only HTTP. */

@@ -1,18 +1,19 @@
 import 'reflect-metadata';
-import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { EventClass } from '../../event/index.js';
-import { addEventClasses, hideTypeFromPipes, InboxEventOf, inboxParametersOf } from './parameter.decorators.js';
+import {
+  addEventClasses,
+  ContextParameter,
+  hideTypeFromPipes,
+  InboxEventOf,
+  inboxParametersOf,
+} from './parameter.decorators.js';
 
 /** Nest's metadata of a method: one entry for each parameter decorator. */
 type Entries = Readonly<Record<string, { readonly index: number }>>;
 
 /** The entries that `addDefaultParameters` added to a method. */
 const DEFAULTS = Symbol('nestjs-transactional-outbox:default-parameters');
-
-const ContextParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  context.switchToRpc().getContext(),
-);
 
 /**
  * Gives an undecorated first parameter of a listener the event, as `@InboxEvent` would. If no parameter is decorated,

@@ -14,21 +14,17 @@ const DECORATORS = Symbol('nestjs-transactional-outbox:inbox-decorators');
 /** Called at startup, when every class is defined. */
 type EventClasses = () => readonly EventClass[];
 
-const EventParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireInput('instance'),
-);
+/** Finds the value of a parameter. `context` is the value of `@Ctx()`, for a handler that is not a route. */
+type Reader = (message: InboundMessage, context: unknown) => unknown;
 
-const EnvelopeParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireInput('envelope'),
-);
+/** By the factory that Nest stores for a parameter. */
+const READERS = new Map<unknown, Reader>();
 
-const AttemptParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireAttempt(),
-);
-
-const TransactionParameter = createParamDecorator((_: unknown, context: ExecutionContext) =>
-  requireMessage(context).requireInput('manager'),
-);
+const EventParameter = parameterOf((message) => message.requireInput('instance'));
+const EnvelopeParameter = parameterOf((message) => message.requireInput('envelope'));
+const AttemptParameter = parameterOf((message) => message.requireAttempt());
+const TransactionParameter = parameterOf((message) => message.requireInput('manager'));
+export const ContextParameter: () => ParameterDecorator = parameterOf((_, context) => context);
 
 /**
  * The event's payload as an instance of the class whose `@OutboxEvent` matches the type and version of the message,
@@ -87,6 +83,18 @@ export function inboxDecoratorsOf(
 export function addEventClasses(prototype: object, member: string | symbol, classes: EventClasses): void {
   const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as EventClasses | undefined;
   Reflect.defineMetadata(PARAMETERS, () => [...(earlier?.() ?? []), ...classes()], prototype, member);
+}
+
+/** Undefined for the factory of another decorator. */
+export function readerOf(factory: unknown): Reader | undefined {
+  return READERS.get(factory);
+}
+
+function parameterOf(read: Reader): () => ParameterDecorator {
+  const factory = (_: unknown, context: ExecutionContext): unknown =>
+    read(requireMessage(context), context.getArgByIndex(1));
+  READERS.set(factory, read);
+  return createParamDecorator(factory);
 }
 
 function parameter(name: string, decorate: ParameterDecorator, classes: EventClasses = () => []): ParameterDecorator {
