@@ -56,6 +56,7 @@ export class RetryLaterError extends InboxUnavailableError {
 export class DestinationUnavailableError extends InboxUnavailableError {
   /** Distinguishes it from an outage of the inbox's database. */
   override readonly code = 'DESTINATION_UNAVAILABLE';
+  override readonly retryable = true;
 
   constructor(message: string, options: { readonly cause?: unknown } = {}) {
     super(message, OUTAGE_RETRY_SECONDS, options.cause);

@@ -235,7 +235,7 @@ export class InboundMessage {
       });
     } catch (error) {
       const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
-      logFailure(failure);
+      logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure);
       return await this.fail(failure);
     } finally {
       endWatch?.();

@@ -12,7 +12,8 @@ export class ListenerFailureLog {
   private readonly logger = new Logger('OutboxListeners');
   private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
 
-  report(phrase: string, handler: string, { id, type }: ReceivedEvent, error: unknown): void {
+  /** @param event undefined for a batch, in which the event at fault is not known yet. */
+  report(phrase: string, handler: string, event: ReceivedEvent | undefined, error: unknown): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
     const key = `${phrase} ${handler}`;
     const last = this.last.get(key);
@@ -21,7 +22,13 @@ export class ListenerFailureLog {
       return;
     }
     this.last.set(key, { atMs: monotonicMs(), suppressed: 0 });
-    const fields = { handler, id, type, error: describeError(error), suppressed: last?.suppressed };
+    const fields = {
+      handler,
+      id: event?.id,
+      type: event?.type,
+      error: describeError(error),
+      suppressed: last?.suppressed,
+    };
     this.logger.error(logLine(phrase, fields), stackOf(error));
   }
 }

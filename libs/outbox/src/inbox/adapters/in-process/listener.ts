@@ -39,13 +39,15 @@ export class Listener {
     if (this.callHandler === undefined) {
       throw new ConfigurationError(`${where} is request-scoped. Put it on a singleton provider or controller.`);
     }
+    const hasSeveralEvents = this.form.batch !== undefined && Array.isArray(data) && data.length > 1;
     try {
       await this.callHandler(new InboundMessage(this.handler, this.senderFor(context, apply)), data, context);
     } catch (thrown) {
       const error = this.enhancers.explain(thrown, where) ?? thrown;
       const isCommitted = context.outcome !== undefined;
-      const phrase = isCommitted ? 'interceptor failed after the listener committed' : 'listener failed';
-      this.failures.report(phrase, where, context.event, error);
+      const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
+      const phrase = isCommitted ? 'interceptor failed after the listener committed' : failure;
+      this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error);
       if (!isCommitted) throw error;
     }
     if (context.outcome === undefined) {
