@@ -83,7 +83,9 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
       `select id, aggregateid from outbox_event where type = 'charge.requested'`,
     );
     expect(charges.map(({ aggregateid }) => aggregateid)).toEqual([order?.id]);
-    const key = createHash('sha256').update(JSON.stringify(['payments', charges[0]?.id])).digest('base64url');
+    const key = createHash('sha256')
+      .update(JSON.stringify(['payments', charges[0]?.id]))
+      .digest('base64url');
     expect(chargeKeys).toEqual([key, key]);
   });
 });

@@ -35,7 +35,7 @@ export {
   quoteRoundedNumbers,
 } from './exact-json.js';
 export { type Instantiated, instantiate } from './instantiate.js';
-export { isObject, isPlainObject, type JsonObject, memberAt } from './json-object.js';
+export { copyJson, isObject, isPlainObject, type JsonObject, memberAt } from './json-object.js';
 export { orderingKey } from './ordering-key.js';
 export { AggregateId, OutboxEvent, type OutboxEventOptions } from './outbox-event.decorator.js';
 export { type PayloadJson, toPayloadJson } from './payload-json.js';

@@ -24,7 +24,7 @@ export async function checkOut(
     if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource));
     try {
       await withWatchdog(runner, async () => {
-        await requireIdle(runner);
+        if (!isKnownToBeIdle(runner)) await requireIdle(runner);
         await begin?.(runner);
       });
       return runner;
@@ -34,6 +34,12 @@ export async function checkOut(
       if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) throw cause;
     }
   }
+}
+
+function isKnownToBeIdle(runner: QueryRunner): boolean {
+  const client = clientOf(runner);
+  const state = client && ConnectionState.of(client);
+  return state?.isLost === false && state.knownStatus === 'I';
 }
 
 async function requireIdle(runner: QueryRunner): Promise<void> {

@@ -37,10 +37,14 @@ export class ConnectionState {
     });
   }
 
+  /** The transaction status of the protocol; undefined if it is unknown or a statement is in progress. */
+  get knownStatus(): string | undefined {
+    return this.client.readyForQuery === true ? (this.client.getTransactionStatus?.() ?? this.status) : undefined;
+  }
+
   /** True outside a transaction. Queries the server only if the status is unknown or a statement is in progress. */
   async isIdle(): Promise<boolean> {
-    const status = this.client.getTransactionStatus?.() ?? this.status;
-    if (status !== undefined && this.client.readyForQuery === true) return status === 'I';
+    if (this.knownStatus !== undefined) return this.knownStatus === 'I';
     const { rows } = (await this.client.query('select 1 where now() = statement_timestamp()')) as PgResult;
     return rows.length === 1;
   }

@@ -15,14 +15,18 @@ export function databaseTimeoutMs({ driver }: DataSource): number {
 }
 
 /** Waits at most `ms` for `work`, which continues regardless. Returns whether it resolved in time. */
-export async function resolvesWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
-  let timer: NodeJS.Timeout | undefined;
-  try {
-    return await new Promise((resolve, reject) => {
-      timer = setTimeout(resolve, ms, false);
-      work.then(() => resolve(true), reject);
-    });
-  } finally {
-    clearTimeout(timer);
-  }
+export function resolvesWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, ms, false);
+    work.then(
+      () => {
+        clearTimeout(timer);
+        resolve(true);
+      },
+      (error: unknown) => {
+        clearTimeout(timer);
+        reject(error);
+      },
+    );
+  });
 }

@@ -2,9 +2,10 @@
 export function untilAborted<T, U>(work: Promise<T>, signal: AbortSignal, otherwise: () => U): Promise<T | U> {
   return new Promise((resolve, reject) => {
     const abort = (): void => resolve(otherwise());
-    const settled = work.finally(() => signal.removeEventListener('abort', abort));
+    const stopListening = (): void => signal.removeEventListener('abort', abort);
     signal.addEventListener('abort', abort, { once: true });
-    settled.then(resolve, reject);
+    work.then(stopListening, stopListening);
+    work.then(resolve, reject);
     if (signal.aborted) abort();
   });
 }

@@ -5,39 +5,29 @@ import { monotonicMs, waitFor } from '../../runtime/index.js';
  * each waiting delivery would hold a connection, and the first one may need another to finish.
  */
 export class InFlight {
-  private readonly holders = new Map<string, Promise<void>>();
+  /** For each key that is held, the deliveries that wait for it. */
+  private readonly waiting = new Map<string, AbortController[]>();
 
-  /**
-   * Waits for whoever holds the key, at most until `deadlineMs` of the monotonic clock.
-   *
-   * @returns lets the next one through; undefined when the time was over.
-   */
-  async enter(key: string, deadlineMs: number): Promise<(() => void) | undefined> {
-    for (let holder = this.holders.get(key); holder !== undefined; holder = this.holders.get(key)) {
-      const remainingMs = deadlineMs - monotonicMs();
-      if (remainingMs <= 0) return undefined;
-      const left = new AbortController();
-      void holder.then(() => left.abort());
-      await waitFor(remainingMs, left.signal);
-    }
-    return this.hold(key);
-  }
-
-  private hold(key: string): () => void {
-    const { promise, resolve } = withResolvers();
-    this.holders.set(key, promise);
+  /** @returns a function that lets the next one through; undefined if the key is held. */
+  tryEnter(key: string): (() => void) | undefined {
+    if (this.waiting.has(key)) return undefined;
+    const waiting: AbortController[] = [];
+    this.waiting.set(key, waiting);
     return () => {
-      this.holders.delete(key);
-      resolve();
+      this.waiting.delete(key);
+      for (const wait of waiting) wait.abort();
     };
   }
-}
 
-/** `Promise.withResolvers` came with Node 22. */
-function withResolvers(): { promise: Promise<void>; resolve: () => void } {
-  let settle: (() => void) | undefined;
-  const promise = new Promise<void>((resolve) => {
-    settle = resolve;
-  });
-  return { promise, resolve: () => settle?.() };
+  /** Like `tryEnter`, but waits for the key until `deadlineMs` of the monotonic clock. */
+  async enter(key: string, deadlineMs: number): Promise<(() => void) | undefined> {
+    for (let others = this.waiting.get(key); others !== undefined; others = this.waiting.get(key)) {
+      const remainingMs = deadlineMs - monotonicMs();
+      if (remainingMs <= 0) return undefined;
+      const wait = new AbortController();
+      others.push(wait);
+      await waitFor(remainingMs, wait.signal);
+    }
+    return this.tryEnter(key);
+  }
 }

@@ -104,7 +104,8 @@ export class InboxService {
     apply: Apply<T>,
   ): Promise<InboxResult<T>> {
     const deadlineMs = monotonicMs() + this.limits.waitMs;
-    const leave = await this.inFlight.enter(JSON.stringify([entry.consumer, entry.eventId]), deadlineMs);
+    const key = JSON.stringify([entry.consumer, entry.eventId]);
+    const leave = this.inFlight.tryEnter(key) ?? (await this.inFlight.enter(key, deadlineMs));
     if (leave === undefined) throw this.unavailable(message);
     try {
       return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()));

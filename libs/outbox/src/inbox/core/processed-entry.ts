@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import canonicalizeExport from 'canonicalize';
 import { InboxRefusedError } from '../../errors/index.js';
 import type { ProcessedEntry } from '../../store/inbox/index.js';
@@ -38,9 +38,7 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
  */
 function contentDigest({ type, payload, stableContent = payload }: InboxMessage['event']): Buffer {
   try {
-    return createHash('sha256')
-      .update(canonicalize({ type, payload: stableContent }) ?? '')
-      .digest();
+    return hash('sha256', canonicalize({ type, payload: stableContent }) ?? '', 'buffer');
   } catch (error) {
     // Numbers beyond the range of JSON in JavaScript, values that are no JSON at all, nesting that exhausts the stack.
     throw new InboxRefusedError(

@@ -4,7 +4,7 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../../errors/index.js';
-import type { BatchDelivery, BatchOutcome, ReceivedEvent } from '../../../event/index.js';
+import { type BatchDelivery, type BatchOutcome, copyJson, type ReceivedEvent } from '../../../event/index.js';
 import { runIsolated } from '../../../runtime/index.js';
 import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
 import { positionOf } from '../../core/order/position.js';
@@ -173,7 +173,7 @@ function isInboxOutage(error: unknown): boolean {
 }
 
 function copyOf(event: ReceivedEvent): ReceivedEvent {
-  return { ...event, headers: { ...event.headers }, payload: structuredClone(event.payload) };
+  return { ...event, headers: { ...event.headers }, payload: copyJson(event.payload) };
 }
 
 function aggregateOf(event: ReceivedEvent): string | undefined {
