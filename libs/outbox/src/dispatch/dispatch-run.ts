@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { runIsolated } from '../runtime/index.js';
 import type { Claim, ClaimAnswer } from '../store/queue/index.js';
 import { Alarm } from './alarm.js';
+import { BatchWait } from './batch-wait.js';
 import { ClaimCompetition } from './claim-competition.js';
 import type { ClaimPlanner, PlannedClaim, Room } from './claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
@@ -49,8 +50,7 @@ export class DispatchRun {
   private readonly nextDue = new Alarm(() => this.claimNow());
   /** No claim starts while this is set: the last one met contention or the rate limit. */
   private readonly backOff = new Alarm(() => this.claimNow());
-  /** No claim starts while this is set: new events are gathering for a batch listener. */
-  private readonly filling = new Alarm(() => this.claimNow());
+  private readonly batchWait: BatchWait;
   /** One claim is wanted after the running ones, unless another starts first. */
   private readonly deferred: Alarm = new Alarm(() =>
     this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.claimNow(),
@@ -61,8 +61,6 @@ export class DispatchRun {
   private isWoken = true;
   /** The last claim was full, so several may run at once. */
   private hasBacklog = false;
-  /** The last claim that found anything was full. Unlike `hasBacklog`, it stays set while the rest waits behind that claim. */
-  private wasFull = false;
   /** It is repeated after the next write or wake-up. */
   private hasFailedClaim = false;
   private isConnecting = false;
@@ -80,6 +78,7 @@ export class DispatchRun {
     const { destination } = parts;
     this.window = new PublishWindow(destination, options.mode === 'once' ? 1 : destination.batchesInFlight);
     this.writer = new OutcomeWriter(parts, (summary) => this.count(summary));
+    this.batchWait = new BatchWait(destination, () => this.claimNow());
     // Each run and each held claim listens.
     setMaxListeners(0, options.draining, options.cutOff);
   }
@@ -100,29 +99,16 @@ export class DispatchRun {
 
   /** There may be work. Cheap, and always safe to call. */
   wake(): void {
-    if (!this.isWoken) this.letBatchFill();
+    if (!this.isWoken && this.options.mode === 'loop') {
+      const isBusy = this.tasks > 0 || !this.writer.isEmpty || this.deferred.isSet || this.backOff.isSet;
+      this.batchWait.begin({ isBusy });
+    }
     this.claimNow();
   }
 
   private claimNow(): void {
     this.isWoken = true;
     this.step();
-  }
-
-  /** Delays the next claim by the `waitMs` of a batch listener, unless there is a backlog. */
-  private letBatchFill(): void {
-    const waitMs = this.parts.destination.listenerBatch?.waitMs ?? 0;
-    const isCatchingUp =
-      this.wasFull && (this.tasks > 0 || !this.writer.isEmpty || this.deferred.isSet || this.backOff.isSet);
-    if (waitMs > 0 && !isCatchingUp && this.options.mode === 'loop') this.filling.within(waitMs);
-  }
-
-  private noteFullness({ deliveries, lastUs }: Claim): void {
-    this.wasFull = lastUs !== undefined || deliveries.length >= this.parts.destination.batchSize;
-    if (this.wasFull && this.filling.isSet) {
-      this.filling.clear();
-      this.isWoken = true;
-    }
   }
 
   private step({ flushes = false } = {}): void {
@@ -136,7 +122,7 @@ export class DispatchRun {
     if (window.hasWaiting && mode !== 'once') this.eviction.within(LONGEST_WAIT_MS / 4);
     const isOver = draining.aborted || (mode !== 'loop' && !this.backOff.isSet && !this.deferred.isSet);
     if (isOver && this.tasks === 0 && writer.isEmpty) {
-      for (const alarm of [this.nextDue, this.backOff, this.filling, this.deferred, this.eviction]) alarm.clear();
+      for (const alarm of [this.nextDue, this.backOff, this.batchWait, this.deferred, this.eviction]) alarm.clear();
       this.end = undefined;
       end();
     } else if (!this.isWoken || this.parts.breaker.remainingMs() > 0) {
@@ -162,7 +148,7 @@ export class DispatchRun {
 
   private reserve(): Room | undefined {
     const { breaker, connection } = this.parts;
-    const isPaused = this.backOff.isSet || this.filling.isSet || this.isConnecting || breaker.remainingMs() > 0;
+    const isPaused = this.backOff.isSet || this.batchWait.isRunning || this.isConnecting || breaker.remainingMs() > 0;
     if (isPaused || this.hasStoppedClaiming || this.options.draining.aborted || !this.writer.acceptsClaims)
       return undefined;
     if (connection.isConnected) return this.window.reserve();
@@ -221,7 +207,7 @@ export class DispatchRun {
       });
     }
     if (claim.deliveries.length === 0) return;
-    this.noteFullness(claim);
+    if (this.batchWait.noteClaim(claim)) this.isWoken = true;
     const lease = new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff);
     const chains = chainsOf(claim);
     const hasFollowers = chains.length < claim.deliveries.length;
