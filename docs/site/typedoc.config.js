@@ -37,6 +37,8 @@ export default {
   disableGit: true,
   disableSources: true,
   hideGenerator: true,
+  // It links to a page that is not generated.
+  includeHierarchySummary: false,
   customCss: './site.css',
   groupOrder: [...FOLDERS.map(titleOf), 'Project', 'Modules', '*'],
   navigation: { includeGroups: true, includeCategories: false, includeFolders: false, excludeReferences: true },
