@@ -16,6 +16,7 @@ import {
   type BoundTicket,
   dataSourceOf,
   type IsolationLevel,
+  outsideTransaction,
   type TransactionContext,
 } from '../transaction/index.js';
 import { cancelTargetOf, storeOptionsOf } from './check-options.js';
@@ -126,14 +127,15 @@ export class OutboxService {
   }
 
   /**
-   * Stores an event that needs no checks, in the ambient transaction or a new one.
+   * Stores an event that needs no checks, in a transaction of its own. One that middleware holds would commit after
+   * the response.
    *
    * @internal
    */
   storePrepared(event: StorableEvent, options: StoreOptions): Promise<string[]> {
-    return this.context.run((manager) =>
-      this.context.withTicket(manager, 'storing a received event', (ticket) => this.write(ticket, [event], options)),
-    );
+    const store = (manager: EntityManager): Promise<string[]> =>
+      this.context.withTicket(manager, 'storing a received event', (ticket) => this.write(ticket, [event], options));
+    return outsideTransaction(() => this.context.run(store));
   }
 
   private storeAll(ticket: BoundTicket, emissions: readonly Emission[]): Promise<string[]> {
