@@ -62,13 +62,31 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
         }
       },
     ],
-  ])('if the hook reads %s: without groupBy, events run alone and the log says why', async (_, tenantOf) => {
+  ])('if the hook reads %s: without groupBy, the batch is split and the log says why', async (_, tenantOf) => {
     const { app, calls } = await startTenants(tenantOf);
     await post(app, ['a1', 'b1', 'a2']);
     await drain(app);
     expect(calls).toEqual(['a: a1', 'b: b1', 'a: a2']);
     expect(await deliveries(app)).toEqual({ a1: 'done 1', b1: 'done 1', a2: 'done 1' });
-    expect(logs.join('\n')).toContain('Set "batch.groupBy"');
+    expect(logs.join('\n')).toContain('return it from "batch.groupBy"');
+  });
+
+  it.each<[string, (event: HookEvent) => unknown]>([
+    ['a header', ({ headers }) => headers.tenant],
+    ['the payload', accountOf],
+  ])('that are in %s, if groupBy returns something else', async (_, tenantOf) => {
+    const { app, calls } = await startTenants(tenantOf, { batch: { groupBy: ({ type }) => type } });
+    await post(app, ['a1', 'a2'], { headers: { tenant: 'a' } });
+    await post(app, ['b1', 'b2'], { headers: { tenant: 'b' } });
+    await drain(app);
+    expect(calls).toEqual(['a: a1 a2', 'b: b1 b2']);
+  });
+
+  it('that the hook looks up by the event id', async () => {
+    const { app, calls } = await startTenants(({ id }) => id.length);
+    await post(app, ['a1', 'b1']);
+    await drain(app);
+    expect(calls).toEqual(['36: a1', '36: b1']);
   });
 });
 

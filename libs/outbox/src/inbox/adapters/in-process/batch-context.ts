@@ -1,9 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import { ConfigurationError } from '../../../errors/index.js';
-import { type EventHeaders, isPerEventHeader, type ReceivedEvent } from '../../../event/index.js';
+import { type EventHeaders, isPerEventHeader, isPlainObject, type ReceivedEvent } from '../../../event/index.js';
 import { type AroundHandler, runAround, runInEventContext } from '../../core/handler-context.js';
-
-/** A tenant can also be read from these, and equal headers say nothing about them. */
-const OWN_MEMBERS = ['payload', 'aggregateId'] as const;
 
 /** The default key with `aroundHandler`: the headers, apart from those that the library sets for each event. */
 export function headersKey({ headers }: ReceivedEvent): string {
@@ -11,38 +9,27 @@ export function headersKey({ headers }: ReceivedEvent): string {
 }
 
 /**
- * Runs a batch listener in the context of its events. The hook gets the first event, and must not apply its tenant to
- * events of another one. Unless the application has grouped them itself, it can therefore read only what they share.
+ * Runs a batch listener in the context of its events. The hook must not apply one event's tenant to another, so it can read
+ * only values that are equal in all of them. Reading any other fails the call, even if the hook catches the error.
  */
-export function runInBatchContext<T>(
-  [first, ...others]: readonly [ReceivedEvent, ...ReceivedEvent[]],
-  { around, isGrouped }: { readonly around: AroundHandler | undefined; readonly isGrouped: boolean },
+export async function runInBatchContext<T>(
+  events: readonly [ReceivedEvent, ...ReceivedEvent[]],
+  around: AroundHandler | undefined,
   handler: () => Promise<T>,
 ): Promise<T> {
-  if (others.length === 0) return runInEventContext({ event: first }, around, handler);
+  if (events.length === 1) return runInEventContext({ event: events[0] }, around, handler);
   if (around === undefined) return handler();
-  return isGrouped ? runAround(first, around, handler) : runAroundSharedPart(first, around, handler);
-}
-
-/** Fails if a member that is not shared has been read, even if the hook has caught the error and chosen a default. */
-async function runAroundSharedPart<T>(
-  event: ReceivedEvent,
-  around: AroundHandler,
-  handler: () => Promise<T>,
-): Promise<T> {
-  let readMember: string | undefined;
+  let differing: string | undefined;
   const check = (): void => {
-    if (readMember !== undefined) throwNotShared(readMember);
+    if (differing !== undefined) throw notSharedError(differing);
   };
-  const shared = { ...event, headers: sharedHeaders(event.headers) };
-  for (const member of OWN_MEMBERS) {
-    const get = (): void => {
-      readMember = member;
-      check();
-    };
-    Object.defineProperty(shared, member, { get });
-  }
-  const result = await runAround(shared, around, () => {
+  const comparable = events.map((event) => ({ ...event, headers: sharedHeaders(event.headers) }));
+  const shared = sharedView(comparable, 'event', (path) => {
+    differing = path;
+    check();
+  });
+  // It has the members of an event.
+  const result = await runAround(shared as ReceivedEvent, around, () => {
     check();
     return handler();
   });
@@ -50,9 +37,23 @@ async function runAroundSharedPart<T>(
   return result;
 }
 
-function throwNotShared(member: string): never {
-  throw new ConfigurationError(
-    `"aroundHandler" reads the event's ${member}, which differs within a batch, so the events are handled one by one. Set "batch.groupBy" to a function that returns the tenant.`,
+/** The value, if all are equal. Objects that differ become one whose members are compared when they are read. */
+function sharedView(values: readonly unknown[], path: string, onDifference: (path: string) => void): unknown {
+  const [first] = values;
+  if (values.every((value) => isDeepStrictEqual(value, first))) return first;
+  if (!values.every(isPlainObject)) return onDifference(path);
+  const view = {};
+  for (const name of new Set(values.flatMap((value) => Object.keys(value)))) {
+    const members = (): unknown[] => values.map((value) => value[name]);
+    const get = (): unknown => sharedView(members(), `${path}.${name}`, onDifference);
+    Object.defineProperty(view, name, { get, enumerable: true });
+  }
+  return view;
+}
+
+function notSharedError(path: string): ConfigurationError {
+  return new ConfigurationError(
+    `"aroundHandler" reads ${path}, which differs within a batch, so the batch is split. If that is the tenant, return it from "batch.groupBy".`,
   );
 }
 

@@ -119,10 +119,10 @@ export class BatchRun {
   ): ApplyEvent {
     return async (handler, _first, call) => {
       const { service, options } = handler.inbox;
-      const context = { around: options.aroundHandler, isGrouped: this.listener.form.batch?.groupBy !== undefined };
       await service.processBatch(handler.consumer, events, (manager, fresh) => {
+        this.signal.throwIfAborted(); // The record can have waited for a lock.
         onRecorded(fresh);
-        const work = runInBatchContext(fresh, context, async () => {
+        const work = runInBatchContext(fresh, options.aroundHandler, async () => {
           const instances: (object | undefined)[] = [];
           for (const event of fresh) instances.push(await instanceFor(handler, event));
           return call({ manager, instance: instances, envelope: fresh });
