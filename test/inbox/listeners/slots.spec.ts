@@ -89,6 +89,11 @@ describe('ListenerSlots', () => {
     expect(await startedAfter(1000)).toBe('aabcd');
   });
 
+  it('gives a consumer up to an equal share, although its own call is slow too', async () => {
+    const { startedAfter } = request(5, 9, 'aaaaabcccc');
+    expect(await startedAfter(1000)).toBe('aaaabccc');
+  });
+
   it('never exceeds the ceiling, and passes a freed slot on', async () => {
     const { requests, startedAfter } = request(2, 3, 'abcde');
     expect(await startedAfter(1000)).toBe('abc');

@@ -20,7 +20,7 @@ interface ConsumerState {
  * Limits how many listeners run at once, because each holds a connection of the application's pool.
  *
  * - A free slot goes to the consumer that has the fewest, and one of several consumers never takes all of them.
- * - If slow calls fill the slots, a consumer that has no call running gets an extra one, up to the ceiling.
+ * - If slow calls fill the slots, there are extra ones up to the ceiling, for consumers that have less than an equal share.
  */
 export class ListenerSlots implements HandlerSlots {
   /** Least recently served first. */
@@ -28,6 +28,7 @@ export class ListenerSlots implements HandlerSlots {
   /** Oldest first. */
   private readonly calls = new Set<{ readonly slowAtMs: number }>();
   private readonly limitPerConsumer: number;
+  private readonly equalShare: number;
   private recheck: NodeJS.Timeout | undefined;
 
   constructor(
@@ -35,6 +36,7 @@ export class ListenerSlots implements HandlerSlots {
     consumerCount: number,
   ) {
     this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
+    this.equalShare = Math.max(1, Math.floor(limits.ceiling / consumerCount));
   }
 
   acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
@@ -84,7 +86,7 @@ export class ListenerSlots implements HandlerSlots {
   private hasSlotFor({ running }: ConsumerState): boolean {
     const { limit, ceiling } = this.limits;
     if (this.calls.size < limit) return true;
-    if (running > 0 || this.calls.size >= ceiling) return false;
+    if (running >= this.equalShare || this.calls.size >= ceiling) return false;
     // Once this call is slow, fewer than `limit` are not.
     const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
     if (waitMs > 0) this.recheckIn(waitMs);
