@@ -5,8 +5,9 @@ import { peekJson, quoteRoundedNumbers } from '../../../event/index.js';
 import { decodeText } from '../../formats/decode-text.js';
 import { FORM, isJson, mediaTypeOf } from '../../formats/media-type.js';
 import { decompress } from './decompress.js';
+import { reportLargeBody } from './report-large-body.js';
 
-interface Request extends Pick<IncomingMessage, 'headers' | 'method'> {
+interface Request extends Pick<IncomingMessage, 'headers' | 'method' | 'url'> {
   body?: unknown;
   rawBody?: Buffer;
   hasMalformedJson?: boolean;
@@ -42,7 +43,13 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
     else if (TEXT_TYPE.test(mediaType)) request.body = decodeText(bytes, contentType) ?? bytes;
   }
 
-  return (request, response, next) => void keepBody(request, response).then(() => next(), next);
+  return (request, response, next) => {
+    const fail = (error: unknown): void => {
+      reportLargeBody(error, request.url, limit);
+      next(error);
+    };
+    keepBody(request, response).then(() => next(), fail);
+  };
 }
 
 /** Obtains a parser of the application's own Express version without installing it globally. */

@@ -7,6 +7,7 @@ import { isJson } from '../../formats/media-type.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress } from './decompress.js';
 import { headerOf, type InboundRequest, mediaTypeOfRequest } from './inbound-request.js';
+import { reportLargeBody } from './report-large-body.js';
 
 type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
 type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
@@ -17,7 +18,10 @@ interface Fastify {
   addContentTypeParser(type: string, options: object, parser: Parser): void;
   getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): JsonParser;
   addHook(name: 'onRequest', hook: (request: { readonly raw: IncomingMessage }) => Promise<void>): void;
-  addHook(name: 'onError', hook: (request: unknown, reply: PlatformResponse) => Promise<void>): void;
+  addHook(
+    name: 'onError',
+    hook: (request: { readonly url: string }, reply: PlatformResponse, error: unknown) => Promise<void>,
+  ): void;
 }
 
 const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
@@ -37,7 +41,10 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => un
         if (!MEDIA_TYPE.test(headers['content-type'] ?? '')) delete headers['content-type'];
       });
       // Errors of the parser reach the global filters before any guard runs.
-      scope.addHook('onError', async (_request, reply) => withholdAcknowledgement(reply));
+      scope.addHook('onError', async ({ url }, reply, error) => {
+        reportLargeBody(error, url, bodyLimit);
+        withholdAcknowledgement(reply);
+      });
       adapter.setInstance(scope);
       try {
         register();
