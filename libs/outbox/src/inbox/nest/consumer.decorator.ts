@@ -1,7 +1,7 @@
 import { requireStalePolicy } from '../core/order/stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
-import { type ListenerForm, wholeNumber } from '../../config/index.js';
+import { isDestinationSetting, type ListenerForm, wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
 import { MAX_CONSUMER_CHARACTERS } from '../core/processed-entry.js';
@@ -64,8 +64,10 @@ export function InboxConsumer(consumer: string, options: InboxConsumerOptions = 
     }
     requireStalePolicy(consumer, options.onStale);
     wholeNumber(`@Inbox('${consumer}'): maxBodyBytes`, options.maxBodyBytes, 1, 1, MAX_ROUTE_BYTES);
-    const declaration: ConsumerDeclaration = { form: backgroundForm(consumer, options), ...options, consumer };
-    Reflect.defineMetadata(CONSUMER, declaration, (descriptor?.value as object | undefined) ?? target);
+    const method = descriptor?.value as object | undefined;
+    // A listener stays one if it is declared again, for example as a route.
+    const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
+    Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
   };
 }
 
@@ -79,10 +81,8 @@ export function findConsumer(target: object): ConsumerDeclaration | undefined {
   return Reflect.getMetadata(CONSUMER, target) as ConsumerDeclaration | undefined;
 }
 
-function backgroundForm(
-  consumer: string,
-  { background, keepResult, onStale }: InboxConsumerOptions,
-): ListenerForm | undefined {
+function backgroundForm(consumer: string, options: InboxConsumerOptions): ListenerForm | undefined {
+  const { background, keepResult, onStale } = options;
   if (background === undefined || background === false) return undefined;
   const where = `@Inbox('${consumer}')`;
   if (background !== true && (typeof background !== 'object' || background === null || 'batch' in background)) {
@@ -93,6 +93,10 @@ function backgroundForm(
   const misplaced = background === true ? undefined : ROUTE_OPTIONS.find((name) => name in background);
   if (misplaced !== undefined) {
     throw new ConfigurationError(`${where}: "${misplaced}" belongs beside "background", not inside it.`);
+  }
+  const outside = Object.keys(options).find((name) => name === 'transaction' || isDestinationSetting(name));
+  if (outside !== undefined) {
+    throw new ConfigurationError(`${where}: "${outside}" belongs inside "background", not beside it.`);
   }
   if (keepResult) {
     throw new ConfigurationError(

@@ -1,5 +1,6 @@
 import 'reflect-metadata';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import { ConfigurationError } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
 import {
   addEventClasses,
@@ -24,11 +25,17 @@ export function addDefaultParameters(
   member: string | symbol,
   method: { readonly length: number },
   events: readonly EventClass[],
+  { transaction }: { readonly transaction?: boolean } = {},
 ): void {
   dropInheritedDefaults(prototype, member);
   const explicit = Object.values(entriesOf(prototype, member));
   // `length` omits parameters with a default, and the types are missing without `emitDecoratorMetadata`.
   const types: readonly unknown[] = Reflect.getOwnMetadata('design:paramtypes', prototype, member) ?? [];
+  if (transaction === false && method.length > 1 && !explicit.some(({ index }) => index === 1)) {
+    throw new ConfigurationError(
+      `${prototype.constructor.name}.${String(member)}: the second parameter has no decorator. Add @InboxAttempt() for the idempotency key and the signal, or @Ctx().`,
+    );
+  }
   if (Math.max(method.length, types.length) === 0 || explicit.some(({ index }) => index === 0)) return;
 
   // An `@InboxEvent` on another parameter has chosen the classes already.

@@ -29,7 +29,7 @@ export function OnOutboxEvent(
   return applyDecorators(
     Listener(consumer, options, events),
     (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) =>
-      addDefaultParameters(prototype, member, descriptor.value, events),
+      addDefaultParameters(prototype, member, descriptor.value, events, options),
   );
 }
 

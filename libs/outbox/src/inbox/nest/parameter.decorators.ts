@@ -8,8 +8,16 @@ import { messageOf } from './attached-messages.js';
 /** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 
-/** The name and position of each of the inbox's decorators on a method. */
+/** The DecoratedParameters of a method. */
 const DECORATORS = Symbol('nestjs-transactional-outbox:inbox-decorators');
+
+/** A parameter with one of the inbox's decorators. */
+export interface DecoratedParameter {
+  readonly name: string;
+  readonly index: number;
+  /** As TypeScript has declared it; undefined without `emitDecoratorMetadata`. */
+  readonly type: unknown;
+}
 
 /** Called at startup, when every class is defined. */
 type EventClasses = () => readonly EventClass[];
@@ -72,10 +80,7 @@ export function inboxParametersOf(prototype: object, member: string): readonly E
   return (Reflect.getMetadata(PARAMETERS, prototype, member) as EventClasses | undefined)?.();
 }
 
-export function inboxDecoratorsOf(
-  prototype: object,
-  member: string,
-): readonly { readonly name: string; readonly index: number }[] {
+export function inboxDecoratorsOf(prototype: object, member: string): readonly DecoratedParameter[] {
   return Reflect.getMetadata(DECORATORS, prototype, member) ?? [];
 }
 
@@ -104,7 +109,8 @@ function parameter(name: string, decorate: ParameterDecorator, classes: EventCla
     }
     addEventClasses(prototype, member, classes);
     const earlier: readonly object[] = Reflect.getOwnMetadata(DECORATORS, prototype, member) ?? [];
-    Reflect.defineMetadata(DECORATORS, [...earlier, { name, index }], prototype, member);
+    const type: unknown = Reflect.getOwnMetadata('design:paramtypes', prototype, member)?.[index];
+    Reflect.defineMetadata(DECORATORS, [...earlier, { name, index, type }], prototype, member);
     decorate(prototype, member, index);
     hideTypeFromPipes(prototype, member, index);
   };

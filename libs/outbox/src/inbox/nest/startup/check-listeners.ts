@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
+import { Logger } from '@nestjs/common';
 import { INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ListenerForm } from '../../../config/index.js';
 import { ConfigurationError } from '../../../errors/index.js';
+import { findEventDefinition } from '../../../event/index.js';
 import { consumerOf } from '../discovery/describe-handler.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import { InboxInterceptor } from '../inbox.interceptor.js';
@@ -50,6 +52,17 @@ function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined 
 export function checkListener(method: HandlerMethod): void {
   const problem = problemOf(method);
   if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
+  if (expectsArrayWithoutBatch(method)) {
+    new Logger('OutboxListeners').warn(
+      `${method.where} declares an array, but gets one event. Add the option "batch".`,
+    );
+  }
+}
+
+function expectsArrayWithoutBatch(method: HandlerMethod): boolean {
+  const parameters = inboxDecoratorsOf(method.controller.prototype, method.name);
+  const takesArray = parameters.some(({ name, type }) => name === '@InboxEvent' && type === Array);
+  return method.isInProcess && takesArray && consumerOf(method)?.form?.batch === undefined;
 }
 
 function problemOf(handler: HandlerMethod): string | undefined {
@@ -59,6 +72,10 @@ function problemOf(handler: HandlerMethod): string | undefined {
   if (declaration?.form === undefined) return undefined;
   if (declaration.form.transaction === false && decorators.some((one) => one.name === '@InboxTransaction')) {
     return 'has "transaction: false", so @InboxTransaction() has nothing to provide. Remove one of them.';
+  }
+  const { type } = decorators.find((one) => one.name === '@InboxEvent') ?? {};
+  if (declaration.form.batch !== undefined && typeof type === 'function' && findEventDefinition(type) !== undefined) {
+    return `has "batch", so it gets an array. Declare its parameter as ${type.name}[].`;
   }
   const hasOwnForm = !declaration.form.transaction || declaration.form.batch !== undefined;
   if (!declaration.background) {

@@ -1,0 +1,48 @@
+import { Injectable, Logger } from '@nestjs/common';
+import { Inbox, type ListenerAttempt, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ItemSold, routedTo, useApplications } from './listener-app.js';
+
+const { start } = useApplications();
+
+it('a listener without a transaction that forgets @InboxAttempt() fails at class definition', () => {
+  const define = () => {
+    class Mail {
+      @OnOutboxEvent('mail', ItemSold, { transaction: false })
+      onSold(_: ItemSold, { idempotencyKey }: ListenerAttempt) {
+        return idempotencyKey;
+      }
+    }
+    return Mail;
+  };
+  expect(define).toThrow('Mail.onSold: the second parameter has no decorator. Add @InboxAttempt()');
+});
+
+it('a batch listener that declares one event fails at startup', async () => {
+  @Injectable()
+  class Mail {
+    @OnOutboxEvent('mail', ItemSold, { batch: {} })
+    onSold({ sku }: ItemSold) {
+      return sku;
+    }
+  }
+  await expect(start({ outbox: routedTo(['mail']), providers: [Mail] })).rejects.toThrow('as ItemSold[]');
+});
+
+it('a listener that declares an array without "batch" is reported at startup', async () => {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  @Injectable()
+  class Mail {
+    @OnOutboxEvent('mail', ItemSold)
+    onSold(events: ItemSold[]) {
+      return events.length;
+    }
+  }
+  await start({ outbox: routedTo(['mail']), providers: [Mail] });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('Mail.onSold declares an array'));
+});
+
+it.each([{ transaction: false }, { maxAttempts: 3 }])('%j beside "background" is an error', (setting) => {
+  expect(() => Inbox('github', { background: true, ...setting })(class {})).toThrow('belongs inside "background"');
+});
