@@ -67,7 +67,11 @@ export const NOT_MEASURED = `- Separate machines, and network latency except in 
 - The throughput of Debezium, of a replicated Kafka cluster and of sharded outboxes.
 - Runs longer than the soak.`;
 
-export const MISSED = `- **emit-cost and emit-overhead.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes
+export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, and
+  graphile-worker's task one. Socket writes, node-postgres and TypeORM take about 40% of the CPU time, promises and garbage collection about
+  20%, and no file of the library more than 4%. A batch also builds, validates and digests each event, which pg-boss does not. The p99 of a
+  round rests on six orders, and varies widely.
+- **emit-cost and emit-overhead.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes
   one row or none. Sending the event with COMMIT saves a round trip, which matters only over a network.
 - **publish-latency.** One claim lies between the commit and the publish.
 - **slow-receiver-latency.** The emitting transaction has three round trips; graphile-worker needs one.

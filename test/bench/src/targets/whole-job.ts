@@ -16,10 +16,11 @@ export const wholeJob: Target = {
   title: 'From the business transaction to the effect of a listener, beside two job queues and a hand-written outbox',
   async run(bench) {
     const workloads = workloadsOf(bench);
+    // First, because the server goes on writing to disk after the heavier workloads.
+    const paced = await measureSides(bench, workloads.paced, ['listener', 'graphile-worker']);
     const sustained = await measureSides(bench, workloads.sustained, WITH_INSERT);
     const backlog = await measureSides(bench, workloads.backlog, [...WITH_INSERT, BULK, BULK_PG_BOSS]);
     const slow = await measureSides(bench, workloads.slow, ['listener', 'graphile-worker', 'pg-boss']);
-    const paced = await measureSides(bench, workloads.paced, ['listener', 'graphile-worker']);
     const byWorkload = { Sustained: sustained, Backlog: backlog, 'Slow call': slow };
     return {
       comparisons: [...compareRates(sustained, backlog, slow), ...compareLatencies(paced)],
