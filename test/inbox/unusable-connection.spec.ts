@@ -5,9 +5,9 @@ import { startInboxApp } from './inbox-app.js';
 
 it('the inbox is unavailable when every pooled connection has an abandoned transaction', async () => {
   const app = await startInboxApp({ controllers: [] });
-  const isIdle = vi.spyOn(ConnectionState.prototype, 'isIdle').mockResolvedValue(false);
+  const status = vi.spyOn(ConnectionState.prototype, 'knownStatus', 'get').mockReturnValue('T');
   onTestFinished(async () => {
-    isIdle.mockRestore();
+    status.mockRestore();
     await app.close();
   });
   const message = { consumer: 'shipping', event: { id: 'a', type: 'order.placed', payload: {} } };

@@ -190,7 +190,8 @@ export interface OutboxModuleOptions {
   readonly routes: readonly RouteOptions[];
   /**
    * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. Settings
-   * beside a listener override these, and an entry in `destinations` with the consumer's name replaces them. If unset, listeners are routed manually.
+   * beside a listener override these, and an entry in `destinations` with the consumer's name replaces them. If
+   * unset, listeners are routed manually.
    */
   readonly listeners?: ListenerOptions;
   /** Schema of the tables; default `public`. */

@@ -38,7 +38,10 @@ export interface HandlerSlots {
 
 /** What one consumer of this application can do with events. */
 export interface EventHandlers {
-  /** Undefined if the consumer takes no connection. Like the other optional methods, it is absent in an older copy of this package. */
+  /**
+   * Undefined if the consumer takes no connection. Like the other optional methods, it is absent in an older copy of
+   * this package.
+   */
   slots?(consumer: string): HandlerSlots | undefined;
 
   takesBatches?(consumer: string): boolean;
