@@ -30,6 +30,11 @@ create table outbox_delivery (
   has_waiters boolean not null default false,
   expiries smallint not null default 0,
   is_isolated boolean not null default false,
+  failed_at timestamp with time zone,
+  redriven_at timestamp with time zone,
+  endpoint text,
+  receiver text,
+  is_postponed boolean not null default false,
   CHECK ((ordering_key IS NULL) = (lane IS NULL)),
   PRIMARY KEY (id),
   CHECK (status = ANY (ARRAY[0, 1, 2]))
@@ -41,6 +46,8 @@ CREATE INDEX outbox_delivery_holding ON outbox_delivery USING btree (destination
 CREATE INDEX outbox_delivery_dead ON outbox_delivery USING btree (destination, id) WHERE status = 1;
 CREATE INDEX outbox_delivery_ready ON outbox_delivery USING btree (destination, available_at, id) WHERE status = 0 AND ordering_key IS NOT NULL AND NOT is_waiting;
 CREATE INDEX outbox_delivery_key ON outbox_delivery USING btree (destination, ordering_key, id) WHERE lane IS NOT NULL AND (status = 0 OR holds_key);
+CREATE INDEX outbox_delivery_by_receiver ON outbox_delivery USING btree (destination, is_postponed, receiver, id) WHERE status = 0 AND receiver IS NOT NULL;
+CREATE INDEX outbox_delivery_waiting ON outbox_delivery USING btree (ordering_key, destination) WHERE status = 0 AND is_waiting;
 
 create table outbox_delivery_archive (
   id bigint not null,
@@ -101,8 +108,34 @@ create table outbox_destination (
   pause_reason text,
   delivered bigint not null default 0,
   progressed_at timestamp with time zone,
+  failing_since timestamp with time zone,
+  failed_at timestamp with time zone,
+  failed_count integer not null default 0,
+  only_failed_id bigint,
+  is_down boolean not null default false,
+  accepted_at timestamp with time zone,
+  recovered_at timestamp with time zone,
   PRIMARY KEY (destination)
 ) with (fillfactor=50);
+
+create table outbox_destination_receiver (
+  destination character varying(100) not null,
+  receiver text not null,
+  kind text not null,
+  name text not null,
+  failures integer not null default 0,
+  resume_at timestamp with time zone not null default '1970-01-01 00:00:00+00'::timestamp with time zone,
+  last_error text,
+  failing_since timestamp with time zone,
+  failed_at timestamp with time zone,
+  failed_count integer not null default 0,
+  only_failed_id bigint,
+  is_down boolean not null default false,
+  accepted_at timestamp with time zone,
+  recovered_at timestamp with time zone,
+  CHECK (kind = ANY (ARRAY['endpoint'::text, 'host'::text])),
+  PRIMARY KEY (destination, receiver)
+) with (fillfactor=70);
 
 create table outbox_event (
   id uuid not null,

@@ -8,6 +8,8 @@ export interface OutboxNames {
   readonly lane: string;
   readonly aggregate: string;
   readonly destination: string;
+  /** The endpoints and hosts that have failed. */
+  readonly receiver: string;
   /** Finished deliveries with completion `archive`, and what was discarded by hand. */
   readonly archive: string;
   /** What people changed by hand, and why. */
@@ -58,6 +60,7 @@ export function outboxNames(schema: string, tables: Required<OutboxTableOptions>
     lane: qualified(tables.lane),
     aggregate: qualified(tables.aggregate),
     destination: qualified(tables.destination),
+    receiver: qualified(`${tables.destination}_receiver`),
     archive: qualified(`${tables.delivery}_archive`),
     operation: qualified(`${tables.delivery}_operation`),
     relay: qualified(`${tables.delivery}_relay`),

@@ -6,6 +6,7 @@ import { operations } from './outbox-0002-operations.js';
 import { relay } from './outbox-0003-relay.js';
 import { scheduledEventsAndDedupeKeys } from './outbox-0004-scheduled-events-and-dedupe-keys.js';
 import { streamingDispatch } from './outbox-0005-streaming-dispatch.js';
+import { failingReceivers } from './outbox-0006-failing-receivers.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
@@ -29,6 +30,7 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       relay(names),
       scheduledEventsAndDedupeKeys(names),
       streamingDispatch(names),
+      failingReceivers(names),
     ],
   };
 }

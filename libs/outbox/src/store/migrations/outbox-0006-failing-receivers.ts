@@ -1,0 +1,88 @@
+import type { OutboxNames } from '../table-names.js';
+import type { SchemaStep } from './schema-component.js';
+import { literal } from './schema-dialect.js';
+
+/** What a receiver has done lately. The destination's row and each row of the receiver table have these columns. */
+const EVIDENCE_COLUMNS = {
+  /** The first failure since the receiver last accepted an event. Null if there is none. */
+  failing_since: 'timestamptz',
+  failed_at: 'timestamptz',
+  /** Failures since `failing_since`. */
+  failed_count: 'integer not null default 0',
+  /** The delivery that has failed since `failing_since`. Null if several have. */
+  only_failed_id: 'bigint',
+  /** The last failure cannot have been caused by its event. */
+  is_down: 'boolean not null default false',
+  /** The newest claim of which the receiver accepted an event. It is written only after a failure. */
+  accepted_at: 'timestamptz',
+  /** When a success last closed a circuit breaker that bad events may have opened. */
+  recovered_at: 'timestamptz',
+};
+
+/**
+ * The evidence by which all dispatchers tell an outage from a bad event (docs/decisions/0004). A receiver is a destination,
+ * or one of its endpoints or hosts. The receiver table has a row only for an endpoint or host that has failed.
+ *
+ * A delivery names the `receiver` at which it last failed or for which it `is_postponed`; the empty text is the destination.
+ * A postponed delivery also has an ordinary due time, so released dispatchers take it for a deferred one.
+ */
+export function failingReceivers(names: OutboxNames): SchemaStep {
+  const { delivery, destination, receiver, schema } = names;
+  const evidence = Object.entries(EVIDENCE_COLUMNS).map(([name, type]) => `${name} ${type}`);
+  const [byReceiver, waiting] = [names.index('delivery', 'by_receiver'), names.index('delivery', 'waiting')];
+  return {
+    version: 6,
+    name: 'failing-receivers',
+    compatibleFrom: 1,
+    up: [
+      `alter table ${delivery}
+  add column failed_at timestamptz,
+  add column redriven_at timestamptz,
+  add column endpoint text,
+  add column receiver text,
+  add column is_postponed boolean not null default false`,
+      `alter table ${destination}
+  ${evidence.map((column) => `add column ${column}`).join(',\n  ')}`,
+      `create table ${receiver} (
+  destination varchar(100) not null,
+  receiver text not null,
+  kind text not null check (kind in ('endpoint', 'host')),
+  name text not null,
+  failures integer not null default 0,
+  resume_at timestamptz not null default 'epoch',
+  last_error text,
+  ${evidence.join(',\n  ')},
+  primary key (destination, receiver)
+) with (fillfactor = 70)`,
+      copyGrants(destination, receiver),
+      `create index ${byReceiver} on ${delivery} (destination, is_postponed, receiver, id) where status = 0 and receiver is not null`,
+      `create index ${waiting} on ${delivery} (ordering_key, destination) where status = 0 and is_waiting`,
+    ],
+    down: [
+      `drop index ${schema}.${byReceiver}, ${schema}.${waiting}`,
+      `drop table ${receiver}`,
+      `alter table ${destination} ${Object.keys(EVIDENCE_COLUMNS)
+        .map((name) => `drop column ${name}`)
+        .join(', ')}`,
+      `alter table ${delivery}
+  drop column failed_at, drop column redriven_at, drop column endpoint, drop column receiver, drop column is_postponed`,
+    ],
+  };
+}
+
+/** A role that dispatches needs the new table as soon as it exists. A role that may update a row may also prune it. */
+function copyGrants(from: string, to: string): string {
+  const body = `declare
+  given record;
+begin
+  for given in
+    select case when a.grantee = 0 then 'public' else a.grantee::regrole::text end as role,
+      case when a.privilege_type = 'UPDATE' then 'update, delete' else a.privilege_type end as privileges
+    from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
+    where c.oid = ${literal(from)}::regclass and a.privilege_type in ('SELECT', 'INSERT', 'UPDATE')
+  loop
+    execute format('grant %s on %s to %s', given.privileges, ${literal(to)}, given.role);
+  end loop;
+end`;
+  return `do ${literal(body)}`;
+}
