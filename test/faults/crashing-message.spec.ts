@@ -119,12 +119,12 @@ describe('a message that kills the process is parked, and the others are applied
     );
   });
 
-  it.skipIf(nats.mayLack)('on JetStream with a max_deliver of 5', async () => {
+  it.skipIf(nats.mayLack)('on JetStream with a max_deliver of 10', async () => {
     const stream = `test-${randomUUID()}`;
     const manager = await jetstreamManager(closedAfterTest(await connect({ servers: nats.url })));
     await manager.streams.add({ name: stream, subjects: [stream], storage: 'memory' });
     onTestFinished(async () => void (await manager.streams.delete(stream)));
-    const durable = { durable_name: 'shipping', ack_wait: nanos(1500), max_deliver: 5 };
+    const durable = { durable_name: 'shipping', ack_wait: nanos(1500), max_deliver: 10 };
     await manager.consumers.add(stream, { ...durable, ack_policy: 'explicit' });
     await expectOnlyTheCulpritIsParked({
       broker: 'jetstream',
