@@ -4,8 +4,10 @@ import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index
 import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
 import { inboxSchemaSql, outboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
+import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
 import { CLAIM_COLUMNS } from '../../libs/outbox/src/store/queue/claimed-row.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { claimRequest } from '../support/outbox-queue.js';
 
 /** Names that are right only when they are quoted wherever they stand. */
 const SCHEMA = 'Mess"aging select';
@@ -31,6 +33,9 @@ interface Statement {
 
 /** What a function of the folder makes of the names, with each completion where it asks for one. */
 function textsOf(name: string, make: (...args: unknown[]) => unknown): Statement[] {
+  if (/\btable = ['"]destination/.test(String(make))) {
+    return ['destination', 'receiver'].map((table) => ({ name: `${name} ${table}`, text: String(make(names, table)) }));
+  }
   if (make.length < 2) return [{ name, text: String(make(names)) }];
   return COMPLETIONS.map((completion) => ({ name: `${name} ${completion}`, text: String(make(names, completion)) }));
 }
@@ -78,21 +83,7 @@ describe('the statements of the store', () => {
   });
 
   it('answer a claim with the columns that are read from it, in their order', async () => {
-    const [row] = await database.query(claimDeliveriesSql(names), [
-      'nowhere',
-      'test',
-      1000,
-      1,
-      1,
-      1024,
-      null,
-      true,
-      null,
-      null,
-      true,
-      null,
-      null,
-    ]);
+    const [row] = await database.query(claimDeliveriesSql(names), claimValues(claimRequest(), { isAlone: true }));
     const inWords = Object.keys(CLAIM_COLUMNS).map((name) =>
       name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
     );

@@ -33,7 +33,7 @@ describe('a dispatcher whose database does not answer', () => {
       renew: failing((claim, ids, leaseMs) => real.renew(claim, ids, leaseMs)),
       finalize: failing((claim, outcomes) => real.finalize(claim, outcomes)),
       finalizeMany: failing((groups, request) => real.finalizeMany(groups, request)),
-      refund: failing((refund) => real.refund(refund)),
+      sweep: failing((destination, perReceiver) => real.sweep(destination, perReceiver)),
       refundFollowers: failing((destination, keys) => real.refundFollowers(destination, keys)),
       findUntried: failing((destination, position) => real.findUntried(destination, position)),
       unblock: failing((ids) => real.unblock(ids)),
@@ -55,7 +55,7 @@ describe('a dispatcher whose database does not answer', () => {
     expect(said(dispatcher, 'outbox database available again')).toBe(1);
 
     await queue.emitUnordered(1);
-    failures = 1;
+    failures = Number.POSITIVE_INFINITY;
     expect(await dispatcher.dispatchOnce()).toBeUndefined();
     expect(said(dispatcher, 'outbox database unavailable')).toBe(2);
   });
@@ -65,7 +65,7 @@ describe('a dispatcher whose database does not answer', () => {
     const dispatcher = new BareDispatcher({ store, transport: later });
     await dispatcher.drain();
     await eventually(() => expect(dispatcher.dueInMs()).toBe(0));
-    failures = 1;
+    failures = Number.POSITIVE_INFINITY;
     expect(await dispatcher.dispatchOnce()).toBeUndefined();
     expect(dispatcher.dueInMs()).toBeUndefined();
   });

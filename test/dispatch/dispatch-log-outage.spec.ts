@@ -23,7 +23,7 @@ describe('a database whose sessions end and begin one after the other', () => {
       answer = resolve;
       fail = () => reject(new Error('terminating connection'));
     });
-    const done = log.askingDatabase('claim', () => asked).catch(() => undefined);
+    const done = log.withAvailability('claim', () => asked).catch(() => undefined);
     return { done, answer: () => answer(), fail: () => fail() };
   };
   const answered = async (question: Question): Promise<void> => {

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import type { Completion } from '../../libs/outbox/src/config/index.js';
 import {
-  InMemoryBreakerStore,
   InMemoryDeadLetterStore,
   type InMemoryDelivery,
   InMemoryDeliveryStore,
   InMemoryQueue,
+  InMemoryReceiverStore,
 } from '../../libs/outbox/src/testing/in-memory/index.js';
 import {
   DESTINATION,
@@ -44,7 +44,7 @@ export function openInMemoryStore(completion: Completion = 'delete'): StoreUnder
       return new InMemoryDeliveryStore(queue, completion);
     },
     get breakers() {
-      return new InMemoryBreakerStore(queue);
+      return new InMemoryReceiverStore(queue);
     },
     get deadLetters() {
       return new InMemoryDeadLetterStore(queue);

@@ -6,7 +6,7 @@ import { outboxNames, type SqlClient } from '../../libs/outbox/src/store/db/inde
 import { runSteps } from '../../libs/outbox/src/store/db/run-steps.js';
 import type { SqlSteps } from '../../libs/outbox/src/store/db/sql-client.js';
 import { PostgresDeadLetterStore } from '../../libs/outbox/src/store/dead-letters/index.js';
-import { PostgresBreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
+import { PostgresReceiverStore } from '../../libs/outbox/src/store/destinations/index.js';
 import { toEventRows } from '../../libs/outbox/src/store/event-log/event-rows.js';
 import type { StorableEvent } from '../../libs/outbox/src/store/event-log/index.js';
 import { insertOrderedEventsSql } from '../../libs/outbox/src/store/event-log/insert-events.sql.js';
@@ -98,7 +98,7 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
   }
   return {
     deliveries: new StoreWithNumberedClaims(client, names, completion),
-    breakers: new PostgresBreakerStore(client, names),
+    breakers: new PostgresReceiverStore(client, names),
     deadLetters: new PostgresDeadLetterStore(client, names),
     async emit(...events) {
       await rows(insertOrderedEventsSql(names), [toEventRows(events.map(toStorable)), null]);

@@ -2,13 +2,15 @@ import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SESSION_SETTINGS } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
+import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
 import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
-import { type OutboxQueue, startOutboxQueue, tableNames, tryClaim } from '../support/outbox-queue.js';
+import { claimRequest, type OutboxQueue, startOutboxQueue, tableNames, tryClaim } from '../support/outbox-queue.js';
 import { partitionOf } from '../support/partitioned-log.js';
 import { explain } from '../support/query-plan.js';
 
 /** A claim of a hundred touches each row, its index entries and its event; a walk over a backlog touches thousands. */
 const FEW_PAGES = 2500;
+const VALUES = claimValues(claimRequest({ maxAttempts: 12, mayIsolate: true }), { isAlone: true });
 
 /** Events `o0` to `o<aggregates - 1>` in turn; `delivery` says what their deliveries are, as columns and values. */
 const fill = (events: number, delivery: string, aggregates = events): string => `
@@ -65,16 +67,12 @@ describe.each(SCENARIOS)('a claim beside $what, with 50 more waiting', ({ backlo
     ['with fresh statistics', 'vacuum (analyze)'],
   ])('reads through indexes and touches few pages, %s', async (_, before) => {
     await queue.database.query(before);
-    for (const kinds of ['all', 'narrow'] as const) {
-      const chains = kinds === 'narrow' ? 13 : null;
-      const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, chains, null, true, null, null];
-      const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames, kinds), values);
+    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), VALUES);
 
-      const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
-      expect(whole).not.toContain('Seq Scan outbox_event');
-      if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
-      expect(plan.buffers).toBeLessThan(FEW_PAGES);
-    }
+    const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
+    expect(whole).not.toContain('Seq Scan outbox_event');
+    if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
+    expect(plan.buffers).toBeLessThan(FEW_PAGES);
   });
 });
 
@@ -89,8 +87,7 @@ describe('a claim from a log in daily partitions', () => {
   afterAll(() => queue.close());
 
   it('looks for its events in the partition of their day only, by its primary key', async () => {
-    const values = ['memory', 'test', 30_000, 100, 12, 16_777_216, null, true, null, null, true, null, null];
-    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), values, SESSION_SETTINGS);
+    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), VALUES, SESSION_SETTINGS);
     const today = partitionOf(0);
     expect(plan.reads.filter((read) => read.includes(' outbox_event'))).toEqual([`Index Scan ${today} ${today}_pkey`]);
   });

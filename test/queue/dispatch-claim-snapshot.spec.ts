@@ -1,9 +1,11 @@
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
+import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
 import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
 import { eventually } from '../support/eventually.js';
 import {
+  claimRequest,
   eventIdsOf,
   finalization,
   idsOf,
@@ -14,7 +16,7 @@ import {
 } from '../support/outbox-queue.js';
 
 const LOCK = 77;
-const GATE = 'as allowance\n  from';
+const GATE = 'false) as needs_lanes\n  from';
 
 /** The very claim, which stops between its snapshot and its first lock until the advisory lock is free. */
 function stoppingClaim(): string {
@@ -41,21 +43,10 @@ describe('a claim that sees the queue as it was before', () => {
   const claimAcross = async (meanwhile: () => Promise<unknown>): Promise<string[]> => {
     await gate.query(shareLanesSql(tableNames), ['memory', 600_000]);
     await gate.query('select pg_advisory_lock($1)', [LOCK]);
-    const claiming = slow.query(stoppingClaim(), [
-      'memory',
-      'slow',
-      60_000,
-      100,
-      3,
-      1_000_000,
-      null,
-      true,
-      null,
-      null,
-      true,
-      null,
-      null,
-    ]);
+    const claiming = slow.query(
+      stoppingClaim(),
+      claimValues(claimRequest({ owner: 'slow', mayIsolate: true }), { isAlone: true }),
+    );
     await eventually(async () => {
       const stopped = await queue.database.query(`select 1 from pg_locks where locktype = 'advisory' and not granted
         and database = (select oid from pg_database where datname = current_database())`);

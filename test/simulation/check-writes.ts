@@ -12,14 +12,14 @@ interface Expected {
   readonly holdsKey?: boolean;
 }
 
-/** What carries the token changes as told, nothing else does, and the answer says how much was missed. */
+/** What carries the token changes as told, nothing else does, and the answer says how much was missed. Returns those ids. */
 export function checkFinalize(
   ledger: Ledger,
   claim: Claim,
   outcomes: Finalization,
   missed: number,
   effect: Effect,
-): void {
+): string[] {
   const { before, after, complain } = effect;
   if (outcomes.delivered.length > 0 && expectedChanges(outcomes, 0).size < claim.deliveries.length)
     ledger.counts.partialFinalizes += 1;
@@ -43,6 +43,7 @@ export function checkFinalize(
     const ahead = ledger.aheadOf(ledger.entry(id)).find(({ token, isOpen }) => isOpen && token === Number(claim.token));
     if (ahead !== undefined) complain(`delivery ${id} was finalized before ${ahead.id} of its key`);
   }
+  return applied;
 }
 
 /** A delivery has at most one outcome, a success was acknowledged, and only a publication costs an attempt. */

@@ -1,4 +1,11 @@
-import type { BreakerStore, TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
+import type {
+  AcceptanceNote,
+  Evidence,
+  FailureNote,
+  ReceiverState,
+  ReceiverStore,
+  TripRequest,
+} from '../../libs/outbox/src/store/destinations/index.js';
 import type {
   Claim,
   ClaimAnswer,
@@ -6,16 +13,19 @@ import type {
   DeliveryStore,
   DispatchStore,
   Finalized,
-  Refund,
   WindowRequest,
 } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import { checkClaim, type Effect } from './check-claim.js';
+import { checkEvidence, checkOutageCharges } from './check-outage.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';
 import type { Ledger } from './ledger.js';
 import { changedRows, snapshotOf } from './queue-snapshot.js';
+import type { Scenario } from './scenario.js';
 
-export type Store = Omit<DispatchStore, 'finalizeMany'> & Pick<DeliveryStore, 'finalize'> & BreakerStore;
+export type Store = Omit<DispatchStore, 'finalizeMany' | 'sweep'> &
+  Pick<DeliveryStore, 'finalize'> &
+  Omit<ReceiverStore, 'read' | 'takeProbe'>;
 
 interface Watched<T> {
   readonly answer: T;
@@ -23,11 +33,12 @@ interface Watched<T> {
 }
 
 /** The database: every operation takes effect at once, and is compared with the ledger. */
-export class CheckedStore implements DispatchStore, BreakerStore {
+export class CheckedStore implements DispatchStore, ReceiverStore {
   constructor(
     private readonly queue: InMemoryQueue,
     private readonly store: Store,
     private readonly ledger: Ledger,
+    private readonly scenario: Scenario,
     private readonly complain: (problem: string) => void,
   ) {}
 
@@ -55,19 +66,36 @@ export class CheckedStore implements DispatchStore, BreakerStore {
     const missed: number[] = [];
     for (const { claim, outcomes, watched } of finalizing) {
       const { answer, effect } = await watched;
-      checkFinalize(this.ledger, claim, outcomes, answer, effect);
+      const applied = checkFinalize(this.ledger, claim, outcomes, answer, effect);
+      const isApplied = ({ id }: { id: string }) => applied.includes(id);
+      const written = { rescheduled: outcomes.rescheduled.filter(isApplied), dead: outcomes.dead.filter(isApplied) };
+      checkOutageCharges(this.ledger, this.scenario, claim, written, this.complain);
       missed.push(answer);
     }
     return { missed, answer: request && claiming && this.checkedClaim(request, await claiming) };
   }
 
-  async refund(refund: Refund): Promise<void> {
-    const entry = this.ledger.entry(refund.id);
-    if (entry.token === Number(refund.token) && entry.state === 'pending' && !entry.isOpen) {
-      entry.attempts = Math.max(0, entry.attempts - refund.attempts);
-      this.ledger.counts.refunds += 1;
-    }
-    await this.store.refund(refund);
+  async noteFailure(note: FailureNote): Promise<Evidence | undefined> {
+    const evidence = await this.store.noteFailure(note);
+    checkEvidence(this.ledger, note, evidence, this.complain);
+    return evidence;
+  }
+
+  noteAcceptance(note: AcceptanceNote): Promise<boolean> {
+    return this.store.noteAcceptance(note);
+  }
+
+  /** The simulated store sets nothing aside and has no endpoints. */
+  async sweep(): Promise<boolean> {
+    return false;
+  }
+
+  read(): Promise<readonly ReceiverState[]> {
+    throw new Error('the simulated transport has no endpoints');
+  }
+
+  takeProbe(): Promise<boolean> {
+    throw new Error('the simulated transport has no endpoints');
   }
 
   async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
@@ -128,6 +156,7 @@ export class CheckedStore implements DispatchStore, BreakerStore {
         deadline: 0,
         published: new Set<string>(),
         acknowledged: new Set<string>(),
+        outageFailures: new Map(),
       };
       this.ledger.claims.set(Number(answer.claim.token), record);
     }

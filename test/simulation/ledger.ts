@@ -23,6 +23,12 @@ export interface LedgerEntry {
   isDiscarded: boolean;
   /** How often the destination took it in. */
   arrivals: number;
+  /** The destination will never accept it. */
+  isHopeless: boolean;
+  /** The database told its dispatcher at its last failure that no other delivery was waiting. */
+  wasAlone: boolean;
+  /** The ledger's count of acceptances when its last failure that an outage can cause was written. */
+  acceptancesAtFailure: number | undefined;
 }
 
 export interface ClaimRecord {
@@ -32,6 +38,8 @@ export interface ClaimRecord {
   readonly published: Set<string>;
   /** Deliveries whose success was told to the dispatcher. */
   readonly acknowledged: Set<string>;
+  /** Failures that an outage can cause: whether each was certain, and the count of acceptances when its call began. */
+  readonly outageFailures: Map<string, { readonly isCertain: boolean; readonly acceptances: number }>;
 }
 
 export interface BreakerRecord {
@@ -52,7 +60,9 @@ export interface Counts {
   probes: number;
   isolations: number;
   partialFinalizes: number;
-  refunds: number;
+  freeFailures: number;
+  chargedFailures: number;
+  hopelessDeadLetters: number;
   releasedClaims: number;
   crashes: number;
   redriven: number;
@@ -68,6 +78,8 @@ export class Ledger {
   readonly entries = new Map<string, LedgerEntry>();
   readonly claims = new Map<number, ClaimRecord>();
   readonly breaker: BreakerRecord = { failures: 0, resumeAt: 0 };
+  /** How often the destination has taken an event in. */
+  acceptances = 0;
   readonly counts: Counts = {
     claims: 0,
     takeovers: 0,
@@ -80,7 +92,9 @@ export class Ledger {
     probes: 0,
     isolations: 0,
     partialFinalizes: 0,
-    refunds: 0,
+    freeFailures: 0,
+    chargedFailures: 0,
+    hopelessDeadLetters: 0,
     releasedClaims: 0,
     crashes: 0,
     redriven: 0,
@@ -104,6 +118,9 @@ export class Ledger {
       isPassed: false,
       isDiscarded: false,
       arrivals: 0,
+      isHopeless: false,
+      wasAlone: false,
+      acceptancesAtFailure: undefined,
     });
   }
 

@@ -1,8 +1,9 @@
-import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { LeaseKeeper } from '../../libs/outbox/src/dispatch/lease-keeper.js';
 import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
 import { OutcomeWriter } from '../../libs/outbox/src/dispatch/outcome-writer.js';
 import { PublishWindow } from '../../libs/outbox/src/dispatch/publish-window.js';
+import { Breakers } from '../../libs/outbox/src/dispatch/receivers/breakers.js';
+import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
 import type { Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import type { Store } from './checked-store.js';
@@ -269,9 +270,43 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'a dispatcher that cannot connect trips the breaker of all',
     violates: /still pending although nothing goes wrong/,
     inDispatcher: () =>
-      replace(Breaker.prototype, 'noteUnconnected', function (this: Breaker, error: string) {
-        void this.trip(error, { isProbe: true, isInferred: false });
+      replace(Breakers.prototype, 'reportUnconnected', function (this: Breakers) {
+        const visit = { receiver: destinationReceiver(''), endpoint: undefined, isProbe: true, isFailing: true };
+        void this.open(visit, { certainty: 'down', scope: 'host', error: 'connection refused' });
       }),
+  },
+  {
+    name: 'a failure is taken for an acceptance',
+    violates: /spent an attempt in an outage/,
+    inStore: (_, store) => ({
+      ...store,
+      async noteFailure(note) {
+        const evidence = await store.noteFailure(note);
+        return evidence && { ...evidence, acceptedAtMs: evidence.nowMs };
+      },
+    }),
+  },
+  {
+    name: 'the first failure of an outage is taken for a lone event',
+    violates: /is called alone although/,
+    inStore: (_, store) => ({
+      ...store,
+      async noteFailure(note) {
+        const evidence = await store.noteFailure(note);
+        return evidence && { ...evidence, isAlone: evidence.failedCount === 1 };
+      },
+    }),
+  },
+  {
+    name: 'an outage never lasts for maxOutageMs',
+    violates: /still pending although nothing goes wrong/,
+    inStore: (_, store) => ({
+      ...store,
+      async noteFailure(note) {
+        const evidence = await store.noteFailure(note);
+        return evidence && { ...evidence, failingSinceMs: evidence.nowMs };
+      },
+    }),
   },
   {
     name: 'the dispatcher does not look at its lease before it publishes',

@@ -1,5 +1,12 @@
 import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
-import type { BreakerStore, TripRequest } from '../../libs/outbox/src/store/destinations/index.js';
+import type {
+  AcceptanceNote,
+  Evidence,
+  FailureNote,
+  ReceiverState,
+  ReceiverStore,
+  TripRequest,
+} from '../../libs/outbox/src/store/destinations/index.js';
 import type {
   Claim,
   ClaimAnswer,
@@ -8,7 +15,6 @@ import type {
   DispatchStore,
   Finalization,
   Finalized,
-  Refund,
   WindowRequest,
 } from '../../libs/outbox/src/store/queue/index.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
@@ -16,7 +22,7 @@ import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';
 import type { Trace } from './trace.js';
 
-type Store = DispatchStore & BreakerStore;
+type Store = DispatchStore & ReceiverStore;
 
 /** Tells under which claim an event was handed over: each claim gives out its own copy of the envelope. */
 export type Handouts = WeakMap<EventEnvelope, { readonly record: ClaimRecord; readonly entry: LedgerEntry }>;
@@ -72,8 +78,24 @@ export class RemoteStore implements Store {
     return { missed, answer: request && answer && this.received(answer, sentAt + request.leaseMs) };
   }
 
-  refund(refund: Refund): Promise<void> {
-    return this.call(`refund ${refund.id}`, (store) => store.refund(refund));
+  noteFailure(note: FailureNote): Promise<Evidence | undefined> {
+    return this.call('note failure', (store) => store.noteFailure(note));
+  }
+
+  noteAcceptance(note: AcceptanceNote): Promise<boolean> {
+    return this.call('note acceptance', (store) => store.noteAcceptance(note));
+  }
+
+  sweep(destination: string, perReceiver: number): Promise<boolean> {
+    return this.call('sweep', (store) => store.sweep(destination, perReceiver));
+  }
+
+  read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]> {
+    return this.call('read receivers', (store) => store.read(destination, keys));
+  }
+
+  takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean> {
+    return this.call('take probe', (store) => store.takeProbe(destination, receiver, leaseMs));
   }
 
   refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
@@ -151,8 +173,10 @@ function describeOutcomes({ delivered, rescheduled, dead, released }: Finalizati
 
 /** Undefined for what happens all the time and says nothing: an empty claim. */
 function describeAnswer(answer: unknown): string | undefined {
+  if (answer === false) return undefined;
   if (typeof answer !== 'object' || answer === null) return answer === undefined ? 'written' : String(answer);
   if ('answer' in answer) return describeAnswer(answer.answer) ?? 'written';
+  if ('failedCount' in answer) return JSON.stringify(answer);
   const claimed = answer as ClaimAnswer;
   if (claimed.kind === 'paused') return `paused for ${claimed.resumeMs.toFixed(1)} ms`;
   if (claimed.kind === 'nothing') return claimed.isProbe ? 'nothing, is the probe' : undefined;

@@ -18,6 +18,10 @@ export interface Faults {
   readonly downtimes: readonly Span[];
   /** Whether a destination that is down responds with errors instead of refusing connections. */
   readonly isBehindProxy: boolean;
+  /** Probability that the destination responds to an event with a gateway error for ever. */
+  readonly badEvents: number;
+  /** Whether the destination stays down when nothing else goes wrong any more. */
+  readonly isGone: boolean;
   /** Times between which a dispatcher of the released version holds the lanes that were free. */
   readonly releasedClaims: readonly Span[];
   readonly crashes: readonly Incident[];
@@ -68,7 +72,9 @@ export interface Scenario {
     readonly batchBytes: number;
     readonly batchesInFlight: number;
     readonly concurrency: number;
-    readonly maxAttempts: number;
+    /** Absent for the default. */
+    readonly maxAttempts?: number;
+    readonly maxOutageMs: number;
     readonly retryBaseMs: number;
     readonly retryCapMs: number;
     readonly maxDeferAgeMs: number;
@@ -85,6 +91,8 @@ export interface Scenario {
   readonly calmAfterMs: number;
 }
 
+const SHORT_OUTAGE_MS = 1200;
+
 const CAPABILITIES: readonly TransportCapabilities[] = [
   { batch: false, keepsOrderPerKey: false, deduplicates: false },
   { batch: true, keepsOrderPerKey: true, deduplicates: false },
@@ -96,7 +104,8 @@ export function drawScenario(random: SeededRandom): Scenario {
   const calmAfterMs = random.between(2000, 6000);
   const leaseMs = random.pick([150, 300, 600]);
   const dispatchers = random.between(2, 3);
-  const faults = drawFaults(random, { calmAfterMs, leaseMs, dispatchers });
+  const maxOutageMs = random.pick([SHORT_OUTAGE_MS, 1_000_000, 1_000_000]);
+  const faults = drawFaults(random, { calmAfterMs, leaseMs, dispatchers, maxOutageMs });
   return {
     dispatchers,
     destination: {
@@ -106,7 +115,8 @@ export function drawScenario(random: SeededRandom): Scenario {
       batchBytes: random.pick([1024, 1024, 100_000]),
       batchesInFlight: random.between(1, 3),
       concurrency: random.between(1, 3),
-      maxAttempts: random.pick([1, 2, 2, 3, 4]),
+      ...random.pick([1, 2, 2, 3, 4].map((maxAttempts): object => ({ maxAttempts })).concat({})),
+      maxOutageMs,
       retryBaseMs: random.between(10, 60),
       retryCapMs: 300,
       maxDeferAgeMs: random.pick([800, 5000]),
@@ -148,9 +158,10 @@ interface Bounds {
   readonly calmAfterMs: number;
   readonly leaseMs: number;
   readonly dispatchers: number;
+  readonly maxOutageMs: number;
 }
 
-function drawFaults(random: SeededRandom, { calmAfterMs, leaseMs, dispatchers }: Bounds): Faults {
+function drawFaults(random: SeededRandom, { calmAfterMs, leaseMs, dispatchers, maxOutageMs }: Bounds): Faults {
   const isOn = (): boolean => random.chance(0.5);
   const rate = (highest: number): number => (isOn() ? random.next() * highest : 0);
   const times = (most: number): number[] =>
@@ -172,6 +183,8 @@ function drawFaults(random: SeededRandom, { calmAfterMs, leaseMs, dispatchers }:
     outages: spans(2, leaseMs),
     downtimes: spans(2, 1500),
     isBehindProxy: isOn(),
+    badEvents: maxOutageMs === SHORT_OUTAGE_MS ? rate(0.3) : 0,
+    isGone: maxOutageMs === SHORT_OUTAGE_MS && random.chance(0.25),
     releasedClaims: spans(20, leaseMs),
     crashes: incidents(6, leaseMs),
     shutdowns: incidents(3, leaseMs),

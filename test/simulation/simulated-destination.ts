@@ -23,7 +23,7 @@ export class SimulatedDestination {
 
   constructor(private readonly parts: SimulatedDestinationParts) {}
 
-  /** From now on it takes in everything at once. */
+  /** From now on it takes in everything at once, except bad events, or is gone for good. */
   calm(): void {
     this.isCalm = true;
   }
@@ -50,11 +50,16 @@ export class SimulatedDestination {
   private async answer(process: Owner, entry: LedgerEntry): Promise<PublishOutcome> {
     const { time, random, scenario, trace } = this.parts;
     const answer = this.drawAnswer();
+    if (entry.isHopeless && answer !== 'unreachable' && answer !== 'hang') {
+      await time.noticed(process, 0.5 + random.next() * 10);
+      return { kind: 'retry', error: 'internal error', mayBeOutage: true };
+    }
     const slowMs = random.next() * 2 * scenario.destination.leaseMs;
     await time.passed(answer === 'slow' ? slowMs : 0.5 + random.next() * 10);
     if (answer === 'accept' || answer === 'slow' || answer === 'unknown') this.arrive(entry);
     // A call that hangs may have arrived all the same, and much later.
-    if (answer === 'hang' && random.chance(0.5)) void time.passed(slowMs).then(() => this.arrive(entry));
+    if (answer === 'hang' && random.chance(0.5) && !entry.isHopeless)
+      void time.passed(slowMs).then(() => this.arrive(entry));
     if (answer !== 'accept') trace.note('', `${entry.id} is answered with: ${answer}`);
     if (answer === 'hang') return never();
     await time.noticed(process, 0.5 + random.next() * 5);
@@ -79,6 +84,7 @@ export class SimulatedDestination {
   private arrive(entry: LedgerEntry): void {
     const { ledger, trace, complain } = this.parts;
     entry.arrivals += 1;
+    ledger.acceptances += 1;
     trace.note('', `${entry.id} arrives${entry.arrivals > 1 ? ' again' : ''}`);
     if (entry.arrivals > 1) ledger.counts.repeatedArrivals += 1;
     else if (!entry.isPassed && !entry.isDiscarded) {
@@ -101,7 +107,7 @@ export class SimulatedDestination {
 
   private drawAnswer(): Answer {
     const drawn = this.parts.random.weighted(this.parts.scenario.faults.answers);
-    if (this.isCalm) return 'accept';
+    if (this.isCalm) return this.parts.scenario.faults.isGone ? 'unreachable' : 'accept';
     return this.isDown() ? 'unreachable' : drawn;
   }
 

@@ -1,12 +1,11 @@
 import { Logger } from '@nestjs/common';
 import type { ResolvedDestination } from '../../libs/outbox/src/config/index.js';
-import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../libs/outbox/src/dispatch/dispatch-run.js';
 import type { OnDead } from '../../libs/outbox/src/event/index.js';
 import type { Random } from '../../libs/outbox/src/runtime/index.js';
-import type { BreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
+import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/index.js';
 import type { DispatchStore } from '../../libs/outbox/src/store/queue/index.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/index.js';
 import type { Trace } from './trace.js';
@@ -16,7 +15,7 @@ import type { Owner, VirtualTime } from './virtual-time.js';
 export interface Connection {
   readonly destination: ResolvedDestination;
   readonly store: DispatchStore;
-  readonly breakers: BreakerStore;
+  readonly receivers: ReceiverStore;
 }
 
 export interface SimulatedDispatcherParts {
@@ -85,14 +84,13 @@ export class SimulatedDispatcher implements Owner {
 
   private async dispatch(): Promise<void> {
     const { trace, onDead, onFault, random, pollMs, connect } = this.parts;
-    const { destination, store, breakers } = connect(this);
+    const { destination, store, receivers } = connect(this);
     const log = new DispatchLog(new TraceLogger(this.name, trace), destination.name);
-    const breaker = new Breaker(destination, breakers, log, random);
     const telemetry = new OutboxTelemetry().ofDestination(destination.name);
     const parts = {
       destination,
       store,
-      breaker,
+      receivers,
       log,
       telemetry,
       onDead,
@@ -102,7 +100,7 @@ export class SimulatedDispatcher implements Owner {
     };
     const loop = new DestinationDispatch(parts).loop(this.draining.signal, this.cutOff.signal, onFault);
     this.loop = loop;
-    const poll = setInterval(() => loop.wake(), pollMs);
+    const poll = setInterval(() => loop.poll(), pollMs);
     await loop.run();
     clearInterval(poll);
     trace.note(this.name, 'has shut down');

@@ -25,9 +25,14 @@ export class SimulatedOperator {
     }
   }
 
-  /** Leaves none. */
-  decideAboutAll(): void {
-    for (const id of this.deadIds()) this[this.parts.random.weighted({ redrive: 4, discard: 1 })](id);
+  /** Leaves none, and discards what can never be delivered. */
+  decideAboutAll({ isGone }: { readonly isGone: boolean }): void {
+    const { ledger, random } = this.parts;
+    for (const id of this.deadIds()) {
+      const isHopeless = isGone || ledger.entry(id).isHopeless;
+      if (isHopeless) ledger.counts.hopelessDeadLetters += 1;
+      this[isHopeless ? 'discard' : random.weighted({ redrive: 4, discard: 1 })](id);
+    }
   }
 
   private deadIds(): string[] {

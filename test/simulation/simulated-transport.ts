@@ -35,6 +35,8 @@ interface Call {
   readonly isolated: number;
   /** It was rejected; a transport starts nothing more then. */
   isRejected: boolean;
+  /** Each records one failure, if the call returns in time. */
+  readonly outageFailures: (() => void)[];
 }
 
 /** The client of the destination in one process: keeps what its capabilities promise, and nothing more. */
@@ -58,7 +60,7 @@ export class SimulatedTransport implements Transport {
       const handout = handouts.get(envelope);
       return handout?.record.claim.deliveries.find(({ id }) => id === handout.entry.id)?.isIsolated;
     }).length;
-    const call: Call = { startedAt: time.now, signal, isolated, isRejected: false };
+    const call: Call = { startedAt: time.now, signal, isolated, isRejected: false, outageFailures: [] };
     const running = [...this.calls.add(call)].filter((one) => !one.signal.aborted);
     if (running.length > slots) complain(`${running.length} calls run in a window of ${slots}`);
     if (running.reduce((sum, one) => sum + one.isolated, 0) > 1) complain('two isolated deliveries run at once');
@@ -66,7 +68,9 @@ export class SimulatedTransport implements Transport {
       ? this.startInOrder(batch, call)
       : batch.map((event) => this.publishOne(event, call));
     try {
-      return await Promise.all(outcomes);
+      const answers = await Promise.all(outcomes);
+      if (!signal.aborted) for (const record of call.outageFailures) record();
+      return answers;
     } catch (error) {
       call.isRejected = true;
       throw error;
@@ -91,7 +95,8 @@ export class SimulatedTransport implements Transport {
     });
   }
 
-  private async publishOne(event: OutgoingEvent, { startedAt, signal }: Call): Promise<PublishOutcome> {
+  private async publishOne(event: OutgoingEvent, call: Call): Promise<PublishOutcome> {
+    const { startedAt, signal } = call;
     const { process, destination, handouts, ledger, trace, complain } = this.parts;
     if (process.isDead) return never();
     const handout = handouts.get(event.envelope);
@@ -105,7 +110,13 @@ export class SimulatedTransport implements Transport {
       ledger.counts.crashes += 1;
       return never();
     }
+    const { acceptances } = ledger;
     const outcome = await destination.send(process, entry, signal);
+    if (outcome.kind === 'unreachable' || (outcome.kind === 'retry' && outcome.mayBeOutage)) {
+      call.outageFailures.push(() =>
+        record.outageFailures.set(entry.id, { isCertain: outcome.kind === 'unreachable', acceptances }),
+      );
+    }
     if (outcome.kind === 'delivered') record.acknowledged.add(entry.id);
     return outcome;
   }

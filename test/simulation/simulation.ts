@@ -3,6 +3,8 @@ import { type Plant, World } from './world.js';
 
 /** Leases, pauses and back-offs of a scenario end within it many times; 2,000 runs needed 2,300 ms at most. */
 const CALM_LIMIT_MS = 6000;
+/** An event that is never accepted waits out `maxOutageMs` or a pause, and then spends up to 12 attempts. */
+const HOPELESS_LIMIT_MS = 6000;
 
 export interface RunResult {
   readonly seed: number;
@@ -34,7 +36,9 @@ async function runUntilSettled(world: World): Promise<void> {
     while (violations.length === 0 && goesOn()) await time.step();
   };
   await stepWhile(() => time.now < calmAfterMs);
-  await stepWhile(() => time.now < calmAfterMs + CALM_LIMIT_MS && hasUnsettled(world));
+  const hopeless = [...ledger.entries.values()].filter(({ isHopeless }) => isHopeless || scenario.faults.isGone);
+  const limitMs = CALM_LIMIT_MS + hopeless.length * HOPELESS_LIMIT_MS;
+  await stepWhile(() => time.now < calmAfterMs + limitMs && hasUnsettled(world));
   ledger.counts.longestCalmMs = time.now - calmAfterMs;
   // What is still on its way must change nothing any more.
   const quietUntil = time.now + 3 * scenario.destination.leaseMs;

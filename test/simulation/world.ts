@@ -1,10 +1,10 @@
 import { resolveOptions } from '../../libs/outbox/src/config/index.js';
 import { type EventEnvelope, orderingKey } from '../../libs/outbox/src/event/index.js';
 import {
-  InMemoryBreakerStore,
   InMemoryDeadLetterStore,
   InMemoryDeliveryStore,
   InMemoryQueue,
+  InMemoryReceiverStore,
 } from '../../libs/outbox/src/testing/in-memory/index.js';
 import { CheckedStore, type Store } from './checked-store.js';
 import { Ledger } from './ledger.js';
@@ -52,7 +52,7 @@ export class World {
     this.queue = new InMemoryQueue(() => EPOCH_MS + this.time.now + this.clockOffsetMs);
     const { time, random, scenario, ledger, trace, poisonous, complain } = this;
     const store = plant(this.queue, inMemoryStore(this.queue, scenario));
-    this.database = new CheckedStore(this.queue, store, ledger, complain);
+    this.database = new CheckedStore(this.queue, store, ledger, scenario, complain);
     this.network = new Network(time, random, scenario);
     this.destination = new SimulatedDestination({ time, random, scenario, ledger, trace, poisonous, complain });
     const letters = new InMemoryDeadLetterStore(this.queue);
@@ -112,6 +112,7 @@ export class World {
     const row = this.queue.deliveries.get(id);
     if (row === undefined) throw new Error('the event was not stored');
     this.ledger.open(row);
+    this.ledger.entry(id).isHopeless = this.random.chance(this.scenario.faults.badEvents);
     if (this.random.chance(this.scenario.faults.poison)) this.poisonous.add(id);
     const about = aggregate === undefined ? 'unordered' : `aggregate ${aggregate}, lane ${row.lane}, ${type}`;
     this.trace.note('', `emitted ${id}: ${about}`);
@@ -152,7 +153,7 @@ export class World {
     this.destination.calm();
     const care = (): void => {
       this.startMissing();
-      this.operator.decideAboutAll();
+      this.operator.decideAboutAll(this.scenario.faults);
       this.time.after(100, care);
     };
     care();
@@ -174,19 +175,20 @@ export class World {
       maxPayloadBytes: scenario.destination.batchBytes,
     }).destinations.get(DESTINATION);
     if (resolved === undefined) throw new Error('the destination was not resolved');
-    return { destination: resolved, store, breakers: store };
+    return { destination: resolved, store, receivers: store };
   }
 }
 
 function inMemoryStore(queue: InMemoryQueue, { completion }: Scenario): Store {
   const deliveries = new InMemoryDeliveryStore(queue, completion);
-  const breakers = new InMemoryBreakerStore(queue);
+  const breakers = new InMemoryReceiverStore(queue);
   return {
     prepare: (destination) => deliveries.prepare(destination),
     claim: (request) => deliveries.claim(request),
     renew: (claim, ids, leaseMs) => deliveries.renew(claim, ids, leaseMs),
     finalize: (claim, outcomes) => deliveries.finalize(claim, outcomes),
-    refund: (refund) => deliveries.refund(refund),
+    noteFailure: (note) => breakers.noteFailure(note),
+    noteAcceptance: (note) => breakers.noteAcceptance(note),
     refundFollowers: (destination, keys) => deliveries.refundFollowers(destination, keys),
     findUntried: (destination, position) => deliveries.findUntried(destination, position),
     unblock: (ids) => deliveries.unblock(ids),

@@ -1,7 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { DestinationOptions } from 'nestjs-transactional-outbox';
 import { resolveDestination } from '../../libs/outbox/src/config/resolve-destination.js';
-import { Breaker } from '../../libs/outbox/src/dispatch/breaker.js';
 import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { DispatchSummary } from '../../libs/outbox/src/dispatch/dispatch-summary.js';
@@ -47,7 +46,7 @@ export class BareDispatcher {
       destination,
       store,
       owner,
-      breaker: new Breaker(destination, store.breakers, log, systemRandom),
+      receivers: store.breakers,
       log,
       telemetry: new OutboxTelemetry().ofDestination(DESTINATION),
       onDead: typeof onDead === 'function' ? onDead : () => onDead,

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Completion, resolveTables } from '../../libs/outbox/src/config/index.js';
 import { DispatcherPool, outboxNames } from '../../libs/outbox/src/store/db/index.js';
-import { type BreakerStore, PostgresBreakerStore } from '../../libs/outbox/src/store/destinations/index.js';
+import { PostgresReceiverStore, type ReceiverStore } from '../../libs/outbox/src/store/destinations/index.js';
 import {
   type Claim,
   type DeliveryStore,
@@ -32,7 +32,7 @@ export interface QueuedDelivery {
 }
 
 export interface QueueStore extends DispatchStore, Pick<DeliveryStore, 'finalize'> {
-  readonly breakers: BreakerStore;
+  readonly breakers: ReceiverStore;
 }
 
 /** An application that emits and dispatches only when asked to, and stores as other dispatchers would have them. */
@@ -63,7 +63,7 @@ export async function startOutboxQueue(options: OutboxAppOptions = {}): Promise<
     });
     pools.push(pool);
     return Object.assign(new PostgresDeliveryStore(pool, tableNames, completion), {
-      breakers: new PostgresBreakerStore(pool, tableNames),
+      breakers: new PostgresReceiverStore(pool, tableNames),
     });
   };
   await openStore().prepare(DESTINATION);

@@ -36,7 +36,7 @@ export function unreliable(
       return store.renew(claim, ids, forMs);
     },
     finalize: (claim, outcomes) => store.finalize(claim, outcomes),
-    refund: (refund) => store.refund(refund),
+    sweep: (destination, perReceiver) => store.sweep(destination, perReceiver),
     refundFollowers: (destination, keys) => store.refundFollowers(destination, keys),
     findUntried: (destination, position) => store.findUntried(destination, position),
     async finalizeMany(groups, request) {

@@ -12,6 +12,20 @@ export interface DeliveryReport {
   readonly envelope: EventEnvelope | undefined;
   /** The number of the attempt, from 1. */
   readonly attempt: number;
+  /** The label of the endpoint, if the transport has several. */
+  readonly endpoint?: string;
+}
+
+/** The circuit breaker of one endpoint of a destination, or of its whole host. */
+export interface EndpointReport {
+  /** The name of the destination. */
+  readonly destination: string;
+  /** The label of the endpoint. For the scope `host`, that of the endpoint whose call opened or closed the circuit breaker. */
+  readonly endpoint: string;
+  /** The scheme, host name and port. */
+  readonly host: string;
+  /** Whose circuit breaker it is. */
+  readonly scope: 'endpoint' | 'host';
 }
 
 /** A failed attempt. */
@@ -32,6 +46,10 @@ export interface OutboxHooks {
   readonly onCircuitOpened?: (report: { readonly destination: string; readonly error: unknown }) => unknown;
   /** The destination that this process reported as down is available again. */
   readonly onCircuitClosed?: (report: { readonly destination: string }) => unknown;
+  /** This process found an endpoint or its host down. The destination's other endpoints are not affected. */
+  readonly onEndpointCircuitOpened?: (report: EndpointReport & { readonly error: unknown }) => unknown;
+  /** This process reached an endpoint or host whose circuit breaker was open. */
+  readonly onEndpointCircuitClosed?: (report: EndpointReport) => unknown;
 }
 
 /**

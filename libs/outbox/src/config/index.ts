@@ -1,7 +1,13 @@
 export { refuseBareImport, withOptions } from './bare-import.js';
 export { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './feature-routes.js';
 export { optionalFunction } from './function-option.js';
-export { type DeliveryReport, type FailureReport, type OutboxHooks, resolveHooks } from './hooks.js';
+export {
+  type DeliveryReport,
+  type EndpointReport,
+  type FailureReport,
+  type OutboxHooks,
+  resolveHooks,
+} from './hooks.js';
 export {
   type DestinationSettings,
   isDestinationSetting,

@@ -38,6 +38,7 @@ const SETTINGS: Record<keyof DestinationSettings, true> = {
   retryCapMs: true,
   backoff: true,
   maxDeferAgeMs: true,
+  maxOutageMs: true,
   pauseBaseMs: true,
   pauseCapMs: true,
 };

@@ -76,7 +76,7 @@ export interface DestinationOptions {
   readonly batchesInFlight?: number;
   /**
    * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256, default
-   * 16.
+   * 16. With several endpoints, the default is 512 calls unless `batchSize` or `batchesInFlight` is set.
    */
   readonly concurrency?: number;
   /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
@@ -85,7 +85,10 @@ export interface DestinationOptions {
   readonly leaseMs?: number;
   /** Timeout of one transport call; default 10,000 ms. It must be shorter than `leaseMs`. */
   readonly publishTimeoutMs?: number;
-  /** Attempts before an event becomes a dead letter. Each claim counts as one; default 12. */
+  /**
+   * Attempts before an event becomes a dead letter; default 12. An outage spends none. If the option is set, an event that
+   * fails while no other waits spends them at once.
+   */
   readonly maxAttempts?: number;
   /**
    * Base of the exponential backoff. The delay before attempt n+1 is uniform in 0 to min(cap, base × 2^n); default
@@ -96,8 +99,13 @@ export interface DestinationOptions {
   readonly retryCapMs?: number;
   /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the built-in backoff. */
   readonly backoff?: (failure: FailureReport) => number | undefined;
-  /** A deferred event older than this becomes a dead letter; default 7 days. An unreachable destination has no limit. */
+  /** A deferred event becomes a dead letter this long after it was queued or redriven; default 7 days. */
   readonly maxDeferAgeMs?: number;
+  /**
+   * How long events wait for a receiver that accepts nothing. After that, each failure spends an attempt; 0 to ten years,
+   * default 7 days. With several endpoints, the default is `maxDeferAgeMs`.
+   */
+  readonly maxOutageMs?: number;
   /**
    * How long the circuit breaker first stays open, for all dispatchers; default 1,000 ms. The time doubles up to
    * `pauseCapMs`, with jitter.

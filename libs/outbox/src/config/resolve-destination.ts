@@ -8,6 +8,8 @@ import type { ResolvedDestination } from './resolved-options.js';
 const DAY_MS = 86_400_000;
 const MIB = 1_048_576;
 const MAX_NAME_CHARACTERS = 100;
+/** Slow and silent endpoints keep their slots, so the others need many. The transport limits the calls to each host. */
+const CALLS_PER_BATCH_OF_ENDPOINTS = 256;
 
 /**
  * Applies the defaults of one destination and checks its numbers against each other.
@@ -34,21 +36,29 @@ export function resolveDestination(
     [...new Set(keys.flatMap((key) => origins?.get(key) ?? []))].join(' and ') || where;
   const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
     wholeNumber(`${whereOf(key)}.${key}`, options[key], fallback, min, max);
+  const hasEndpoints = options.transport.locate !== undefined;
+  const isSized = (options.concurrency ?? options.batchSize ?? options.batchesInFlight) !== undefined;
+  const batchSize = number('batchSize', 100, 1, 1000);
+  const concurrency = number('concurrency', 16, 1, 256);
+  const maxDeferAgeMs = number('maxDeferAgeMs', 7 * DAY_MS, 1, 3650 * DAY_MS);
   const resolved: ResolvedDestination = {
     name,
     transport: options.transport,
-    batchSize: number('batchSize', 100, 1, 1000),
+    batchSize,
     batchBytes: number('batchBytes', 16 * MIB, 1024, 1024 * MIB),
     batchesInFlight: number('batchesInFlight', 2, 1, 16),
-    concurrency: number('concurrency', 16, 1, 256),
+    concurrency,
+    callsPerBatch: hasEndpoints && !isSized ? CALLS_PER_BATCH_OF_ENDPOINTS : Math.min(concurrency, batchSize),
     rateLimit: resolveRateLimit(`${whereOf('rateLimit')}.rateLimit`, options.rateLimit),
     backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
+    hasExplicitMaxAttempts: options.maxAttempts !== undefined,
     retryBaseMs: number('retryBaseMs', 1000, 1, DAY_MS),
     retryCapMs: number('retryCapMs', 300_000, 1, 30 * DAY_MS),
-    maxDeferAgeMs: number('maxDeferAgeMs', 7 * DAY_MS, 1, 3650 * DAY_MS),
+    maxDeferAgeMs,
+    maxOutageMs: number('maxOutageMs', hasEndpoints ? maxDeferAgeMs : 7 * DAY_MS, 0, 3650 * DAY_MS),
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
   };

@@ -55,6 +55,8 @@ export function resolveOptions(options: OutboxModuleOptions, discovered?: Discov
       'onDeadLettered',
       'onCircuitOpened',
       'onCircuitClosed',
+      'onEndpointCircuitOpened',
+      'onEndpointCircuitClosed',
     ]),
     headers: optionalFunction('headers', options.headers),
     currentManager: options.currentManager,

@@ -21,6 +21,10 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   readonly transport: Transport;
+  /** Whether the application chose `maxAttempts`. */
+  readonly hasExplicitMaxAttempts: boolean;
+  /** The most concurrent calls of a transport without batching, for each batch in flight. */
+  readonly callsPerBatch: number;
   /** Set if its listener takes batches. */
   readonly listenerBatch?: { readonly waitMs: number };
 }

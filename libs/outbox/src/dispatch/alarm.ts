@@ -10,14 +10,12 @@ export class Alarm {
 
   constructor(private readonly ring: () => void) {}
 
-  get isSet(): boolean {
-    return this.timer !== undefined;
-  }
-
-  within(ms: number): void {
-    const delayMs = Math.ceil(Math.min(ms, LONGEST_MS));
+  /** @param time monotonic; infinite for never. */
+  at(time: number): void {
+    if (time === Number.POSITIVE_INFINITY || (this.timer !== undefined && this.ringsAt <= time + 1)) return;
+    const delayMs = Math.ceil(Math.min(Math.max(time - monotonicMs(), 1), LONGEST_MS));
     const ringsAt = monotonicMs() + delayMs;
-    if (this.isSet && this.ringsAt <= ringsAt + 1) return;
+    if (this.timer !== undefined && this.ringsAt <= ringsAt) return;
     this.clear();
     this.ringsAt = ringsAt;
     this.timer = setTimeout(() => {

@@ -1,20 +1,32 @@
 import { monotonicMs } from '../runtime/index.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../store/queue/index.js';
+import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { LowWater, type Reach } from './low-water.js';
-import type { OutageWatch } from './outage-watch.js';
 import { rateOf } from './rate-limit.js';
+import type { Breakers } from './receivers/breakers.js';
+import type { EndpointGate } from './receivers/endpoint-gate.js';
+import { destinationReceiver } from './receivers/visit.js';
+
+/** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms, up to 20 times. */
+const CONTENTION_WAIT_MS = 5;
+const CONTENTION_ROUNDS = 20;
+/** The bounds of the time between sweeps while deliveries are postponed. Within them it is `pauseBaseMs`. */
+const SHORTEST_SWEEP_MS = 50;
+const LONGEST_SWEEP_MS = 1000;
+const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
-export type Room = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
+export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers'>;
 
 export interface PlannedClaim {
   readonly request: WindowRequest;
   readonly reach: Reach;
   /** Monotonic time from before it was sent. */
   readonly askedAt: number;
-  /** The breaker's count of trips at that time. */
-  readonly trips: number;
+  /** The counts of Breakers at that time. */
+  readonly openings: number;
+  readonly closings: number;
 }
 
 /** Builds claim requests, and remembers what their answers say about the queue. */
@@ -22,73 +34,91 @@ export class ClaimPlanner {
   private readonly lowWater = new LowWater();
   /** Monotonic time of the next retry: Infinity if nothing waits, undefined if the database must be asked. */
   private nextDueAt: number | undefined;
+  /** Monotonic time from which a sweep precedes the next claim. */
+  private sweepAt = Number.POSITIVE_INFINITY;
   /** An isolated delivery is held, or a claim that may return one is under way. */
   private isIsolating = false;
+  /** Until a claim has found the circuit breaker closed. */
+  private expectsProbe = true;
+  private contentions = 0;
 
   constructor(
     private readonly parts: DispatchParts,
-    private readonly outages: OutageWatch,
+    private readonly breakers: Breakers,
+    private readonly endpoints: EndpointGate | undefined,
   ) {}
 
-  /** Milliseconds until the end of a pause or the next retry; undefined if unknown. */
-  dueInMs(): number | undefined {
-    const pausedMs = this.parts.breaker.remainingMs();
-    if (pausedMs > 0) return pausedMs;
-    const { nextDueAt = Number.POSITIVE_INFINITY } = this;
-    return Number.isFinite(nextDueAt) ? Math.max(0, nextDueAt - monotonicMs()) : undefined;
+  /** Monotonic time of the next retry or sweep; infinite if none is known. */
+  get dueAt(): number {
+    return Math.min(this.nextDueAt ?? Number.POSITIVE_INFINITY, this.sweepAt);
+  }
+
+  requestSweep(): void {
+    this.sweepAt = monotonicMs();
   }
 
   /** Every plan must be followed by `answered`. */
-  async plan(room: Room): Promise<PlannedClaim> {
-    const { destination, owner, breaker } = this.parts;
+  async plan(capacity: ClaimCapacity): Promise<PlannedClaim> {
+    const { destination, owner } = this.parts;
     const { name, batchSize, batchBytes, leaseMs, maxAttempts } = destination;
     // A time that has passed would wake the loop without a pause while PostgreSQL is unavailable.
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
+    if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
     const mayIsolate = !this.isIsolating;
     this.isIsolating = true;
     const reach = this.lowWater.next();
-    const fromUs = breaker.isOpen ? await this.outages.probeFromUs() : reach.fromUs;
-    const limits = { batchSize, batchBytes, ...room, rate: rateOf(destination) };
-    const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, ...limits };
-    return { request, reach, askedAt: monotonicMs(), trips: breaker.trips };
+    const { openings, closings } = this.breakers;
+    const fromUs = this.expectsProbe ? await this.chooseProbe() : reach.fromUs;
+    const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
+    const resumes = this.endpoints?.takeResumes();
+    const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
+    return { request, reach, askedAt: monotonicMs(), openings, closings };
   }
 
-  /**
-   * @param answer undefined if the claim failed.
-   * @returns whether another claim may find more at once.
-   */
-  async answered({ request, reach, askedAt }: PlannedClaim, answer: ClaimAnswer | undefined): Promise<boolean> {
-    const { breaker } = this.parts;
+  /** @param answer undefined if the claim failed. */
+  async answered(planned: PlannedClaim, answer: ClaimAnswer | undefined): Promise<NextClaim> {
+    const { request, reach } = planned;
     const claim = answer?.kind === 'claimed' ? answer.claim : undefined;
     if (request.mayIsolate && !claim?.deliveries.some(({ isIsolated }) => isIsolated)) this.isIsolating = false;
-    if (answer === undefined) return false;
-    breaker.notePausedByHand(answer.kind === 'paused-by-hand');
+    if (answer === undefined) return WHEN_WOKEN;
+    this.parts.log.notePausedByOperator(answer.kind === 'paused-by-hand');
+    const isStuck = answer.kind === 'contended' && !answer.madeProgress;
+    this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
     switch (answer.kind) {
       case 'claimed': {
         const { isProbe, lastUs, deliveries, reaped } = answer.claim;
         this.lowWater.note(reach, isProbe ? undefined : lastUs);
-        if (isProbe && deliveries.length === 0) await breaker.giveProbeBack();
-        if (isProbe) return false;
-        this.outages.noteClosed(askedAt);
-        return (
-          lastUs !== undefined || request.fromUs !== undefined || this.nextDueAt === undefined || reaped.length > 0
-        );
+        this.noteBreaker(planned, answer.claim);
+        if (isProbe && deliveries.length === 0) await this.giveProbeBack();
+        if (isProbe) return WHEN_WOKEN;
+        if (lastUs !== undefined) return { kind: 'backlog' };
+        const mayHaveMissed = request.fromUs !== undefined || this.nextDueAt === undefined || reaped.length > 0;
+        return mayHaveMissed ? AT_ONCE : WHEN_WOKEN;
       }
       case 'nothing':
-        if (answer.throttledMs !== undefined) return false;
+        this.noteBreaker(planned, answer);
+        if (answer.throttledMs !== undefined) return { kind: 'back-off', ms: answer.throttledMs };
         this.lowWater.note(reach, undefined);
         this.expectWorkIn(answer.nextDueMs ?? Number.POSITIVE_INFINITY);
-        if (answer.isProbe) await breaker.giveProbeBack();
-        else this.outages.noteClosed(askedAt);
-        return request.fromUs !== undefined;
+        if (answer.isProbe) await this.giveProbeBack();
+        if (request.fromUs === undefined) return WHEN_WOKEN;
+        return answer.isProbe ? UNTIL_CHECKED : AT_ONCE;
       case 'paused':
-        if (!breaker.hasReachedSince(askedAt)) breaker.noteResume(answer.resumeMs);
-        return true;
+        if (planned.closings !== this.breakers.closings) return AT_ONCE;
+        this.expectsProbe = true;
+        return { kind: 'pause', ms: answer.resumeMs };
       case 'contended':
-        return answer.madeProgress === true;
+        if (answer.madeProgress) return AT_ONCE;
+        if (this.contentions === 0) return WHEN_WOKEN;
+        return { kind: 'back-off', ms: 1 + this.parts.random() * CONTENTION_WAIT_MS };
       case 'paused-by-hand':
-        return false;
+        return UNTIL_CHECKED;
     }
+  }
+
+  /** This process has opened the destination's circuit breaker. */
+  expectProbe(): void {
+    this.expectsProbe = true;
   }
 
   /** These outcomes are about to be written. What they make due can lie before the low-water mark. */
@@ -99,9 +129,45 @@ export class ClaimPlanner {
   /** These deliveries are no longer held. */
   finalized(deliveries: readonly ClaimedDelivery[], { rescheduled }: Finalization): void {
     if (this.nextDueAt !== undefined) for (const { delayMs } of rescheduled) this.expectWorkIn(delayMs);
+    if (rescheduled.some(({ isPostponed }) => isPostponed)) this.planSweep();
     if (!deliveries.some(({ isIsolated }) => isIsolated)) return;
     this.isIsolating = false;
     this.lowWater.reset();
+  }
+
+  /** A claim without a bound is the caller's only one, so the sweep resumes a batch for it. Otherwise one is a start. */
+  private async sweep({ maxChains }: ClaimCapacity): Promise<void> {
+    const { store, destination, log } = this.parts;
+    this.sweepAt = Number.POSITIVE_INFINITY;
+    const perReceiver = maxChains === undefined ? destination.batchSize : 1;
+    // After a failure, the next poll sweeps.
+    const hasPostponed = await log
+      .withAvailability('claim', () => store.sweep(destination.name, perReceiver))
+      .catch(() => false);
+    if (hasPostponed) this.planSweep();
+  }
+
+  private planSweep(): void {
+    const intervalMs = Math.min(LONGEST_SWEEP_MS, Math.max(SHORTEST_SWEEP_MS, this.parts.destination.pauseBaseMs));
+    this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
+  }
+
+  /** If bad events opened the breaker, they are at the front. So the probe is the newest untried event or a random one. */
+  private chooseProbe(): Promise<number | undefined> {
+    const { store, destination, random, log } = this.parts;
+    const position = Math.min(1, 2 * random());
+    return log.withAvailability('claim', () => store.findUntried(destination.name, position)).catch(() => undefined);
+  }
+
+  private noteBreaker(planned: PlannedClaim, found: { isProbe: boolean; isFailing?: true | undefined }): void {
+    if (planned.openings !== this.breakers.openings) return;
+    this.expectsProbe = found.isProbe;
+    if (!found.isProbe && !found.isFailing) this.breakers.reportDestinationUp();
+  }
+
+  private giveProbeBack(): Promise<void> {
+    const receiver = destinationReceiver(this.parts.destination.name);
+    return this.breakers.giveProbeBack({ receiver, endpoint: undefined, isProbe: true, isFailing: true });
   }
 
   /** Answers can arrive out of order, so a later time never replaces an earlier one. */

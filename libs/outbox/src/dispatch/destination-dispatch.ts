@@ -1,9 +1,13 @@
-import { runIsolated } from '../runtime/index.js';
+import { capabilitiesOf } from '../config/index.js';
+import { monotonicMs, runIsolated } from '../runtime/index.js';
 import { ClaimPlanner } from './claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
-import { DispatchRun, type RunParts } from './dispatch-run.js';
+import { DispatchRun } from './dispatch-run.js';
 import type { DispatchSummary } from './dispatch-summary.js';
-import { OutageWatch } from './outage-watch.js';
+import { Breakers } from './receivers/breakers.js';
+import { EndpointGate } from './receivers/endpoint-gate.js';
+import { OutageJudge } from './receivers/outage-judge.js';
+import type { RunParts } from './run-parts.js';
 import { TransportConnection } from './transport-connection.js';
 
 /** Dispatches for one destination. Destinations share no window, so a slow one does not delay the others. */
@@ -11,18 +15,37 @@ export class DestinationDispatch {
   private readonly parts: RunParts;
 
   constructor(parts: DispatchParts) {
-    const outages = new OutageWatch(parts);
-    const planner = new ClaimPlanner(parts, outages);
-    this.parts = { ...parts, outages, planner, connection: new TransportConnection(parts) };
+    const { destination } = parts;
+    const breakers = new Breakers(parts);
+    const hasEndpoints = destination.transport.locate !== undefined && !capabilitiesOf(destination).batch;
+    const endpoints = hasEndpoints ? new EndpointGate(parts, breakers) : undefined;
+    this.parts = {
+      ...parts,
+      breakers,
+      endpoints,
+      outages: new OutageJudge(parts, breakers),
+      planner: new ClaimPlanner(parts, breakers, endpoints),
+      connection: new TransportConnection(parts, breakers),
+    };
   }
 
   get name(): string {
     return this.parts.destination.name;
   }
 
-  /** Milliseconds until the end of a pause or the next retry; undefined if unknown. */
+  get hasEndpoints(): boolean {
+    return this.parts.endpoints !== undefined;
+  }
+
+  /** Whether a poll has something to find out even if nothing is queued. */
+  get needsPoll(): boolean {
+    return !this.parts.connection.isConnected || this.parts.breakers.isDestinationReportedDown;
+  }
+
+  /** Milliseconds until the next retry; undefined if unknown. */
   dueInMs(): number | undefined {
-    return this.parts.planner.dueInMs();
+    const { dueAt } = this.parts.planner;
+    return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
   }
 
   /** One claim and what becomes of it; undefined when nothing is due, the destination is paused or PostgreSQL away. */

@@ -1,11 +1,14 @@
 import type { Logger } from '@nestjs/common';
 import { describeError } from '../errors/index.js';
 import { logLine, monotonicMs } from '../runtime/index.js';
+import type { Receiver } from '../store/destinations/index.js';
 import type { Claim } from '../store/queue/index.js';
+import type { ReceiverFailure } from './receivers/outage-rule.js';
 
 /** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
 export class DispatchLog {
   private isDatabaseDown = false;
+  private isPausedByOperator = false;
   private answeredAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
 
@@ -20,7 +23,7 @@ export class DispatchLog {
    *
    * @throws what the work throws; it has been said.
    */
-  async askingDatabase<T>(action: 'claim' | 'finalize' | 'breaker', ask: () => Promise<T>): Promise<T> {
+  async withAvailability<T>(action: 'claim' | 'finalize' | 'breaker', ask: () => Promise<T>): Promise<T> {
     const askedAt = monotonicMs();
     try {
       const answer = await ask();
@@ -58,16 +61,31 @@ export class DispatchLog {
     );
   }
 
-  reachable(): void {
-    this.logger.log(logLine('destination reachable again', this.where()));
+  breakerOpen(receiver: Receiver, { certainty, error }: ReceiverFailure, pauseMs: number): void {
+    const state = certainty === 'unclear' ? 'accepts nothing' : 'unreachable';
+    const fields = { ...this.where(receiver), pauseMs: Math.round(pauseMs), error };
+    this.logger.warn(logLine(`${receiver.kind} ${state}, circuit breaker open`, fields));
   }
 
-  pausedByHand(): void {
-    this.logger.log(logLine('destination paused by an operator', this.where()));
+  reachable(receiver: Receiver): void {
+    this.logger.log(logLine(`${receiver.kind} reachable again`, this.where(receiver)));
   }
 
-  resumedByHand(): void {
-    this.logger.log(logLine('destination resumed by an operator', this.where()));
+  outageTooLong(receiver: Receiver): void {
+    const phrase = `${receiver.kind} has accepted nothing for maxOutageMs, so failures now spend attempts`;
+    this.logger.error(logLine(phrase, this.where(receiver)));
+  }
+
+  outcomeRejected(eventId: string | undefined, error: unknown): void {
+    const fields = { ...this.where(), eventId, error: describeError(error) };
+    this.logger.error(logLine('the database rejected an outcome, so the event is sent again after its lease', fields));
+  }
+
+  /** Logs a change of what the claims find. */
+  notePausedByOperator(isPaused: boolean): void {
+    if (isPaused === this.isPausedByOperator) return;
+    this.isPausedByOperator = isPaused;
+    this.logger.log(logLine(`destination ${isPaused ? 'paused' : 'resumed'} by an operator`, this.where()));
   }
 
   private databaseFailed(action: string, error: unknown, askedAt: number): void {
@@ -88,7 +106,7 @@ export class DispatchLog {
     this.logger.log(logLine('outbox database available again', this.where()));
   }
 
-  private where(): { destination: string } {
-    return { destination: this.destination };
+  private where(receiver?: Receiver): Record<string, string> {
+    return { destination: this.destination, ...(receiver && { [receiver.kind]: receiver.name }) };
   }
 }

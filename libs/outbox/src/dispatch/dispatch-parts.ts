@@ -1,16 +1,16 @@
 import type { OutboxHooks, ResolvedDestination } from '../config/index.js';
 import type { OnDead } from '../event/index.js';
 import type { Random } from '../runtime/index.js';
+import type { ReceiverStore } from '../store/destinations/index.js';
 import type { DispatchStore } from '../store/queue/index.js';
 import type { DestinationTelemetry } from '../telemetry/index.js';
-import type { Breaker } from './breaker.js';
 import type { DispatchLog } from './dispatch-log.js';
 
 /** What the classes that dispatch for one destination share. */
 export interface DispatchParts {
   readonly destination: ResolvedDestination;
   readonly store: DispatchStore;
-  readonly breaker: Breaker;
+  readonly receivers: ReceiverStore;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

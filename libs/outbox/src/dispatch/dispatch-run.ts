@@ -1,71 +1,39 @@
 import { setMaxListeners } from 'node:events';
-import { runIsolated } from '../runtime/index.js';
+import { monotonicMs, runIsolated } from '../runtime/index.js';
 import type { Claim, ClaimAnswer } from '../store/queue/index.js';
 import { Alarm } from './alarm.js';
-import { BatchWait } from './batch-wait.js';
-import { ClaimCompetition } from './claim-competition.js';
-import type { ClaimPlanner, PlannedClaim, Room } from './claim-planner.js';
-import type { DispatchParts } from './dispatch-parts.js';
+import type { ClaimCapacity, PlannedClaim } from './claim-planner.js';
+import { AT_ONCE, ClaimState, type NextClaim } from './claim-state.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { chainsOf, type HeldClaim } from './held-claim.js';
 import { LeaseKeeper } from './lease-keeper.js';
-import type { OutageWatch } from './outage-watch.js';
 import { type Group, OutcomeWriter } from './outcome-writer.js';
 import { publishChains, releaseChains } from './publish-chains.js';
-import { type Job, LONGEST_WAIT_MS, PublishWindow } from './publish-window.js';
+import { type Job, PublishWindow } from './publish-window.js';
+import { destinationReceiver } from './receivers/visit.js';
 import { reportReaped } from './report-outcomes.js';
+import type { RunOptions, RunParts } from './run-parts.js';
 import type { Published } from './settle-outcomes.js';
-import type { TransportConnection } from './transport-connection.js';
 
-/** How long an outcome waits for others, to be written with them. */
-const LINGER_MS = 10;
-/** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms, up to 20 times. */
-const CONTENTION_WAIT_MS = 5;
-const CONTENTION_ROUNDS = 20;
-/** A batch that is published within this time is cheaper to wait for than to claim around. */
-const DEFERRAL_MS = 5;
+const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
+const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
 
-export interface RunParts extends DispatchParts {
-  readonly planner: ClaimPlanner;
-  readonly outages: OutageWatch;
-  readonly connection: TransportConnection;
-}
-
-export interface RunOptions {
-  /** `once` ends after one claim, `drain` when nothing is due, and `loop` only when `draining` aborts. */
-  readonly mode: 'once' | 'drain' | 'loop';
-  /** Nothing more starts once it aborts. */
-  readonly draining: AbortSignal;
-  /** Running publishes are interrupted once it aborts. */
-  readonly cutOff: AbortSignal;
-  /** Receives unexpected errors. Without it, the run stops claiming and rejects. */
-  readonly onFault?: (error: unknown) => void;
-}
-
-/** Keeps a window of publishes full. After every change, `step` starts whatever has become possible (docs/decisions/0007). */
+/**
+ * Takes the deliveries of one destination through their three steps (docs/decisions/0007):
+ *
+ * 1. `claim` leases due deliveries, when ClaimState wants that and the window has room.
+ * 2. `publish` calls the transport for each job that gets a slot of the window, and judges the outcome.
+ * 3. `finalize` writes the outcomes. It shares a round trip with the next claim when there is one.
+ *
+ * The steps of different deliveries overlap. After every change, `step` starts whatever has become possible.
+ */
 export class DispatchRun {
+  private readonly state = new ClaimState();
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
-  private readonly competition = new ClaimCompetition();
-  private readonly nextDue = new Alarm(() => this.claimNow());
-  /** No claim starts while this is set: the last one met contention or the rate limit. */
-  private readonly backOff = new Alarm(() => this.claimNow());
-  private readonly batchWait: BatchWait;
-  /** One claim is wanted after the running ones, unless another starts first. */
-  private readonly deferred: Alarm = new Alarm(() =>
-    this.window.isClaiming ? this.deferred.within(DEFERRAL_MS) : this.claimNow(),
-  );
-  private readonly linger = new Alarm(() => this.step({ flushes: true }));
-  private readonly eviction = new Alarm(() => this.evict(LONGEST_WAIT_MS));
-  /** One claim is wanted. */
-  private isWoken = true;
-  /** The last claim was full, so several may run at once. */
-  private hasBacklog = false;
-  /** It is repeated after the next write or wake-up. */
-  private hasFailedClaim = false;
-  private isConnecting = false;
-  private hasStoppedClaiming = false;
-  private contentions = 0;
+  private readonly alarm = new Alarm(() => this.ring());
+  /** Whether the last claim that found anything was a whole batch. */
+  private wasFull = false;
   private tasks = 0;
   private summary = nothingDispatched;
   private readonly faults: unknown[] = [];
@@ -78,7 +46,6 @@ export class DispatchRun {
     const { destination } = parts;
     this.window = new PublishWindow(destination, options.mode === 'once' ? 1 : destination.batchesInFlight);
     this.writer = new OutcomeWriter(parts, (summary) => this.count(summary));
-    this.batchWait = new BatchWait(destination, () => this.claimNow());
     // Each run and each held claim listens.
     setMaxListeners(0, options.draining, options.cutOff);
   }
@@ -86,8 +53,9 @@ export class DispatchRun {
   /** Resolves when the run has ended and every outcome is written. */
   async run(): Promise<DispatchSummary> {
     const { draining } = this.options;
-    const onDraining = (): void => this.evict(0);
+    const onDraining = (): void => this.step();
     draining.addEventListener('abort', onDraining);
+    this.parts.planner.requestSweep();
     await new Promise<void>((resolve) => {
       this.end = resolve;
       this.step();
@@ -97,159 +65,168 @@ export class DispatchRun {
     return this.summary;
   }
 
-  /** There may be work. Cheap, and always safe to call. */
+  /** There may be new events. Cheap, and always safe to call. A batch listener waits for more, unless it has a backlog. */
   wake(): void {
-    if (!this.isWoken && this.options.mode === 'loop') {
-      const isBusy = this.tasks > 0 || !this.writer.isEmpty || this.deferred.isSet || this.backOff.isSet;
-      this.batchWait.begin({ isBusy });
-    }
-    this.claimNow();
-  }
-
-  private claimNow(): void {
-    this.isWoken = true;
+    const hasBacklog = this.wasFull && !this.isQuiet;
+    this.state.wake(hasBacklog ? 0 : this.parts.destination.listenerBatch?.waitMs);
     this.step();
   }
 
-  private step({ flushes = false } = {}): void {
-    const { window, writer, end } = this;
-    if (end === undefined) return;
-    const { mode, draining } = this.options;
-    for (let job = window.start(); job !== undefined; job = window.start()) this.spawn(this.publish.bind(this, job));
-    while (this.startExchange({ flushes }));
-    if (writer.hasOutcomes) this.linger.within(LINGER_MS);
-    else this.linger.clear();
-    if (window.hasWaiting && mode !== 'once') this.eviction.within(LONGEST_WAIT_MS / 4);
-    const isOver = draining.aborted || (mode !== 'loop' && !this.backOff.isSet && !this.deferred.isSet);
-    if (isOver && this.tasks === 0 && writer.isEmpty) {
-      for (const alarm of [this.nextDue, this.backOff, this.batchWait, this.deferred, this.eviction]) alarm.clear();
-      this.end = undefined;
-      end();
-    } else if (!this.isWoken || this.parts.breaker.remainingMs() > 0) {
-      const dueInMs = this.parts.planner.dueInMs();
-      if (dueInMs !== undefined) this.nextDue.within(dueInMs);
-    }
+  /** Like `wake`, but also looks for deliveries that wait for nothing. */
+  poll(): void {
+    this.parts.planner.requestSweep();
+    this.wake();
   }
 
-  /** Starts a round trip with the outcomes so far, a claim, or both. Returns false if neither is due. */
-  private startExchange({ flushes }: { readonly flushes: boolean }): boolean {
-    const { writer } = this;
-    let room = this.isWoken || this.hasBacklog ? this.reserve() : undefined;
-    const groups = writer.hasOutcomes && (room !== undefined || flushes || writer.isRipe) ? writer.collect() : [];
-    if (groups.some(freesWork)) room ??= this.reserve();
-    if (room === undefined && groups.length === 0) return false;
-    if (room !== undefined) {
-      this.isWoken = false;
-      this.deferred.clear();
+  private get isQuiet(): boolean {
+    return this.tasks === 0 && this.writer.isEmpty;
+  }
+
+  private step(): void {
+    const { state, window, writer, end } = this;
+    if (end === undefined) return;
+    const { mode, draining } = this.options;
+    if (draining.aborted) state.stop();
+    for (let job = window.start(); job !== undefined; job = window.start()) this.spawn(this.publish.bind(this, job));
+    for (const job of window.evict(this.evictionCutOff())) this.release(job);
+    while (this.startRoundTrip());
+    if (this.isQuiet && (draining.aborted || (mode !== 'loop' && !state.isBackingOff))) {
+      this.alarm.clear();
+      this.end = undefined;
+      end();
+      return;
     }
-    this.spawn(() => this.exchange(groups, room));
+    const dueAt = state.isIdle ? this.parts.planner.dueAt : state.endsAt;
+    this.alarm.at(Math.min(dueAt, writer.flushAt, mode === 'once' ? Number.POSITIVE_INFINITY : window.evictAt));
+  }
+
+  private ring(): void {
+    this.state.tick();
+    if (this.parts.planner.dueAt <= monotonicMs()) this.state.wake();
+    this.step();
+  }
+
+  /** Starts to finalize, to claim, or both. Returns false if neither is due. */
+  private startRoundTrip(): boolean {
+    let capacity = this.reserve();
+    const groups = capacity !== undefined || this.writer.shouldFlush ? this.writer.collect() : [];
+    if (capacity === undefined && groups.length === 0) return false;
+    if (capacity === undefined && (groups.some(freesWork) || this.parts.endpoints?.hasResumable)) {
+      this.state.wake();
+      capacity = this.reserve();
+    }
+    this.spawn(() => (capacity === undefined ? this.finalize(groups) : this.claim(capacity, groups)));
     return true;
   }
 
-  private reserve(): Room | undefined {
-    const { breaker, connection } = this.parts;
-    const isPaused = this.backOff.isSet || this.batchWait.isRunning || this.isConnecting || breaker.remainingMs() > 0;
-    if (isPaused || this.hasStoppedClaiming || this.options.draining.aborted || !this.writer.acceptsClaims)
-      return undefined;
-    if (connection.isConnected) return this.window.reserve();
-    this.isConnecting = true;
-    this.spawn(async () => {
-      this.isWoken = await connection.open(this.options.draining);
-      this.isConnecting = false;
-    });
-    return undefined;
+  private reserve(): ClaimCapacity | undefined {
+    const capacity = this.state.wantsClaim && this.writer.acceptsClaims ? this.window.reserve() : undefined;
+    if (capacity !== undefined) this.state.startClaim();
+    return capacity;
   }
 
-  private async exchange(groups: readonly Group[], room: Room | undefined): Promise<void> {
-    const { planner, log, store } = this.parts;
-    const planned =
-      room && (await planner.plan(this.options.mode === 'once' ? { maxFollowers: room.maxFollowers } : room));
-    const answer =
-      planned !== undefined && groups.length === 0
-        ? await log.askingDatabase('claim', () => store.claim(planned.request)).catch(() => undefined)
-        : await this.writer.write(groups, planned?.request);
-    if (groups.some(({ outcomes }) => outcomes.rescheduled.length > 0))
-      this.spawn(() => this.parts.outages.written(groups));
-    if (room !== undefined) this.hasFailedClaim = answer === undefined;
-    const needsClaim = (group: Group): boolean =>
-      this.hasFailedClaim || endsIsolation(group) || (answer === undefined && freesWork(group));
-    if (groups.some(needsClaim)) this.isWoken = true;
-    if (room === undefined || planned === undefined) return;
-    const leavesMore = await planner.answered(planned, answer);
-    this.window.unreserve(room);
-    if (this.options.mode !== 'once' && this.competition.isLikelyAfter(answer, this.window)) {
-      this.hasBacklog = false;
-      this.deferred.within(DEFERRAL_MS);
-    } else {
-      this.pace(answer);
-      if (leavesMore) this.isWoken = true;
-    }
-    if (answer?.kind === 'claimed') this.hold(answer.claim, planned);
-  }
-
-  private pace(answer: ClaimAnswer | undefined): void {
-    this.hasBacklog = answer?.kind === 'claimed' && answer.claim.lastUs !== undefined && !answer.claim.isProbe;
-    this.contentions =
-      answer?.kind === 'contended' && !answer.madeProgress ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
-    if (this.contentions > 0) this.backOff.within(1 + this.parts.random() * CONTENTION_WAIT_MS);
-    if (answer?.kind === 'nothing' && answer.throttledMs !== undefined && this.options.mode !== 'once') {
-      this.backOff.within(answer.throttledMs);
+  /** Step 1. The outcomes in `groups` are written first, in the same transaction. */
+  private async claim(capacity: ClaimCapacity, groups: readonly Group[]): Promise<void> {
+    const { connection, planner, store, log } = this.parts;
+    const { mode, draining } = this.options;
+    try {
+      // Without a connection nothing has been claimed, so there are no outcomes.
+      if (!connection.isConnected) return this.state.follow(await connection.open(draining));
+      const planned = await planner.plan(mode === 'once' ? { maxFollowers: capacity.maxFollowers } : capacity);
+      const answer =
+        groups.length > 0
+          ? await this.finalize(groups, planned)
+          : await log.withAvailability('claim', () => store.claim(planned.request)).catch(() => undefined);
+      const next = await planner.answered(planned, answer);
+      if (answer === undefined && groups.length > 0) this.state.follow(AT_ONCE);
+      else if (answer === undefined && !this.writer.isEmpty) this.state.follow(AFTER_FAILED_CLAIM);
+      else if (mode === 'once' && answer?.kind === 'nothing' && answer.throttledMs !== undefined) this.state.stop();
+      else this.state.follow(next);
+      if (answer?.kind === 'claimed') this.hold(answer.claim, planned);
+    } finally {
+      this.window.unreserve(capacity);
     }
   }
 
-  private hold(claim: Claim, { askedAt, trips }: PlannedClaim): void {
-    const { store, destination } = this.parts;
-    if (this.options.mode === 'once') this.hasStoppedClaiming = true;
-    if (claim.reaped.length > 0) {
-      this.spawn(async () => {
-        this.count(await reportReaped(this.parts, claim));
-        this.isWoken = true;
-      });
-    }
-    if (claim.deliveries.length === 0) return;
-    if (this.batchWait.noteClaim(claim)) this.isWoken = true;
-    const lease = new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff);
-    const chains = chainsOf(claim);
-    const hasFollowers = chains.length < claim.deliveries.length;
-    const held: HeldClaim = { lease, trips, hasFollowers, finished: [], state: 'open' };
-    this.writer.hold(held);
-    this.window.add(held, chains);
-  }
-
+  /** Step 2. Whatever happens, each delivery of the job gets an outcome or stays in the job. */
   private async publish(job: Job): Promise<void> {
     let results: Published[] | undefined;
     try {
-      results = await publishChains(this.parts, job.claim, job.chains, this.options.draining);
-      await this.parts.outages.judge(job.claim.lease.claim, results, {
-        isAlone: this.window.jobs + job.chains.length === 2,
-      });
+      const published = await publishChains(this.parts, this.options, job.claim, job.chains);
+      results = published.results;
+      if (published.next?.kind === 'pause') this.parts.planner.expectProbe();
+      if (published.next !== undefined) this.state.follow(published.next);
     } finally {
       this.writer.add(job.claim, results ?? releaseChains(job.chains));
       this.window.finish(job);
     }
   }
 
-  private evict(waitedMs: number): void {
-    for (const { claim, chains } of this.window.evict(waitedMs)) {
-      this.writer.add(claim, releaseChains(chains));
-      if (claim.lease.claim.isProbe) this.spawn(() => this.parts.breaker.giveProbeBack());
-    }
-    this.step();
+  /** Step 3. Returns the answer to the claim that went with it. */
+  private async finalize(groups: readonly Group[], planned?: PlannedClaim): Promise<ClaimAnswer | undefined> {
+    const answer = await this.writer.write(groups, planned?.request);
+    const missedWork = planned === undefined && groups.some(freesWork);
+    if (missedWork || groups.some(endsIsolation) || this.parts.endpoints?.hasResumable) this.state.wake();
+    return answer;
   }
 
-  private spawn(task: () => Promise<void>): void {
+  private hold(claim: Claim, { askedAt, openings }: PlannedClaim): void {
+    const { store, destination } = this.parts;
+    if (this.options.mode === 'once') this.state.stop();
+    if (claim.reaped.length > 0) {
+      this.spawn(async () => {
+        this.count(await reportReaped(this.parts, claim));
+        this.state.wake();
+      });
+    }
+    if (claim.deliveries.length === 0) return;
+    this.wasFull = claim.lastUs !== undefined || claim.deliveries.length >= destination.batchSize;
+    const chains = chainsOf(claim);
+    const receiver = destinationReceiver(destination.name);
+    const held: HeldClaim = {
+      lease: new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff),
+      visit: { receiver, endpoint: undefined, isProbe: claim.isProbe, isFailing: claim.isFailing === true },
+      openings,
+      hasFollowers: chains.length < claim.deliveries.length,
+      finished: [],
+      state: 'open',
+    };
+    this.writer.hold(held);
+    this.window.add(held, chains);
+  }
+
+  /** Jobs whose `evictAt` is not after this time go back to the queue. */
+  private evictionCutOff(): number {
+    if (this.options.draining.aborted) return Number.POSITIVE_INFINITY;
+    return this.options.mode === 'once' ? Number.NEGATIVE_INFINITY : monotonicMs();
+  }
+
+  private release({ claim, chains }: Job): void {
+    this.writer.add(claim, releaseChains(chains));
+    if (claim.visit.isProbe) this.spawn(() => this.parts.breakers.giveProbeBack(claim.visit));
+  }
+
+  private spawn(task: () => Promise<unknown>): void {
     const done = (): void => {
       this.tasks -= 1;
       this.step();
     };
     this.tasks += 1;
     runIsolated(task).then(done, (error: unknown) => {
-      const { onFault } = this.options;
-      if (onFault === undefined) this.hasStoppedClaiming = this.faults.push(error) > 0;
-      else this.backOff.within(LONGEST_WAIT_MS);
-      onFault?.(error);
+      this.noteFault(error);
       done();
     });
+  }
+
+  private noteFault(error: unknown): void {
+    const { onFault } = this.options;
+    if (onFault === undefined) {
+      this.faults.push(error);
+      this.state.stop();
+    } else {
+      this.state.follow(AFTER_FAULT);
+      onFault(error);
+    }
   }
 
   private count(summary: DispatchSummary): void {

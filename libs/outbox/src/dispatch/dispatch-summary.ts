@@ -6,11 +6,11 @@ export interface DispatchSummary {
   readonly duplicates: number;
   /** Failed attempts that will be retried after a backoff. */
   readonly retried: number;
-  /** Postponed without using an attempt: by a deferral, Retry-After, or an unreachable destination. */
+  /** Rescheduled without using an attempt: by a deferral, Retry-After, or a possible outage. */
   readonly deferred: number;
   /** New dead letters, including those whose last lease expired. */
   readonly dead: number;
-  /** Returned to the queue without an attempt. */
+  /** Returned to the queue without being sent, for example because their endpoint is busy or down. */
   readonly released: number;
   /** Outcomes that could not be written because another dispatcher had taken the delivery over. */
   readonly leaseLost: number;

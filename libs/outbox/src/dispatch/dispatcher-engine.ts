@@ -3,12 +3,11 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { DeliveryError, describeError } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { detachHooks, logLine, systemRandom, type UnfinishedWork } from '../runtime/index.js';
+import { detachHooks, logLine, monotonicMs, systemRandom, type UnfinishedWork } from '../runtime/index.js';
 import { DispatcherPool, type OutboxNames } from '../store/db/index.js';
-import { PostgresBreakerStore, PostgresDestinationStore } from '../store/destinations/index.js';
+import { PostgresDestinationStore, PostgresReceiverStore } from '../store/destinations/index.js';
 import { PostgresDeliveryStore } from '../store/queue/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
-import { Breaker } from './breaker.js';
 import { DestinationDispatch } from './destination-dispatch.js';
 import { DispatchLog } from './dispatch-log.js';
 import type { DispatchRun } from './dispatch-run.js';
@@ -17,6 +16,7 @@ import { ProgressMeter } from './progress-meter.js';
 
 /** Longest wait for transports to close at the end; a hung one must not keep the process. */
 const CLOSE_TIMEOUT_MS = 2000;
+const PRUNE_RECEIVERS_EVERY_MS = 60_000;
 
 /** A started dispatcher: its pool, its destinations and what runs. Ended by `endRuns` and `close`. */
 export class DispatcherEngine {
@@ -28,6 +28,10 @@ export class DispatcherEngine {
   private readonly meters: ProgressMeter[] = [];
   private readonly dispatches: readonly DestinationDispatch[];
   private readonly loops = new Map<string, DispatchRun>();
+  private readonly store: PostgresDeliveryStore;
+  private readonly receivers: PostgresReceiverStore;
+  private isPolling = false;
+  private prunedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     dataSource: DataSource,
@@ -43,8 +47,8 @@ export class DispatcherEngine {
       preparesStatements: options.preparesStatements,
       onIdleError: (error) => logger.warn(logLine('dispatcher connection lost', { error: describeError(error) })),
     });
-    const store = new PostgresDeliveryStore(this.pool, names, options.completion);
-    const breakers = new PostgresBreakerStore(this.pool, names);
+    this.store = new PostgresDeliveryStore(this.pool, names, options.completion);
+    this.receivers = new PostgresReceiverStore(this.pool, names);
     const progress = new PostgresDestinationStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
@@ -52,14 +56,13 @@ export class DispatcherEngine {
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
-      const breaker = new Breaker(destination, breakers, log, systemRandom, hooks);
       const owner = options.dispatcher.instanceName;
       const meter = new ProgressMeter(progress, destination.name);
       this.meters.push(meter);
       return new DestinationDispatch({
         destination,
-        store,
-        breaker,
+        store: this.store,
+        receivers: this.receivers,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks,
@@ -86,9 +89,10 @@ export class DispatcherEngine {
     }
   }
 
-  /** Wakes the loop of one destination, or all of them. */
+  /** Wakes the loop of one destination. Without one, it polls for all of them. */
   wake(destination?: string): void {
-    for (const [name, loop] of this.loops) if (destination === undefined || name === destination) loop.wake();
+    if (destination !== undefined) this.loops.get(destination)?.wake();
+    else if (!this.isPolling) this.track(this.poll());
   }
 
   /** One batch of each destination. */
@@ -131,7 +135,28 @@ export class DispatcherEngine {
     await this.pool.close();
   }
 
+  /** One statement finds the destinations with queued deliveries, so idle ones cost nothing. */
+  private async poll(): Promise<void> {
+    this.isPolling = true;
+    this.pruneReceivers();
+    // After a failure every loop claims, which logs the outage.
+    const busy = await this.store.findBusy([...this.loops.keys()]).catch(() => undefined);
+    this.isPolling = false;
+    for (const { name, needsPoll } of this.dispatches) {
+      if (needsPoll || busy === undefined || busy.has(name)) this.loops.get(name)?.poll();
+    }
+  }
+
+  /** Nothing depends on it, so a failure is left to the next time. */
+  private pruneReceivers(): void {
+    if (monotonicMs() - this.prunedAt < PRUNE_RECEIVERS_EVERY_MS) return;
+    this.prunedAt = monotonicMs();
+    const names = this.dispatches.filter(({ hasEndpoints }) => hasEndpoints).map(({ name }) => name);
+    if (names.length > 0) this.track(this.receivers.prune(names));
+  }
+
   private async sum(each: readonly Promise<DispatchSummary>[]): Promise<DispatchSummary> {
+    this.pruneReceivers();
     for (const run of each) this.track(run);
     return (await Promise.all(each)).reduce(addSummaries, nothingDispatched);
   }

@@ -1,12 +1,15 @@
 import type { Claim } from '../store/queue/index.js';
 import type { LeaseKeeper } from './lease-keeper.js';
+import type { Visit } from './receivers/visit.js';
 import type { Published } from './settle-outcomes.js';
 
 /** A claim, from its answer until its last outcome is written. */
 export interface HeldClaim {
   readonly lease: LeaseKeeper;
-  /** The breaker's count of trips when it was requested. After another trip, nothing more of it starts. */
-  readonly trips: number;
+  /** The destination, as the claim found it. */
+  readonly visit: Visit;
+  /** The count of Breakers when it was requested. After another opening, nothing more of it starts. */
+  readonly openings: number;
   /** Whether it has several deliveries of one aggregate. */
   readonly hasFollowers: boolean;
   /** Outcomes that wait to be written, in the order of each aggregate. */

@@ -1,12 +1,14 @@
-import { fullJitterMs, waitFor } from '../runtime/index.js';
-import type { ClaimAnswer, ClaimOutcomes, WindowRequest } from '../store/queue/index.js';
-import type { ClaimPlanner } from './claim-planner.js';
-import type { DispatchParts } from './dispatch-parts.js';
+import { fullJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
+import { isRejectedData } from '../store/db/index.js';
+import type { ClaimAnswer, ClaimOutcomes, Finalization, WindowRequest } from '../store/queue/index.js';
 import type { DispatchSummary } from './dispatch-summary.js';
 import type { HeldClaim } from './held-claim.js';
 import { reportOutcomes } from './report-outcomes.js';
+import type { RunParts } from './run-parts.js';
 import { type Published, settleOutcomes } from './settle-outcomes.js';
 
+/** How long an outcome waits for others, to be written with them. */
+const LINGER_MS = 10;
 const RETRY_BASE_MS = 50;
 const RETRY_CAP_MS = 2000;
 
@@ -21,6 +23,8 @@ export interface Group extends ClaimOutcomes {
  * first, they are sent again after the lease, with the same event ids.
  */
 export class OutcomeWriter {
+  /** Monotonic time by which the waiting outcomes are written; infinite if there are none. */
+  flushAt = Number.POSITIVE_INFINITY;
   private readonly claims = new Set<HeldClaim>();
   private bytes = 0;
   private unwritten = 0;
@@ -28,7 +32,7 @@ export class OutcomeWriter {
   private retries = 0;
 
   constructor(
-    private readonly parts: DispatchParts & { readonly planner: ClaimPlanner },
+    private readonly parts: RunParts,
     private readonly onWritten: (summary: DispatchSummary) => void,
   ) {}
 
@@ -36,12 +40,10 @@ export class OutcomeWriter {
     return this.claims.size === 0;
   }
 
-  get hasOutcomes(): boolean {
-    return this.unwritten > 0;
-  }
-
-  /** Whether waiting for more outcomes would gain little: a claim is complete, or there is a full batch. */
-  get isRipe(): boolean {
+  /** Whether waiting for more outcomes would gain little: time is up, a claim is complete, or there is a full batch. */
+  get shouldFlush(): boolean {
+    if (this.unwritten === 0) return false;
+    if (this.flushAt <= monotonicMs()) return true;
     for (const { finished, lease } of this.claims) if (finished.length === lease.claim.deliveries.length) return true;
     return this.unwritten >= this.parts.destination.batchSize;
   }
@@ -60,6 +62,7 @@ export class OutcomeWriter {
   }
 
   add(claim: HeldClaim, results: readonly Published[]): void {
+    if (this.unwritten === 0) this.flushAt = monotonicMs() + LINGER_MS;
     claim.finished.push(...results);
     this.unwritten += results.length;
   }
@@ -67,8 +70,8 @@ export class OutcomeWriter {
   /** Takes the outcomes that can be written now. They must be passed to `write`. */
   collect(): Group[] {
     const groups: Group[] = [];
-    if (this.writes >= this.parts.destination.batchesInFlight) return groups;
-    for (const held of this.claims) {
+    const canWrite = this.unwritten > 0 && this.writes < this.parts.destination.batchesInFlight;
+    for (const held of canWrite ? this.claims : []) {
       if (held.finished.length === 0 || held.state === 'writing' || !held.lease.suspend()) continue;
       const results = held.finished.splice(0);
       this.unwritten -= results.length;
@@ -82,6 +85,8 @@ export class OutcomeWriter {
       groups.push(group);
     }
     if (groups.length > 0) this.writes += 1;
+    if (this.unwritten === 0) this.flushAt = Number.POSITIVE_INFINITY;
+    else if (this.flushAt <= monotonicMs()) this.flushAt = monotonicMs() + LINGER_MS;
     return groups;
   }
 
@@ -90,7 +95,7 @@ export class OutcomeWriter {
     const { log, store } = this.parts;
     try {
       const written = await log
-        .askingDatabase('finalize', () => store.finalizeMany(groups, request))
+        .withAvailability('finalize', () => store.finalizeMany(groups, request))
         .catch(() => undefined);
       if (written === undefined) await Promise.all(groups.map((group) => this.retry(group)));
       else for (const [index, group] of groups.entries()) this.close(group, written.missed[index] ?? 0);
@@ -102,14 +107,14 @@ export class OutcomeWriter {
 
   /** Repeats a write while the lease lasts. That is harmless: a delivery that has its outcome is no longer leased. */
   private async retry(group: Group): Promise<void> {
-    const { log, store, random } = this.parts;
+    const { log, random } = this.parts;
     const { lease } = group.held;
     let isWritten = false;
     this.retries += 1;
     for (let attempt = 0; !isWritten && lease.isHeld(); attempt += 1) {
       await waitFor(fullJitterMs(attempt, RETRY_BASE_MS, RETRY_CAP_MS, random), lease.signal);
       isWritten = await log
-        .askingDatabase('finalize', () => store.finalizeMany([group], undefined))
+        .withAvailability('finalize', () => this.writeApart(group))
         .then(
           () => true,
           () => false,
@@ -120,6 +125,25 @@ export class OutcomeWriter {
     this.close(group, isWritten ? 0 : group.results.length);
   }
 
+  /** If the database rejects the data of one outcome, the others are written one by one, except those behind it. */
+  private async writeApart(group: Group): Promise<void> {
+    const { store, log } = this.parts;
+    const rejection = (outcomes: Finalization): Promise<unknown> =>
+      store.finalizeMany([{ claim: group.claim, outcomes }], undefined).then(
+        () => undefined,
+        (error: unknown) => (isRejectedData(error) ? error : Promise.reject(error)),
+      );
+    if ((await rejection(group.outcomes)) === undefined) return;
+    const stopped = new Set<string | undefined>();
+    for (const { delivery } of group.results) {
+      if (stopped.has(delivery.orderingKey)) continue;
+      const error = await rejection(outcomeOf(delivery.id, group.outcomes));
+      if (error === undefined) continue;
+      log.outcomeRejected(delivery.envelope?.id, error);
+      if (delivery.orderingKey !== undefined) stopped.add(delivery.orderingKey);
+    }
+  }
+
   private close({ held, results, outcomes, claim }: Group, missed: number): void {
     const deliveries = results.map(({ delivery }) => delivery);
     for (const { payloadBytes = 0 } of deliveries) this.bytes -= payloadBytes;
@@ -127,6 +151,16 @@ export class OutcomeWriter {
     held.lease.resumeWithout(deliveries, missed);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
     this.parts.planner.finalized(deliveries, outcomes);
+    for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
   }
+}
+
+function outcomeOf(id: string, { delivered, rescheduled, dead, released }: Finalization): Finalization {
+  return {
+    delivered: delivered.filter((one) => one === id),
+    rescheduled: rescheduled.filter((one) => one.id === id),
+    dead: dead.filter((one) => one.id === id),
+    released: released.filter((one) => one === id),
+  };
 }

@@ -1,5 +1,5 @@
 import { DeliveryError, describeError } from '../errors/index.js';
-import { held, type OutgoingEvent, type PublishOutcome, type Transport } from '../transports/index.js';
+import { held, type OutgoingEvent, outcomeOfThrown, type PublishOutcome, type Transport } from '../transports/index.js';
 import { LeaseLost } from './lease-keeper.js';
 
 /** An outcome, and whether the transport classified it or just threw. */
@@ -67,6 +67,9 @@ async function publish(
   } catch (error) {
     // An interrupted call may well reject; that says nothing about the event, and nothing new about the transport.
     if (signal.aborted) return sameForAll(events, { kind: 'retry', error: describeReason(signal.reason) }, false);
+    const chosen = outcomeOfThrown(error, 'the publish failed');
+    // With several events, nobody knows which of them the error is about.
+    if (events.length === 1 && chosen.kind !== 'retry') return sameForAll(events, chosen, false);
     return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
   }
 }

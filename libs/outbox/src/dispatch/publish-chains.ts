@@ -2,9 +2,11 @@ import { capabilitiesOf } from '../config/index.js';
 import { runIsolated, waitFor } from '../runtime/index.js';
 import type { ClaimedDelivery } from '../store/queue/index.js';
 import { held, type OutgoingEvent } from '../transports/index.js';
-import type { DispatchParts } from './dispatch-parts.js';
+import type { NextClaim } from './claim-state.js';
 import type { Chain, HeldClaim } from './held-claim.js';
 import { type CallOutcome, callTransport } from './publish-call.js';
+import type { Admission, Postponement } from './receivers/endpoint-gate.js';
+import type { RunOptions, RunParts } from './run-parts.js';
 import type { Published } from './settle-outcomes.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
@@ -22,11 +24,31 @@ interface Sendable {
  * order. Removes the deliveries that have an outcome from the chains. A failure releases the rest of its chain.
  */
 export async function publishChains(
-  parts: DispatchParts,
+  parts: RunParts,
+  { mode, draining }: RunOptions,
   claim: HeldClaim,
   chains: readonly Chain[],
-  draining: AbortSignal,
-): Promise<Published[]> {
+): Promise<{ results: Published[]; next: NextClaim | undefined }> {
+  const sendables = nextSendables(parts, claim, chains);
+  const [first] = sendables;
+  const entry =
+    parts.endpoints && first && mayStart(parts, claim, draining)
+      ? await parts.endpoints.enter(first.event, mode === 'once' ? 'wait' : 'postpone', claim.lease.signal)
+      : undefined;
+  const admission = entry?.kind === 'admitted' ? entry : undefined;
+  try {
+    const answers = entry?.kind === 'postponed' ? [] : await call(parts, claim, sendables, draining);
+    const results = takeResults(chains, sendables, answers);
+    if (entry !== undefined) noteEndpoint(results, entry);
+    const visits = [claim.visit, ...(admission?.visits ?? [])];
+    const hasCompany = admission?.hasCompany() ?? false;
+    return { results, next: await parts.outages.judge({ claim: claim.lease.claim, visits, results, hasCompany }) };
+  } finally {
+    admission?.leave();
+  }
+}
+
+function nextSendables(parts: RunParts, claim: HeldClaim, chains: readonly Chain[]): Sendable[] {
   const { name: destination } = parts.destination;
   const { batch, keepsOrderPerKey } = capabilitiesOf(parts.destination);
   const takesChains = batch && keepsOrderPerKey;
@@ -41,7 +63,14 @@ export async function publishChains(
   }
   if (takesChains && claim.hasFollowers)
     sendables.sort((one, other) => Number(one.delivery.id) - Number(other.delivery.id));
-  const answers = await call(parts, claim, sendables, draining);
+  return sendables;
+}
+
+function takeResults(
+  chains: readonly Chain[],
+  sendables: readonly Sendable[],
+  answers: readonly CallOutcome[],
+): Published[] {
   const answerTo = new Map(sendables.map(({ delivery }, index) => [delivery, answers[index] ?? NOT_TRIED]));
   const results: Published[] = [];
   for (const chain of chains) {
@@ -60,6 +89,13 @@ export async function publishChains(
   return results;
 }
 
+/** A transport with endpoints gets one event per call, so the first result is that event's. */
+function noteEndpoint([result]: readonly Published[], entry: Admission | Postponement): void {
+  if (result === undefined) return;
+  result.endpoint = entry.endpoint.label;
+  if (entry.kind === 'postponed') result.postponement = entry;
+}
+
 /** Empties the chains without publishing them. */
 export function releaseChains(chains: readonly Chain[]): Published[] {
   return chains.flatMap((chain) => chain.splice(0).map((delivery) => ({ delivery, ...NOT_TRIED })));
@@ -67,16 +103,16 @@ export function releaseChains(chains: readonly Chain[]): Published[] {
 
 /** Returns no answers if the call must not start. */
 async function call(
-  { destination, telemetry, breaker, random }: DispatchParts,
-  { lease, trips }: HeldClaim,
+  parts: RunParts,
+  claim: HeldClaim,
   sendables: readonly Sendable[],
   draining: AbortSignal,
 ): Promise<readonly CallOutcome[]> {
+  const { destination, telemetry, random } = parts;
   const { transport, name, publishTimeoutMs } = destination;
-  const mayStart = (): boolean =>
-    !draining.aborted && lease.isHeld() && (breaker.trips === trips || lease.claim.isProbe);
+  const { lease } = claim;
   const [first] = sendables;
-  if (first === undefined || !mayStart()) return [];
+  if (first === undefined || !mayStart(parts, claim, draining)) return [];
   // Each destination isolates its own suspect. Without the delay, one could die in step with the poison event of another.
   if ((first.delivery.expiries ?? 0) >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
@@ -84,7 +120,7 @@ async function call(
     ? undefined
     : transport.acquireSlot && (await runIsolated(() => transport.acquireSlot?.(name, lease.signal)));
   try {
-    if (!mayStart()) return [];
+    if (!mayStart(parts, claim, draining)) return [];
     const events = sendables.map(({ event }) => event);
     return await telemetry.publishing(sendables, () =>
       callTransport(transport, events, publishTimeoutMs, lease.signal),
@@ -92,6 +128,10 @@ async function call(
   } finally {
     release?.();
   }
+}
+
+function mayStart({ breakers }: RunParts, { lease, openings, visit }: HeldClaim, draining: AbortSignal): boolean {
+  return !draining.aborted && lease.isHeld() && (breakers.openings === openings || visit.isProbe);
 }
 
 function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedDelivery): CallOutcome | undefined {

@@ -1,12 +1,12 @@
 import { capabilitiesOf, type ResolvedDestination } from '../config/index.js';
 import { monotonicMs } from '../runtime/index.js';
-import type { Room } from './claim-planner.js';
+import type { ClaimCapacity } from './claim-planner.js';
 import type { Chain, HeldClaim } from './held-claim.js';
 
 /** The window claims ahead what it expects to start within this time, so that a backlog is taken in large claims. */
 const LOOK_AHEAD_MS = 100;
 /** What could not start within this time goes back to the queue, for other dispatchers. */
-export const LONGEST_WAIT_MS = 1000;
+const LONGEST_WAIT_MS = 1000;
 /** The weight of one call in the moving geometric mean of their durations. */
 const SMOOTHING = 0.1;
 
@@ -23,11 +23,11 @@ export interface Job {
 
 /** Accounts for the slots of one destination: what runs, what waits for a slot, and how much more may be claimed. */
 export class PublishWindow {
-  readonly takesBatches: boolean;
+  private readonly takesBatches: boolean;
   private readonly slots: number;
   private readonly running = new Set<Job>();
   private waiting: Job[] = [];
-  private readonly reserved = new Set<Room>();
+  private readonly reserved = new Set<ClaimCapacity>();
   private followers = 0;
   private typicalMs: number | undefined;
 
@@ -35,25 +35,21 @@ export class PublishWindow {
     private readonly destination: ResolvedDestination,
     private readonly batchesInFlight: number,
   ) {
-    const { concurrency, batchSize } = destination;
     this.takesBatches = capabilitiesOf(destination).batch;
-    this.slots = batchesInFlight * (this.takesBatches ? 1 : Math.min(concurrency, batchSize));
+    this.slots = batchesInFlight * (this.takesBatches ? 1 : destination.callsPerBatch);
   }
 
-  get jobs(): number {
+  private get jobs(): number {
     return this.running.size + this.waiting.length;
   }
 
-  get hasWaiting(): boolean {
-    return this.waiting.length > 0;
-  }
-
-  get isClaiming(): boolean {
-    return this.reserved.size > 0;
+  /** Monotonic time at which the job that has waited longest goes back to the queue; infinite if none waits. */
+  get evictAt(): number {
+    return (this.waiting[0]?.since ?? Number.POSITIVE_INFINITY) + LONGEST_WAIT_MS;
   }
 
   /** Reserves room for a claim until `unreserve`. Returns undefined if a claim is not worthwhile yet. */
-  reserve(): Room | undefined {
+  reserve(): ClaimCapacity | undefined {
     const { batchSize, rateLimit } = this.destination;
     const { batchesInFlight, reserved } = this;
     if (reserved.size >= batchesInFlight) return undefined;
@@ -75,12 +71,12 @@ export class PublishWindow {
     const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
     const startsLater = !(this.takesBatches && capabilitiesOf(this.destination).keepsOrderPerKey);
     const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
-    const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
+    const room = { maxChains, maxFollowers };
     reserved.add(room);
     return room;
   }
 
-  unreserve(room: Room): void {
+  unreserve(room: ClaimCapacity): void {
     this.reserved.delete(room);
   }
 
@@ -116,9 +112,10 @@ export class PublishWindow {
     if (job.chains.some(({ length }) => length > 0)) this.waiting.push(job);
   }
 
-  /** Removes the jobs that have waited for at least `waitedMs`. Nothing is claimed ahead until another call ends. */
-  evict(waitedMs: number): Job[] {
-    const latest = monotonicMs() - waitedMs;
+  /** Removes the jobs whose wait is over by `time`. Nothing is claimed ahead until another call ends. */
+  evict(time: number): Job[] {
+    if (this.waiting.length === 0 || this.evictAt > time) return [];
+    const latest = time - LONGEST_WAIT_MS;
     const evicted = this.waiting.filter(({ since }) => since <= latest);
     this.waiting = this.waiting.filter(({ since }) => since > latest);
     for (const job of evicted) this.followers -= job.followers;
@@ -130,7 +127,7 @@ export class PublishWindow {
     const { batchSize, rateLimit } = this.destination;
     if (this.typicalMs === undefined || rateLimit !== undefined) return 0;
     const expected = Math.floor((this.slots * LOOK_AHEAD_MS) / this.typicalMs);
-    return Math.min(expected, batchSize * this.batchesInFlight - this.slots);
+    return Math.max(0, Math.min(expected, batchSize * this.batchesInFlight - this.slots));
   }
 
   private recount(job: Job): void {

@@ -16,19 +16,19 @@ export function reportOutcomes(
   let duplicates = 0;
   let unclassified = 0;
   for (const result of results) {
-    const { delivery, outcome, isUnclassified, pauseMs } = result;
+    const { delivery, outcome, isUnclassified, verdict } = result;
     const eventId = delivery.envelope?.id;
     const deadError = deadErrors.get(delivery.id);
     if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError);
-    else if (pauseMs !== undefined) telemetry.attempted('unreachable', 1);
-    else if (outcome.kind === 'retry' || outcome.kind === 'defer') telemetry.attempted(outcome.kind, 1);
+    else if (outcome.kind === 'defer') telemetry.attempted('defer', 1);
+    else if ('error' in outcome) telemetry.attempted(verdict?.freeDelayMs === undefined ? 'retry' : 'unreachable', 1);
     if (outcome.kind === 'delivered' && outcome.duplicate === true) {
       duplicates += 1;
       log.duplicate(eventId);
     }
     if (leaseLost < results.length) {
       if (deadError !== undefined) hooks?.onDeadLettered?.(failureReport(claim.destination, result, deadError));
-      else if (outcome.kind === 'delivered') hooks?.onDelivered?.(deliveryReport(claim.destination, delivery));
+      else if (outcome.kind === 'delivered') hooks?.onDelivered?.(deliveryReport(claim.destination, result));
       else if ('error' in outcome) hooks?.onFailed?.(failureReport(claim.destination, result, outcome.error));
     }
     if (isUnclassified) {
@@ -41,15 +41,16 @@ export function reportOutcomes(
   telemetry.leaseLost(leaseLost);
   telemetry.unclassified(unclassified);
   onDelivered(delivered.length);
-  const deferred = rescheduled.filter(({ refundAttempt }) => refundAttempt).length;
+  const refunded = rescheduled.filter(({ refundAttempt }) => refundAttempt).length;
+  const postponed = rescheduled.filter(({ isPostponed }) => isPostponed).length;
   return {
     claimed: results.length,
     delivered: delivered.length,
     duplicates,
-    retried: rescheduled.length - deferred,
-    deferred,
+    retried: rescheduled.length - refunded,
+    deferred: refunded - postponed,
     dead: dead.length,
-    released: released.length,
+    released: released.length + postponed,
     leaseLost,
     unclassified,
   };
@@ -69,11 +70,11 @@ export async function reportReaped(
   const keys = reaped.flatMap(({ orderingKey }) => orderingKey ?? []);
   // After a failure the followers are refunded with their next outcome.
   if (keys.length > 0)
-    await log.askingDatabase('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
+    await log.withAvailability('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
   const skipped = reaped.filter(({ orderingKey, type }) => orderingKey !== undefined && onDead(type) === 'skip');
   if (skipped.length > 0) {
     // After a failure the aggregates stay blocked, which is safe, and an operator can release them.
-    await log.askingDatabase('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);
+    await log.withAvailability('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);
   }
   return { ...nothingDispatched, claimed: reaped.length, dead: reaped.length };
 }

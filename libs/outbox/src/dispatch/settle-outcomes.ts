@@ -1,17 +1,33 @@
 import type { DeliveryReport, FailureReport, ResolvedDestination } from '../config/index.js';
-import { DeliveryError, describeError, storableText } from '../errors/index.js';
+import { DeliveryError, describeError, NonRetryableError, storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { fullJitterMs, type Random, runIsolated } from '../runtime/index.js';
+import { fullJitterMs, halfJitterMs, type Random, runIsolated } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { CallOutcome } from './publish-call.js';
+import type { Postponement } from './receivers/endpoint-gate.js';
+import { waitedMs } from './receivers/outage-rule.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
+/** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
+const POSTPONED_FALLBACK_MS = 3_600_000;
+
+/** What the outage rule made of a failure that a receiver can have caused. */
+export interface Verdict {
+  /** The key of that receiver. */
+  readonly receiver: string;
+  readonly failedAtMs: number | undefined;
+  /** Set if the failure spends no attempt: how long the delivery waits. */
+  readonly freeDelayMs: number | undefined;
+}
 
 /** A delivery with its outcome. */
 export interface Published extends CallOutcome {
   readonly delivery: ClaimedDelivery;
-  /** Set if the failure is the destination's: the delivery waits this long and spends no attempt. */
-  pauseMs?: number;
+  /** The label of its endpoint. */
+  endpoint?: string;
+  /** Set if it was not sent because of its endpoint. Its outcome is then `held`. */
+  postponement?: Postponement;
+  verdict?: Verdict;
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */
@@ -19,14 +35,16 @@ export function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): numb
   return attempts - expiries;
 }
 
-export function deliveryReport(destination: string, delivery: ClaimedDelivery): DeliveryReport {
+export function deliveryReport(destination: string, { delivery, endpoint }: Published): DeliveryReport {
   const { envelope, eventId = '' } = delivery;
-  return { destination, eventId: envelope?.id ?? eventId, envelope, attempt: attemptsSpent(delivery) };
+  const report = { destination, eventId: envelope?.id ?? eventId, envelope, attempt: attemptsSpent(delivery) };
+  return endpoint === undefined ? report : { ...report, endpoint };
 }
 
-export function failureReport(destination: string, { delivery, outcome }: Published, text: string): FailureReport {
+export function failureReport(destination: string, result: Published, text: string): FailureReport {
+  const { outcome } = result;
   return {
-    ...deliveryReport(destination, delivery),
+    ...deliveryReport(destination, result),
     error: ('cause' in outcome && outcome.cause) || new DeliveryError(text),
   };
 }
@@ -38,57 +56,42 @@ export interface SettlementRules {
   readonly random: Random;
 }
 
+/** What is written for one delivery. */
+type Settlement =
+  | { readonly kind: 'delivered' }
+  | { readonly kind: 'released' }
+  | { readonly kind: 'dead'; readonly error: string }
+  | { readonly kind: 'retry' | 'wait'; readonly error: string; readonly delayMs: number };
+
 /** Turns the outcomes of a batch into what is written: the one place where attempts, ages and policies decide. */
 export function settleOutcomes(results: readonly Published[], rules: SettlementRules): Finalization {
   const delivered: string[] = [];
   const rescheduled: Rescheduled[] = [];
   const dead: DeadLettered[] = [];
   const released: string[] = [];
-  const bury = (delivery: ClaimedDelivery, error: string): void => {
-    const blocksKey = rules.onDead(delivery.envelope?.type) === 'block';
-    dead.push({ id: delivery.id, error: storableText(error), blocksKey });
-  };
-  const reschedule = (delivery: ClaimedDelivery, delayMs: number, refundAttempt: boolean, error: string): void => {
-    rescheduled.push({ id: delivery.id, delayMs, refundAttempt, error: storableText(error) });
-  };
-
   for (const result of results) {
-    const { delivery, outcome, pauseMs } = result;
-    const attempts = attemptsSpent(delivery);
-    const { maxAttempts, maxDeferAgeMs, retryBaseMs } = rules.destination;
-    switch (outcome.kind) {
-      case 'delivered':
-        delivered.push(delivery.id);
-        break;
-      case 'retry':
-        if (pauseMs !== undefined) reschedule(delivery, pauseMs, true, `destination unreachable: ${outcome.error}`);
-        else if (attempts >= maxAttempts) bury(delivery, `retries exhausted after ${attempts}: ${outcome.error}`);
-        else {
-          const { delayMs, error } = backOff(result, outcome.error, rules);
-          reschedule(delivery, delayMs, false, error);
-        }
-        break;
-      case 'defer':
-        if (delivery.ageMs >= maxDeferAgeMs)
-          bury(delivery, `deferred for longer than ${maxDeferAgeMs} ms: ${outcome.reason}`);
-        else
-          reschedule(
-            delivery,
-            boundedDelay(outcome.delayMs, retryBaseMs, maxDeferAgeMs),
-            true,
-            `deferred: ${outcome.reason}`,
-          );
-        break;
-      case 'dead':
-        bury(delivery, outcome.error);
-        break;
-      case 'unreachable':
-        reschedule(delivery, pauseMs ?? retryBaseMs, true, `destination unreachable: ${outcome.error}`);
-        break;
-      case 'held':
-        released.push(delivery.id);
-        break;
+    const { delivery, endpoint, verdict, postponement } = result;
+    const { id } = delivery;
+    const settlement = settle(result, rules);
+    if (settlement.kind === 'delivered' || settlement.kind === 'released') {
+      (settlement.kind === 'delivered' ? delivered : released).push(id);
+      continue;
     }
+    const error = storableText(endpoint === undefined ? settlement.error : `endpoint ${endpoint}: ${settlement.error}`);
+    if (settlement.kind === 'dead') {
+      dead.push({ id, error, endpoint, blocksKey: rules.onDead(delivery.envelope?.type) === 'block' });
+      continue;
+    }
+    rescheduled.push({
+      id,
+      error,
+      endpoint,
+      delayMs: settlement.delayMs,
+      refundAttempt: settlement.kind === 'wait',
+      receiver: postponement?.receiver.key ?? verdict?.receiver,
+      failedAtMs: verdict?.failedAtMs,
+      isPostponed: postponement !== undefined,
+    });
   }
   return { delivered, rescheduled, dead, released };
 }
@@ -97,25 +100,54 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
  * A delay that a transport made up, for example of a header, must be a time that PostgreSQL can add, and none at all
  * would go round without end.
  */
-function boundedDelay(delayMs: number, fallbackMs: number, maxMs: number): number {
-  return delayMs > 0 ? Math.min(delayMs, maxMs) : fallbackMs;
+export function deferralMs(delayMs: number, { retryBaseMs, maxDeferAgeMs }: ResolvedDestination): number {
+  return delayMs > 0 ? Math.min(delayMs, maxDeferAgeMs) : retryBaseMs;
+}
+
+function settle(result: Published, rules: SettlementRules): Settlement {
+  const { delivery, outcome, verdict, postponement } = result;
+  const { destination, random } = rules;
+  switch (outcome.kind) {
+    case 'delivered':
+    case 'dead':
+      return outcome;
+    case 'held':
+      if (postponement === undefined) return { kind: 'released' };
+      return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
+    case 'defer':
+      if (waitedMs(delivery) >= destination.maxDeferAgeMs) {
+        return { kind: 'dead', error: `deferred for longer than ${destination.maxDeferAgeMs} ms: ${outcome.reason}` };
+      }
+      return { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs: deferralMs(outcome.delayMs, destination) };
+    case 'retry':
+    case 'unreachable': {
+      const isDestinationDown = outcome.kind === 'unreachable' && result.endpoint === undefined;
+      const error = isDestinationDown ? `destination unreachable: ${outcome.error}` : outcome.error;
+      if (verdict?.freeDelayMs !== undefined) return { kind: 'wait', error, delayMs: verdict.freeDelayMs };
+      const attempts = attemptsSpent(delivery);
+      if (attempts < destination.maxAttempts) return backOff(result, error, rules);
+      return { kind: 'dead', error: `retries exhausted after ${attempts}: ${error}` };
+    }
+  }
 }
 
 /** An unusable `backoff` function gets the default delay, and its problem is stored with the error. */
-function backOff(
-  result: Published,
-  error: string,
-  { destination, random }: SettlementRules,
-): { delayMs: number; error: string } {
+function backOff(result: Published, error: string, { destination, random }: SettlementRules): Settlement {
   const { name, backoff, retryBaseMs, retryCapMs } = destination;
   const delayMs = fullJitterMs(attemptsSpent(result.delivery), retryBaseMs, retryCapMs, random);
   try {
     const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
-    if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) return { delayMs: chosen, error };
+    if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {
+      return { kind: 'retry', delayMs: chosen, error };
+    }
     // An async function can also reject.
     Promise.resolve(chosen).catch(() => undefined);
-    return { delayMs, error: `${error} ("backoff" must return a number from 0 to ${LONGEST_BACKOFF_MS}.)` };
+    const problem = `"backoff" must return a number from 0 to ${LONGEST_BACKOFF_MS}.`;
+    return { kind: 'retry', delayMs, error: `${error} (${problem})` };
   } catch (thrown) {
-    return { delayMs, error: `${error} ("backoff" threw: ${describeError(thrown)})` };
+    const text = `${error} ("backoff" threw: ${describeError(thrown)})`;
+    return thrown instanceof NonRetryableError
+      ? { kind: 'dead', error: text }
+      : { kind: 'retry', delayMs, error: text };
   }
 }

@@ -1,30 +1,55 @@
 import { ConnectionError, describeError } from '../errors/index.js';
-import { waitFor } from '../runtime/index.js';
+import { halfJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
+import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
 import type { DispatchParts } from './dispatch-parts.js';
+import type { Breakers } from './receivers/breakers.js';
 
-/** Registers the destination and connects its transport before the first claim. */
+/**
+ * Registers the destination and connects its transport before the first claim. A failure pauses only this process: others
+ * may be connected, and would never reach the end of a pause that this one kept extending.
+ */
 export class TransportConnection {
   isConnected = false;
+  private opening: Promise<NextClaim> | undefined;
   private connecting: Promise<void> | undefined;
+  private failures = 0;
+  /** Monotonic time before which it does not try again. */
+  private retryAt = 0;
 
-  constructor(private readonly parts: DispatchParts) {}
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+  ) {}
 
-  /** A failure pauses only this process. */
-  async open(draining: AbortSignal): Promise<boolean> {
-    if (this.isConnected) return true;
-    const { destination, store, breaker, log } = this.parts;
+  /** Callers share one try. Resolves to when the first claim can follow. */
+  open(draining: AbortSignal): Promise<NextClaim> {
+    this.opening ??= this.tryToOpen(draining).finally(() => {
+      this.opening = undefined;
+    });
+    return this.opening;
+  }
+
+  private async tryToOpen(draining: AbortSignal): Promise<NextClaim> {
+    const { destination, store, log, random } = this.parts;
+    if (this.retryAt > monotonicMs()) return { kind: 'pause', ms: this.retryAt - monotonicMs() };
     try {
-      await log.askingDatabase('claim', () => store.prepare(destination.name));
+      await log.withAvailability('claim', () => store.prepare(destination.name));
     } catch {
-      return false;
+      return WHEN_WOKEN;
     }
     try {
-      // Somebody else who asked may have connected it during that look.
+      // An attempt that hung may have succeeded meanwhile.
       if (!this.isConnected) await this.connect(draining);
+      return AT_ONCE;
     } catch (error) {
-      breaker.noteUnconnected(describeError(error), error);
+      const { pauseBaseMs, pauseCapMs } = destination;
+      const pauseMs = halfJitterMs(Math.min(pauseCapMs, pauseBaseMs * 2 ** Math.min(this.failures, 40)), random);
+      this.failures += 1;
+      this.retryAt = monotonicMs() + pauseMs;
+      this.breakers.reportUnconnected(error);
+      log.unreachable(describeError(error), pauseMs);
+      return { kind: 'pause', ms: pauseMs };
     }
-    return this.isConnected;
   }
 
   /** One attempt at a time, whoever asks. One that hangs counts as failed, and is waited for again after the pause. */

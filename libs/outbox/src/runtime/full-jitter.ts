@@ -7,3 +7,8 @@ import type { Random } from './random.js';
 export function fullJitterMs(attempt: number, baseMs: number, capMs: number, random: Random): number {
   return random() * Math.min(capMs, baseMs * 2 ** Math.min(attempt, 40));
 }
+
+/** A random time between half of `ms` and `ms`. */
+export function halfJitterMs(ms: number, random: Random): number {
+  return ms * (0.5 + random() / 2);
+}

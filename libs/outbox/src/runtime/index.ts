@@ -1,6 +1,6 @@
 export { monotonicMs, wallClockMs } from './clock.js';
 export { isolated, runDetached, runIsolated } from './detached.js';
-export { fullJitterMs } from './full-jitter.js';
+export { fullJitterMs, halfJitterMs } from './full-jitter.js';
 export { detachHooks } from './hooks.js';
 export { logLine } from './log-line.js';
 export { type Random, systemRandom } from './random.js';

@@ -15,7 +15,8 @@ const SHOWN_DELIVERIES = 20;
 export interface DrainOptions extends OutboxChoice {
   /**
    * `wait` (default) leaves pending retries in the queue. `now` retries immediately until each event is delivered or
-   * becomes a dead letter. Paused destinations are skipped in both cases.
+   * becomes a dead letter, and skips `maxOutageMs` unless the receiver is certainly down. Paused destinations are skipped
+   * in both cases.
    */
   readonly retries?: 'wait' | 'now';
   /** Total timeout in ms; default 10,000. */
@@ -49,6 +50,7 @@ export async function drain(app: INestApplicationContext, options: DrainOptions 
   try {
     let total = await inTime(outbox.dispatcher.drain());
     while (retries === 'now' && (await outbox.store.unfinished()).some(isRetried)) {
+      await outbox.store.endOutageWaits();
       await outbox.store.makeRetriesDue();
       const round = await inTime(outbox.dispatcher.drain());
       total = add(total, round);

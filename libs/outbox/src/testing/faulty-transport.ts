@@ -48,6 +48,10 @@ export class FaultyTransport<T extends Transport> implements Transport {
     return this.inner.capabilities;
   }
 
+  get locate(): Transport['locate'] {
+    return this.inner.locate?.bind(this.inner);
+  }
+
   /** The number of pending faults. */
   get faultsLeft(): number {
     return this.#faults.length;

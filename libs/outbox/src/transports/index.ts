@@ -1,5 +1,5 @@
 export type { EncodedMessage, EventEncoder } from './custom-message.js';
-export { type Blame, FailureStreak } from './failure-streak.js';
+export { outcomeOfThrown } from './outcome-of-thrown.js';
 export {
   type Dead,
   type Defer,
@@ -12,4 +12,4 @@ export {
   type Unreachable,
   withCause,
 } from './publish-outcome.js';
-export type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from './transport.js';
+export type { Endpoint, OutgoingEvent, Transport, TransportCapabilities, TransportHost } from './transport.js';

@@ -15,8 +15,8 @@ export interface Retry {
   /** The original error, for hooks. It is never stored or logged. */
   readonly cause?: unknown;
   /**
-   * Set it for a failure that an outage could also cause, such as a timeout or a 502. When different events fail this way
-   * in a row, their attempts are refunded and the circuit breaker opens.
+   * Set it for a failure that an outage could also cause, such as a timeout or a 502. It spends an attempt only if
+   * the receiver has accepted another event since this one last failed.
    */
   readonly mayBeOutage?: boolean;
 }
@@ -26,6 +26,11 @@ export interface Defer {
   readonly kind: 'defer';
   readonly reason: string;
   readonly delayMs: number;
+  /**
+   * Set it if the receiver wants no event at all during `delayMs`, as with `Retry-After`. For a transport without endpoints,
+   * both values mean the destination. Default: only this event waits.
+   */
+  readonly scope?: 'endpoint' | 'host';
 }
 
 /** A permanent failure, which makes the event a dead letter immediately. */
@@ -36,10 +41,17 @@ export interface Dead {
   readonly cause?: unknown;
 }
 
-/** The destination as a whole cannot be reached. It opens the circuit breaker, spends no attempt and has no age limit. */
+/** The receiver cannot be reached. Its circuit breaker opens, and no attempt is spent until `maxOutageMs` has passed. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   readonly error: string;
+  /** What cannot be reached; default `endpoint`. For a transport without endpoints, both values mean the destination. */
+  readonly scope?: 'endpoint' | 'host';
+  /**
+   * Set it if the event could also be the cause, as when its credentials cannot be loaded. It then spends an attempt if the
+   * receiver has accepted another event since this one last failed.
+   */
+  readonly mayBeEvent?: boolean;
   /** The original error, for hooks. It is never stored or logged. */
   readonly cause?: unknown;
 }

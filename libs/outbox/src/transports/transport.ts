@@ -29,6 +29,16 @@ export interface TransportCapabilities {
   readonly deduplicates: boolean;
 }
 
+/** One of the receivers of a destination. Each has its own circuit breaker and its own share of the concurrent calls. */
+export interface Endpoint {
+  /** Identifies it, and is stored and shown to operators; at most 200 characters. It must contain no secret. */
+  readonly label: string;
+  /** Endpoints of one host fail together when it cannot be reached. */
+  readonly host: string;
+  /** The most concurrent calls to that host. */
+  readonly maxCallsToHost: number;
+}
+
 /** The application that a destination belongs to. */
 export interface TransportHost {
   /** Name of the destination, as in the configuration. */
@@ -48,7 +58,8 @@ export interface TransportHost {
  * - `delivered` only when the destination acknowledged that event.
  * - `signal` aborts on timeout (its reason is a `TimeoutError`), lease loss or shutdown. Stop, close what was opened
  *   for the call, and return within 100 ms. A later outcome counts as `retry`, or as `held` at shutdown.
- * - A rejection counts as `retry` for every event of the call and is reported as unclassified.
+ * - A rejection counts as `retry` for every event of the call and is reported as unclassified. In a call with one event,
+ *   NonRetryableError, RetryLaterError and DestinationUnavailableError choose the outcome.
  * - Calls overlap; a transport that cannot run them concurrently must queue them.
  */
 export interface Transport {
@@ -63,6 +74,11 @@ export interface Transport {
    * a function that frees the slot, or to undefined as soon as `signal` aborts. Must not reject.
    */
   acquireSlot?(destination: string, signal: AbortSignal): Promise<(() => void) | undefined>;
+  /**
+   * Returns the endpoint of an event, before each publish of a transport without `batch`; optional. The publish may not
+   * follow. If it resolves to undefined, rejects or takes longer than `publishTimeoutMs`, the event is published without one.
+   */
+  readonly locate?: ((event: OutgoingEvent) => Promise<Endpoint | undefined>) | undefined;
   /** Called before the first publish, and again if it fails. */
   connect?(): Promise<void>;
   /** Called once when the dispatcher has stopped. */

@@ -116,7 +116,7 @@ interface ClaimedRow extends RawRow {
 }
 
 /** No limit on chains or followers, no isolation and no rate limit. */
-const NO_WINDOW = [null, null, null, null, null];
+const NO_WINDOW = [null, null, true, true, null, null];
 
 const AS_TEXT = { getTypeParser: () => (text: string) => text };
 

@@ -11,6 +11,11 @@ export function isLockTimeout(error: unknown): boolean {
   return ['55P03', '40P01'].includes(sqlStateOf(error) ?? '');
 }
 
+/** True if the database rejected the data of a statement: a value, a constraint, a limit or a trigger. A retry is futile. */
+export function isRejectedData(error: unknown): boolean {
+  return /^(22|23|54|P0)/.test(sqlStateOf(error) ?? '');
+}
+
 /** True for a statement that was canceled, by `statement_timeout` or on request. */
 export function isCanceled(error: unknown): boolean {
   return sqlStateOf(error) === '57014';

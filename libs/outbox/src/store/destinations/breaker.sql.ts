@@ -1,35 +1,54 @@
+import { namedParameters } from '../db/parameters.js';
+import { inMs, milliseconds } from '../db/sql-time.js';
 import type { OutboxNames } from '../table-names.js';
+import { RECEIVER_KEY, type ReceiverTable, updateReceiver } from './receiver-row.js';
+
+export const OF_RECEIVER = namedParameters(RECEIVER_KEY);
+export const TAKE_PROBE = namedParameters({ ...RECEIVER_KEY, leaseMs: 'float8' });
+export const TRIP_BREAKER = namedParameters({
+  ...RECEIVER_KEY,
+  isProbe: 'boolean',
+  isRequested: 'boolean',
+  baseMs: 'float8',
+  capMs: 'float8',
+  jitter: 'float8',
+  error: 'text',
+});
 
 /**
- * Leaves destination $1 alone: $2 is this a probe, $3 base and $4 cap of the pause in ms, $5 jitter, $6 error. Locks its row.
- * Answers one row: `pause_ms`, never more than the pause of a failure: while a probe is out, `resume_at` is the end of its
- * lease, and what was under way must not wait for that when the probe gets through.
+ * Opens a circuit breaker. Returns the rest of the pause, but never more than the pause of a failure: while a probe is out,
+ * `resume_at` is the end of its lease, and a call that was already running must not wait for that.
  */
-export function tripBreakerSql(names: OutboxNames): string {
-  const counts = '($2::boolean or t.failures = 0)';
-  const pauseMs = (failures: string): string =>
-    `least($4::float8, $3::float8 * 2 ^ least(${failures}, 40)) * $5::float8`;
-  return `with tripped as (
-  update ${names.destination} t
-  set failures = case when ${counts} then least(t.failures, 1000) + 1 else t.failures end,
-    resume_at = case when ${counts}
-      then clock_timestamp() + ${pauseMs('t.failures')} * interval '1 millisecond'
-      else t.resume_at end,
-    last_error = $6
-  where t.destination = $1
-  returning t.failures, t.resume_at
-)
-select least(${pauseMs('failures')},
-  greatest(0, extract(epoch from resume_at - clock_timestamp()) * 1000))::float8 as pause_ms from tripped`;
+export function tripBreakerSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
+  const p = TRIP_BREAKER.placeholders;
+  const startsPause = `(${p.isProbe} or t.failures = 0)`;
+  const pauseMs = `least(${p.capMs}, ${p.baseMs} * 2 ^ least(t.failures, 40)) * ${p.jitter}`;
+  const pauseEnd = `clock_timestamp() + ${milliseconds(pauseMs)}`;
+  const assignments = `failures = case when ${startsPause} then least(t.failures, 1000) + 1 else t.failures end,
+  resume_at = case when ${startsPause} then ${pauseEnd}
+    when ${p.isRequested} then greatest(t.resume_at, ${pauseEnd})
+    else t.resume_at end,
+  is_down = t.is_down or ${p.isRequested},
+  last_error = ${p.error}`;
+  return `${updateReceiver(names, table, p, assignments)}
+returning least(${pauseMs}, greatest(0, ${inMs('t.resume_at - clock_timestamp()')}))::float8 as pause_ms`;
 }
 
-/** Destination $1 was reached. Locks its row. Zero rows mean that it was not left alone. */
-export function closeBreakerSql(names: OutboxNames): string {
-  return `update ${names.destination} set failures = 0, resume_at = 'epoch', last_error = null
-where destination = $1 and failures > 0`;
+/** Zero rows mean that it was closed. */
+export function closeBreakerSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
+  const assignments = "failures = 0, resume_at = 'epoch', last_error = null, is_down = false";
+  return `${updateReceiver(names, table, OF_RECEIVER.placeholders, assignments)} and t.failures > 0`;
 }
 
-/** The probe of destination $1 had nothing to try. Locks its row. */
-export function giveProbeBackSql(names: OutboxNames): string {
-  return `update ${names.destination} set resume_at = now() where destination = $1 and failures > 0`;
+/** Zero rows mean that the circuit breaker has closed. */
+export function giveProbeBackSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
+  return `${updateReceiver(names, table, OF_RECEIVER.placeholders, 'resume_at = now()')} and t.failures > 0`;
+}
+
+/** For an endpoint or host; a claim takes the probe of a destination. Zero rows mean that no probe is due. */
+export function takeProbeSql(names: OutboxNames): string {
+  const p = TAKE_PROBE.placeholders;
+  return `${updateReceiver(names, 'receiver', p, `resume_at = now() + ${milliseconds(p.leaseMs)}`)}
+  and t.failures > 0 and t.resume_at <= now()
+returning true as is_taken`;
 }

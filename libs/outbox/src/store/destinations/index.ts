@@ -1,4 +1,12 @@
 export type { BreakerStore, TripRequest } from './breaker-store.js';
 export type { DestinationState, DestinationStore, ProgressStore } from './destination-store.js';
-export { PostgresBreakerStore } from './postgres-breaker-store.js';
 export { PostgresDestinationStore } from './postgres-destination-store.js';
+export { PostgresReceiverStore } from './postgres-receiver-store.js';
+export type {
+  AcceptanceNote,
+  Evidence,
+  FailureNote,
+  Receiver,
+  ReceiverState,
+  ReceiverStore,
+} from './receiver-store.js';

@@ -56,7 +56,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
 ) with (fillfactor = 70)`,
       copyGrants(destination, receiver),
       `create index ${byReceiver} on ${delivery} (destination, is_postponed, receiver, id) where status = 0 and receiver is not null`,
-      `create index ${waiting} on ${delivery} (ordering_key, destination) where status = 0 and is_waiting`,
+      `create index ${waiting} on ${delivery} (destination, ordering_key) where status = 0 and is_waiting`,
     ],
     down: [
       `drop index ${schema}.${byReceiver}, ${schema}.${waiting}`,

@@ -5,8 +5,11 @@ import type { Claim, ClaimAnswer } from './delivery-store.js';
 /** What a claim reports besides its deliveries. Empty for a destination that was never prepared. */
 export interface ClaimFacts {
   readonly token?: string;
-  readonly probe?: boolean;
-  readonly open?: boolean;
+  readonly nowMs?: number;
+  readonly isProbe?: boolean;
+  /** Neither an operator nor the circuit breaker kept the claim out. */
+  readonly admits?: boolean;
+  readonly isFailing?: boolean | null;
   readonly isPaused?: boolean;
   readonly resumeMs?: number;
   /** Nothing was taken, because lanes must be shared first. */
@@ -33,13 +36,16 @@ export function toAnswer(
   { madeProgress }: { readonly madeProgress: boolean },
 ): ClaimAnswer {
   const found = rows.filter(isDelivery);
-  const isProbe = facts.probe ?? false;
+  const isProbe = facts.isProbe ?? false;
+  const isFailing = facts.isFailing || undefined;
   if (found.length > 0) {
     const claim: Claim = {
       token: String(facts.token),
       destination,
       lane: undefined,
       isProbe,
+      isFailing,
+      atMs: facts.nowMs,
       deliveries: found
         .filter((row) => !isReaped(row))
         .map(toClaimedDelivery)
@@ -50,12 +56,12 @@ export function toAnswer(
     return { kind: 'claimed', claim };
   }
   if (facts.isPaused) return { kind: 'paused-by-hand' };
-  if (facts.open === false) return { kind: 'paused', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
+  if (facts.admits === false) return { kind: 'paused', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
   if (facts.needsLanes || facts.blocked) return { kind: 'contended', madeProgress };
   if (facts.throttledMs != null && facts.lastUs != null) {
-    return { kind: 'nothing', isProbe: false, throttledMs: facts.throttledMs };
+    return { kind: 'nothing', isProbe: false, isFailing, throttledMs: facts.throttledMs };
   }
-  return { kind: 'nothing', isProbe, nextDueMs: facts.nextDueMs ?? undefined };
+  return { kind: 'nothing', isProbe, isFailing, nextDueMs: facts.nextDueMs ?? undefined };
 }
 
 /** 64-bit numbers without a sign, as text: the shorter is the smaller. */

@@ -25,7 +25,9 @@ export const CLAIM_COLUMNS = {
   payloadBytes: 16,
   expiries: 17,
   isIsolated: 18,
-  facts: 19,
+  failedAtMs: 19,
+  redriveAgeMs: 20,
+  facts: 21,
 } as const;
 
 const NO_HEADERS = '{}';
@@ -63,6 +65,8 @@ export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     payloadBytes: Number(text(row, 'payloadBytes')),
     expiries: Number(text(row, 'expiries')),
     isIsolated: row[CLAIM_COLUMNS.isIsolated] === 't',
+    failedAtMs: optionalNumber(row, 'failedAtMs'),
+    redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
     ...(envelope === undefined && { eventId: text(row, 'eventId') }),
     envelope,
     problem,
@@ -95,6 +99,11 @@ function toEnvelope(row: TextRow): EventEnvelope {
     sequence: sequence == null ? undefined : BigInt(sequence),
     createdAt: new Date(Math.floor(Number(text(row, 'createdMs')) + ROUNDING_MS)),
   };
+}
+
+function optionalNumber(row: TextRow, column: keyof typeof CLAIM_COLUMNS): number | undefined {
+  const value = row[CLAIM_COLUMNS[column]];
+  return value == null ? undefined : Number(value);
 }
 
 /** @throws TypeError for null, which no such column of a readable row is. */

@@ -29,6 +29,10 @@ export interface ClaimedDelivery {
   readonly orderingKey: string | undefined;
   /** Milliseconds since the delivery was written, by the database's clock. */
   readonly ageMs: number;
+  /** Milliseconds since its last redrive, if it had one. */
+  readonly redriveAgeMs?: number | undefined;
+  /** When it last failed in a way that an outage can cause, in ms since 1970 by the database's clock. */
+  readonly failedAtMs?: number | undefined;
   /** Set if the envelope is not. */
   readonly eventId?: string | undefined;
   /** The size of the payload. */
@@ -60,6 +64,10 @@ export interface Claim {
   readonly lane: number | undefined;
   /** The destination could not be reached before; this claim's single delivery finds out whether it can now. */
   readonly isProbe: boolean;
+  /** The destination has accepted nothing that was claimed after its last failure. */
+  readonly isFailing?: true | undefined;
+  /** The time of the claim, in ms since 1970 by the database's clock. */
+  readonly atMs?: number | undefined;
   readonly deliveries: readonly ClaimedDelivery[];
   readonly reaped: readonly ReapedDelivery[];
   /**
@@ -80,6 +88,7 @@ export type ClaimAnswer =
   | {
       readonly kind: 'nothing';
       readonly isProbe: boolean;
+      readonly isFailing?: true | undefined;
       readonly nextDueMs?: number | undefined;
       readonly throttledMs?: number;
     }
@@ -97,6 +106,14 @@ export interface Rescheduled {
   readonly delayMs: number;
   readonly refundAttempt: boolean;
   readonly error: string;
+  /** The label of its endpoint. */
+  readonly endpoint?: string | undefined;
+  /** The key of the receiver at which it failed, or for which it is postponed. */
+  readonly receiver?: string | undefined;
+  /** The time of that failure, if it was recorded. Otherwise the time of this write is used. */
+  readonly failedAtMs?: number | undefined;
+  /** It was not sent. It keeps its last error, and becomes due early when its receiver is resumed. */
+  readonly isPostponed?: boolean;
 }
 
 /** A delivery to mark as a dead letter. */
@@ -105,6 +122,8 @@ export interface DeadLettered {
   readonly error: string;
   /** Ordered events: hold the later ones of the aggregate until an operator intervenes. */
   readonly blocksKey: boolean;
+  /** The label of its endpoint. */
+  readonly endpoint?: string | undefined;
 }
 
 /** The outcomes of one claim. Each delivery appears in one list. */

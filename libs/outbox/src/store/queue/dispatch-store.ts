@@ -4,12 +4,12 @@ import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } fr
 export interface WindowRequest extends ClaimRequest {
   readonly maxChains?: number | undefined;
   readonly maxFollowers?: number | undefined;
-  /** Whether the claim may prefer long chains to many, because a whole chain is published in one call. */
-  readonly mayNarrow?: boolean;
   /** Whether one delivery that may have stopped a process can be taken. Undefined turns isolation off. */
   readonly mayIsolate?: boolean | undefined;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
   readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;
+  /** By receiver key, how many postponed deliveries to make due first. An open circuit breaker allows none. */
+  readonly resumes?: ReadonlyMap<string, number> | undefined;
 }
 
 /** Outcomes of some deliveries of one claim. The others stay leased. */
@@ -25,21 +25,22 @@ export interface Finalized {
   readonly answer: ClaimAnswer | undefined;
 }
 
-/** Attempts that a rescheduled delivery spent, most recently under `token`. */
-export interface Refund {
-  readonly id: string;
-  readonly token: string;
-  readonly attempts: number;
-}
-
 /** What the dispatcher needs beyond the public store contract. */
 export interface DispatchStore extends Pick<DeliveryStore, 'prepare' | 'renew' | 'unblock'> {
   claim(request: WindowRequest): Promise<ClaimAnswer>;
   /** Writes all outcomes and then claims, in one round trip and one transaction. */
   finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized>;
-  refund(refund: Refund): Promise<void>;
   /** Refunds the expired leases of these aggregates, whose heads were reaped. */
   refundFollowers(destination: string, keys: readonly string[]): Promise<void>;
-  /** Returns the `fromUs` of a due delivery that has never failed. `position` runs from 0 (oldest) to 1 (newest). */
+  /**
+   * Returns the `fromUs` of a due delivery that has never failed, if bad events may have opened the circuit breaker.
+   *
+   * @param position from 0 (oldest) to 1 (newest).
+   */
   findUntried(destination: string, position: number): Promise<number | undefined>;
+  /**
+   * Makes due what waits for nothing: the head of an aggregate that a trigger should have resumed, and up to `perReceiver`
+   * postponed deliveries of each receiver that can take them. Returns whether any delivery was postponed.
+   */
+  sweep(destination: string, perReceiver: number): Promise<boolean>;
 }

@@ -1,15 +1,19 @@
 import type { Completion } from '../../config/index.js';
 import { DONE } from '../db/delivery-state.js';
+import { namedParameters } from '../db/parameters.js';
 import type { OutboxNames } from '../table-names.js';
+
+export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
+const p = FINALIZE_DELIVERED.placeholders;
 
 /**
  * Completes what was delivered. A success is kept even for a dead letter, if the token is still its own: it was reaped
  * while the publish was running.
  *
- * $1 token, $2 ids. Rides the primary key. The count of rows is that of the deliveries that carried the token.
+ * Uses the primary key. The count of rows is that of the deliveries that carried the token.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
-  const ours = `id = any ($2::bigint[]) and lease_version = $1 and status <> ${DONE}`;
+  const ours = `id = any (${p.ids}) and lease_version = ${p.token} and status <> ${DONE}`;
   switch (completion) {
     case 'delete':
       return `delete from ${names.delivery} where ${ours}`;

@@ -1,37 +1,56 @@
 import { DEAD, PENDING } from '../db/delivery-state.js';
+import { namedParameters } from '../db/parameters.js';
+import { milliseconds, timeOfMs } from '../db/sql-time.js';
 import type { OutboxNames } from '../table-names.js';
 import { withFailedAttempt } from './attempt-history.js';
+
+export const FINALIZE_UNDELIVERED = namedParameters({
+  token: 'bigint',
+  rescheduledIds: 'bigint[]',
+  /** The Rescheduled objects. */
+  rescheduled: 'json',
+  deadIds: 'bigint[]',
+  /** The DeadLettered objects. */
+  dead: 'json',
+  releasedIds: 'bigint[]',
+});
+const p = FINALIZE_UNDELIVERED.placeholders;
 
 /**
  * Writes what became of the deliveries of a claim that were not delivered. A lease is needed, ended or not, so that the
  * same outcomes written twice refund an attempt once. Attempts lost to expired leases are refunded too: this delivery did not
  * stop its process.
  *
- * $1 token, $2 rescheduled ids, $3 their delays in ms, $4 attempts to refund (0 or 1),
- * $5 their errors, $6 dead ids, $7 their errors, $8 whether they block their key, $9 released ids. Rides the primary
- * keys. Answers one row, `changed`: how many deliveries carried the token.
+ * Uses the primary key. Returns one row, `changed`: how many deliveries carried the token.
  */
 export function finalizeUndeliveredSql(names: OutboxNames): string {
-  const ours = `d.lease_version = $1 and d.status = ${PENDING} and d.lease_until is not null`;
+  const isOurs = `d.lease_version = ${p.token} and d.status = ${PENDING} and d.lease_until is not null`;
   return `with rescheduled as (
   update ${names.delivery} d
-  set available_at = clock_timestamp() + f.delay_ms * interval '1 millisecond', attempts = d.attempts - d.expiries - f.refund,
-    holds_key = d.lane is not null, lease_owner = null, lease_until = null, last_error = f.error,
-    history = case when f.refund = 0 then ${withFailedAttempt('f.error')} else d.history end
-  from unnest($2::bigint[], $3::float8[], $4::int[], $5::text[]) as f(id, delay_ms, refund, error)
-  where d.id = f.id and d.id = any ($2::bigint[]) and ${ours}
+  set available_at = clock_timestamp() + ${milliseconds('o."delayMs"')},
+    attempts = d.attempts - d.expiries - o."refundAttempt"::int,
+    holds_key = d.lane is not null, lease_owner = null, lease_until = null,
+    last_error = case when o."isPostponed" then d.last_error else o.error end,
+    history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error')} end,
+    endpoint = coalesce(o.endpoint, d.endpoint), receiver = o.receiver, is_postponed = o."isPostponed" is true,
+    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at
+      else coalesce(${timeOfMs('o."failedAtMs"')}, clock_timestamp()) end
+  from json_to_recordset(${p.rescheduled}) as o(id bigint, "delayMs" float8, "refundAttempt" boolean, error text,
+    endpoint text, receiver text, "failedAtMs" float8, "isPostponed" boolean)
+  where d.id = o.id and d.id = any (${p.rescheduledIds}) and ${isOurs}
   returning d.id
 ), dead as (
   update ${names.delivery} d
-  set status = ${DEAD}, holds_key = d.lane is not null and f.blocks, lease_owner = null, lease_until = null, last_error = f.error,
-    history = ${withFailedAttempt('f.error')}
-  from unnest($6::bigint[], $7::text[], $8::boolean[]) as f(id, error, blocks)
-  where d.id = f.id and d.id = any ($6::bigint[]) and ${ours}
+  set status = ${DEAD}, holds_key = d.lane is not null and o."blocksKey", lease_owner = null, lease_until = null,
+    last_error = o.error, history = ${withFailedAttempt('o.error')},
+    endpoint = coalesce(o.endpoint, d.endpoint), receiver = null, is_postponed = false
+  from json_to_recordset(${p.dead}) as o(id bigint, error text, "blocksKey" boolean, endpoint text)
+  where d.id = o.id and d.id = any (${p.deadIds}) and ${isOurs}
   returning d.id
 ), released as (
   update ${names.delivery} d
   set attempts = d.attempts - d.expiries - 1, lease_owner = null, lease_until = null
-  where d.id = any ($9::bigint[]) and ${ours}
+  where d.id = any (${p.releasedIds}) and ${isOurs}
   returning d.id
 )
 select ((select count(*) from rescheduled) + (select count(*) from dead) + (select count(*) from released))::int as changed`;

@@ -1,19 +1,24 @@
 import type { Completion } from '../../config/index.js';
+import { withAsciiFallback } from '../db/ascii-fallback.js';
+import { bigints } from '../db/parameters.js';
 import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { type ClaimFacts, factsOf, toAnswer } from './claim-answer.js';
 import { claimDeliveriesSql } from './claim-deliveries.sql.js';
+import { claimValues } from './claim-parameters.js';
 import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
-import type { ClaimOutcomes, DispatchStore, Finalized, Refund, WindowRequest } from './dispatch-store.js';
-import { finalizeDeliveredSql } from './finalize-delivered.sql.js';
-import { finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
-import { NarrowClaims } from './narrow-claims.js';
-import { findUntriedSql, refundAttemptsSql } from './outage.sql.js';
+import type { ClaimOutcomes, DispatchStore, Finalized, WindowRequest } from './dispatch-store.js';
+import { FINALIZE_DELIVERED, finalizeDeliveredSql } from './finalize-delivered.sql.js';
+import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
+import { findBusySql } from './find-busy.sql.js';
+import { FIND_UNTRIED, findUntriedSql } from './find-untried.sql.js';
 import { prepareDestinationSql } from './prepare-destination.sql.js';
-import { refundFollowersSql } from './refund-followers.sql.js';
-import { renewLeasesSql } from './renew-leases.sql.js';
-import { setAsideSql } from './set-aside.sql.js';
-import { shareLanesSql } from './share-lanes.sql.js';
+import { REFUND_FOLLOWERS, refundFollowersSql } from './refund-followers.sql.js';
+import { RENEW_LEASES, renewLeasesSql } from './renew-leases.sql.js';
+import { repairWaitingSql } from './repair-waiting.sql.js';
+import { RESUME_ALL, RESUME_CHOSEN, resumeAllSql, resumeChosenSql } from './resume-postponed.sql.js';
+import { SET_ASIDE, setAsideSql } from './set-aside.sql.js';
+import { SHARE_LANES, shareLanesSql } from './share-lanes.sql.js';
 import { unblockKeysSql } from './unblock-keys.sql.js';
 
 /** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
@@ -22,34 +27,38 @@ const MOST_EXAMINED = 2000;
 /** Enough to share the lanes, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
 const CLAIM_TRIES = 3;
 
+function statementsOf(names: OutboxNames, completion: Completion) {
+  const statement = (name: string, text: string): Statement => ({ name: `outbox-${name}`, text });
+  return {
+    claim: statement('claim', claimDeliveriesSql(names)),
+    claimUnordered: statement('claim-unordered', claimDeliveriesSql(names, 'unordered')),
+    renew: statement('renew', renewLeasesSql(names)),
+    shareLanes: statement('share-lanes', shareLanesSql(names)),
+    setAside: statement('set-aside', setAsideSql(names)),
+    delivered: statement('delivered', finalizeDeliveredSql(names, completion)),
+    undelivered: statement('undelivered', finalizeUndeliveredSql(names)),
+    refundFollowers: statement('refund-followers', refundFollowersSql(names)),
+    findUntried: statement('find-untried', findUntriedSql(names)),
+    findBusy: statement('find-busy', findBusySql(names)),
+    repairWaiting: statement('repair-waiting', repairWaitingSql(names)),
+    resumeChosen: statement('resume-chosen', resumeChosenSql(names)),
+    resumeAll: statement('resume-all', resumeAllSql(names)),
+  };
+}
+
 export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
-  private readonly claiming: Statement;
-  private readonly claimingNarrow: Statement;
-  private readonly claimingUnordered: Statement;
-  private readonly renewing: Statement;
-  private readonly sharingLanes: Statement;
-  private readonly settingAside: Statement;
-  private readonly delivered: Statement;
-  private readonly undelivered: Statement;
+  private readonly sql: ReturnType<typeof statementsOf>;
   /** By destination: what was in the way of the last claim. The next claim clears it first. */
   private readonly obstacles = new Map<string, ClaimFacts>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
-  private readonly narrowing = new Map<string, NarrowClaims>();
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
     private readonly names: OutboxNames,
     completion: Completion,
   ) {
-    this.claiming = { name: 'outbox-claim', text: claimDeliveriesSql(names) };
-    this.claimingNarrow = { name: 'outbox-claim-narrow', text: claimDeliveriesSql(names, 'narrow') };
-    this.claimingUnordered = { name: 'outbox-claim-unordered', text: claimDeliveriesSql(names, 'unordered') };
-    this.renewing = { name: 'outbox-renew', text: renewLeasesSql(names) };
-    this.sharingLanes = { name: 'outbox-share-lanes', text: shareLanesSql(names) };
-    this.settingAside = { name: 'outbox-set-aside', text: setAsideSql(names) };
-    this.delivered = { name: 'outbox-delivered', text: finalizeDeliveredSql(names, completion) };
-    this.undelivered = { name: 'outbox-undelivered', text: finalizeUndeliveredSql(names) };
+    this.sql = statementsOf(names, completion);
   }
 
   async prepare(destination: string): Promise<void> {
@@ -64,11 +73,11 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
-    const steps: Step[] = [
-      { statement: this.renewing, values: [claim.token, bigints(ids), leaseMs, claim.destination] },
-    ];
+    const { token, destination } = claim;
+    const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs, destination });
+    const steps: Step[] = [{ statement: this.sql.renew, values }];
     if (claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined)) {
-      steps.unshift({ statement: this.sharingLanes, values: [claim.destination, leaseMs] });
+      steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     }
     return (await this.client.execute(steps)).at(-1)?.count ?? 0;
   }
@@ -86,118 +95,121 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     return { missed: missed[0] ?? 0, answer };
   }
 
-  async finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
-    const planned = groups.map((group) => ({ ...group, steps: this.finalizeSteps(group) }));
-    const writes = planned.flatMap(({ steps }) => steps);
-    const { results, answer } =
-      request === undefined
-        ? { results: await this.client.execute(writes), answer: undefined }
-        : await this.claimAfter(writes, request);
-    const changedBy = (step: Step): number => {
-      const result = results[writes.indexOf(step)];
-      return Number((step.statement === this.delivered ? result?.count : result?.rows[0]?.[0]) ?? 0);
-    };
-    const missed = planned.map(({ outcomes: { delivered, rescheduled, dead, released }, steps }) =>
-      steps.reduce(
-        (left, step) => left - changedBy(step),
-        delivered.length + rescheduled.length + dead.length + released.length,
-      ),
-    );
-    return { missed, answer };
+  finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
+    return withAsciiFallback(async (encode) => {
+      const stepsOfGroups = groups.map((group) => this.finalizeSteps(group, encode));
+      const writes = stepsOfGroups.flat();
+      const { results, answer } =
+        request === undefined
+          ? { results: await this.client.execute(writes), answer: undefined }
+          : await this.claimAfter(writes, request);
+      const changedBy = (step: Step): number => {
+        const result = results[writes.indexOf(step)];
+        return Number((step.statement === this.sql.delivered ? result?.count : result?.rows[0]?.[0]) ?? 0);
+      };
+      const missed = groups.map(({ outcomes }, index) =>
+        (stepsOfGroups[index] ?? []).reduce((left, step) => left - changedBy(step), countOf(outcomes)),
+      );
+      return { missed, answer };
+    });
   }
 
   async unblock(ids: readonly string[]): Promise<void> {
     await this.client.query(unblockKeysSql(this.names), [ids]);
   }
 
-  async refund({ id, token, attempts }: Refund): Promise<void> {
-    await this.client.query(refundAttemptsSql(this.names), [id, token, attempts]);
-  }
-
   async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
-    const statement = { name: 'outbox-refund-followers', text: refundFollowersSql(this.names) };
-    await this.client.execute([{ statement, values: [destination, bigints(keys)] }]);
+    const values = REFUND_FOLLOWERS.values({ destination, keys: bigints(keys) });
+    await this.client.execute([{ statement: this.sql.refundFollowers, values }]);
   }
 
   async findUntried(destination: string, position: number): Promise<number | undefined> {
-    const statement = { name: 'outbox-find-untried', text: findUntriedSql(this.names) };
-    const [result] = await this.client.execute([{ statement, values: [destination, position] }]);
+    const values = FIND_UNTRIED.values({ destination, position });
+    const [result] = await this.client.execute([{ statement: this.sql.findUntried, values }]);
     const fromUs = result?.rows[0]?.[0];
     return fromUs == null ? undefined : Number(fromUs);
   }
 
-  /** The results start with those of `writes`. */
+  async sweep(destination: string, perReceiver: number): Promise<boolean> {
+    const [, resumed] = await this.client.execute([
+      { statement: this.sql.repairWaiting, values: [destination] },
+      { statement: this.sql.resumeAll, values: RESUME_ALL.values({ destination, perReceiver }) },
+    ]);
+    return resumed?.rows[0]?.[0] === 't';
+  }
+
+  /** Returns those of the destinations that have a pending delivery, whether it is due or not. */
+  async findBusy(destinations: readonly string[]): Promise<ReadonlySet<string>> {
+    const [result] = await this.client.execute([{ statement: this.sql.findBusy, values: [destinations] }]);
+    return new Set(result?.rows.flatMap(([destination]) => destination ?? []));
+  }
+
+  /**
+   * One transaction: share the lanes, write the outcomes, resume postponed deliveries, set blocked ones aside, and claim.
+   * Only the claim is always there. The results start with those of `writes`.
+   */
   private async claimAfter(
     writes: readonly Step[],
     request: WindowRequest,
   ): Promise<{ results: readonly StepResult[]; answer: ClaimAnswer }> {
-    const { destination, leaseMs } = request;
+    const { destination, leaseMs, resumes } = request;
     const { needsLanes, blocked } = this.obstacles.get(destination) ?? {};
     this.obstacles.delete(destination);
     const steps = [...writes];
-    if (needsLanes) steps.unshift({ statement: this.sharingLanes, values: [destination, leaseMs] });
-    if (blocked) {
-      const examined = Math.min(MOST_EXAMINED, blocked.keys.length * EXAMINED_PER_BLOCKED);
-      const values = [destination, blocked.fromUs, examined, bigints(blocked.keys)];
-      steps.push({ statement: this.settingAside, values });
+    if (needsLanes) {
+      steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     }
-    const claim = this.claimStep(request, { isAlone: writes.length === 0 });
-    const results = await this.client.execute([...steps, claim]);
+    if (resumes?.size) {
+      const values = RESUME_CHOSEN.values({
+        destination,
+        receivers: [...resumes.keys()],
+        counts: [...resumes.values()],
+      });
+      steps.push({ statement: this.sql.resumeChosen, values });
+    }
+    if (blocked) {
+      const { fromUs, keys } = blocked;
+      const mostExamined = Math.min(MOST_EXAMINED, keys.length * EXAMINED_PER_BLOCKED);
+      const values = SET_ASIDE.values({ destination, fromUs, mostExamined, blockedKeys: bigints(keys) });
+      steps.push({ statement: this.sql.setAside, values });
+    }
+    steps.push({
+      statement: this.withOrder.has(destination) ? this.sql.claim : this.sql.claimUnordered,
+      values: claimValues(request, { isAlone: writes.length === 0 }),
+    });
+    const results = await this.client.execute(steps);
     const rows = results.at(-1)?.rows ?? [];
     const facts = factsOf(rows);
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
     const madeProgress = !blocked || results.at(-2)?.count !== 0;
-    const answer = toAnswer(destination, rows, facts, { madeProgress });
-    if (claim.statement === this.claimingNarrow) this.narrowingOf(destination).noteNarrow(answer);
-    else this.narrowingOf(destination).noteOrdinary(request, facts);
-    return { results: results.slice(needsLanes ? 1 : 0), answer };
+    return { results: results.slice(needsLanes ? 1 : 0), answer: toAnswer(destination, rows, facts, { madeProgress }) };
   }
 
-  private claimStep(request: WindowRequest, commit: { readonly isAlone: boolean }): Step {
-    const maxChains = this.narrowingOf(request.destination).chainsFor(request);
-    if (maxChains !== undefined) {
-      return { statement: this.claimingNarrow, values: claimValues({ ...request, maxChains }, commit) };
-    }
-    const statement = this.withOrder.has(request.destination) ? this.claiming : this.claimingUnordered;
-    return { statement, values: claimValues(request, commit) };
-  }
-
-  private narrowingOf(destination: string): NarrowClaims {
-    const narrowing = this.narrowing.get(destination) ?? new NarrowClaims();
-    this.narrowing.set(destination, narrowing);
-    return narrowing;
-  }
-
-  private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes): Step[] {
+  private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes, encode: (text: string) => string): Step[] {
     const { delivered, rescheduled, dead, released } = outcomes;
     const steps: Step[] = [];
-    if (delivered.length > 0) steps.push({ statement: this.delivered, values: [token, bigints(delivered)] });
-    if (rescheduled.length + dead.length + released.length > 0) {
-      const values = [
+    if (delivered.length > 0) {
+      const values = FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
+      steps.push({ statement: this.sql.delivered, values });
+    }
+    if (countOf(outcomes) > delivered.length) {
+      const toJson = (list: readonly object[]): string =>
+        JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
+      const values = FINALIZE_UNDELIVERED.values({
         token,
-        rescheduled.map((one) => one.id),
-        rescheduled.map((one) => one.delayMs),
-        rescheduled.map((one) => (one.refundAttempt ? 1 : 0)),
-        rescheduled.map((one) => one.error),
-        dead.map((one) => one.id),
-        dead.map((one) => one.error),
-        dead.map((one) => one.blocksKey),
-        bigints(released),
-      ];
-      steps.push({ statement: this.undelivered, values });
+        rescheduledIds: bigints(rescheduled.map(({ id }) => id)),
+        rescheduled: toJson(rescheduled),
+        deadIds: bigints(dead.map(({ id }) => id)),
+        dead: toJson(dead),
+        releasedIds: bigints(released),
+      });
+      steps.push({ statement: this.sql.undelivered, values });
     }
     return steps;
   }
 }
 
-function claimValues(request: WindowRequest, { isAlone }: { readonly isAlone: boolean }): unknown[] {
-  const { destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs, rate } = request;
-  const window = [request.maxChains, request.maxFollowers, request.mayIsolate, rate?.spacingMs, rate?.burstMs];
-  return [destination, owner, leaseMs, batchSize, maxAttempts, batchBytes, fromUs, isAlone, ...window];
-}
-
-/** An array of numbers as PostgreSQL reads it; node-postgres would quote and escape each of them. */
-function bigints(ids: readonly string[]): string {
-  return `{${ids.join(',')}}`;
+function countOf({ delivered, rescheduled, dead, released }: Finalization): number {
+  return delivered.length + rescheduled.length + dead.length + released.length;
 }

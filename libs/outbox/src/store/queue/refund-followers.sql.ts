@@ -1,14 +1,18 @@
 import { PENDING } from '../db/delivery-state.js';
+import { namedParameters } from '../db/parameters.js';
 import type { OutboxNames } from '../table-names.js';
 import { ofAggregate } from './ordered-rows.js';
 
+export const REFUND_FOLLOWERS = namedParameters({ destination: 'text', keys: 'bigint[]' });
+const p = REFUND_FOLLOWERS.placeholders;
+
 /**
- * Clears the expired leases in the aggregates $2 (keys) of destination $1, and refunds their attempts: their head was what
+ * Clears the expired leases in some aggregates, and refunds their attempts: their head was what
  * stopped the process. Uses `…_key` and skips locked rows. Zero rows mean that no follower was claimed with the head.
  */
 export function refundFollowersSql(names: OutboxNames): string {
   return `update ${names.delivery} set attempts = greatest(0, attempts - expiries - 1), lease_owner = null, lease_until = null
-where id = any (array(select f.id from unnest($2::bigint[]) as reaped(key) cross join lateral (
-  select k.id ${ofAggregate(names, 'reaped.key')} and k.lease_until < now()
+where id = any (array(select f.id from unnest(${p.keys}) as reaped(key) cross join lateral (
+  select k.id ${ofAggregate(names, 'reaped.key', p.destination)} and k.lease_until < now()
   order by k.ordering_key, k.id for update skip locked) f)) and status = ${PENDING}`;
 }

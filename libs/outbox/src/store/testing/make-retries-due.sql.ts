@@ -8,6 +8,8 @@ import type { OutboxNames } from '../table-names.js';
 export function makeRetriesDueSql(names: OutboxNames): string {
   return `with reachable as (
   update ${names.destination} set resume_at = clock_timestamp() where resume_at > clock_timestamp()
+), endpoints as (
+  update ${names.receiver} set resume_at = clock_timestamp() where resume_at > clock_timestamp()
 ), due as (
   update ${names.delivery} set available_at = clock_timestamp()
   where status = ${PENDING} and available_at > clock_timestamp()

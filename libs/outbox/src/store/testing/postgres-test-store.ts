@@ -3,6 +3,7 @@ import type { SqlClient } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';
 import { clearOutboxSql } from './clear-outbox.sql.js';
+import { endOutageWaitsSql } from './end-outage-waits.sql.js';
 import { makeRetriesDueSql } from './make-retries-due.sql.js';
 import { readEmittedEventsSql } from './read-emitted-events.sql.js';
 import { readUnfinishedSql } from './read-unfinished.sql.js';
@@ -104,6 +105,10 @@ export class PostgresTestStore {
   /** @returns how many deliveries waited. */
   async makeRetriesDue(): Promise<number> {
     return (await this.rows<{ moved: number }>(makeRetriesDueSql(this.names)))[0]?.moved ?? 0;
+  }
+
+  async endOutageWaits(): Promise<void> {
+    await this.rows(endOutageWaitsSql(this.names));
   }
 
   /** @returns how many events there were. */

@@ -2,7 +2,7 @@ import type { BreakerStore, TripRequest } from '../../store/destinations/index.j
 import type { InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryBreakerStore implements BreakerStore {
-  constructor(private readonly queue: InMemoryQueue) {}
+  constructor(protected readonly queue: InMemoryQueue) {}
 
   async trip(request: TripRequest): Promise<number> {
     const { queue } = this;
@@ -12,13 +12,16 @@ export class InMemoryBreakerStore implements BreakerStore {
     if (request.isProbe || destination.failures === 0) {
       destination.resumeAt = now + pauseMs(request, destination.failures);
       destination.failures += 1;
+    } else if (request.isRequested) {
+      destination.resumeAt = Math.max(destination.resumeAt, now + pauseMs(request, destination.failures));
     }
+    if (request.isRequested) destination.isDown = true;
     return Math.min(pauseMs(request, destination.failures), Math.max(0, destination.resumeAt - now));
   }
 
   async close(destination: string): Promise<void> {
     const known = this.queue.destinations.get(destination);
-    if (known !== undefined) Object.assign(known, { failures: 0, resumeAt: 0 });
+    if (known !== undefined && known.failures > 0) Object.assign(known, { failures: 0, resumeAt: 0, isDown: false });
   }
 
   async giveProbeBack(destination: string): Promise<void> {

@@ -16,6 +16,7 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
     const redrives = letters.length > 0 ? this.queue.nextOperation() : 0;
     for (const letter of letters) {
       Object.assign(letter, { status: 'pending', attempts: 0, redrives, availableAt });
+      Object.assign(letter, { redrivenAt: availableAt, failedAt: undefined, awaitsReceiver: false });
     }
     return changedIn(letters);
   }

@@ -6,13 +6,13 @@ import type {
   DeliveryStore,
   Finalization,
   ReapedDelivery,
-  Refund,
   WindowRequest,
 } from '../../store/queue/index.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
+import { isFailing } from './in-memory-receiver-store.js';
 
 /** The queue of deliveries without a database, with the answers of the PostgreSQL store: one contract suite has both. It has no rate limit. */
 export class InMemoryDeliveryStore implements DeliveryStore {
@@ -30,8 +30,9 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     const passage = passBreaker(queue, request.destination, request.leaseMs);
     if (passage.kind !== 'open') return passage;
     const { taken, lastUs } = selectDue(queue, request, passage.isProbe ? 1 : Number.POSITIVE_INFINITY);
+    const state = { isProbe: passage.isProbe, isFailing: isFailing(queue.destinations.get(request.destination)) };
     if (taken.length === 0) {
-      return { kind: 'nothing', isProbe: passage.isProbe, nextDueMs: nextDueMs(queue, request.destination) };
+      return { kind: 'nothing', ...state, nextDueMs: nextDueMs(queue, request.destination) };
     }
 
     const leaseUntil = queue.clock() + request.leaseMs;
@@ -54,7 +55,8 @@ export class InMemoryDeliveryStore implements DeliveryStore {
       token: String(token),
       destination: request.destination,
       lane: undefined,
-      isProbe: passage.isProbe,
+      ...state,
+      atMs: queue.clock(),
       deliveries,
       reaped,
       lastUs,
@@ -92,13 +94,6 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     return { missed: await finalizing, answer: await claiming };
   }
 
-  async refund({ id, token, attempts }: Refund): Promise<void> {
-    const delivery = this.queue.deliveries.get(id);
-    if (delivery?.token !== Number(token) || delivery.status !== 'pending' || delivery.leaseUntil !== undefined) return;
-    delivery.availableAt = Math.min(delivery.availableAt, this.queue.clock());
-    delivery.attempts = Math.max(0, delivery.attempts - attempts);
-  }
-
   async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
     const now = this.queue.clock();
     for (const one of this.queue.deliveriesOf(destination)) {
@@ -108,6 +103,8 @@ export class InMemoryDeliveryStore implements DeliveryStore {
   }
 
   async findUntried(destination: string, position: number): Promise<number | undefined> {
+    const { failures = 0, failingSince, isDown } = this.queue.destinations.get(destination) ?? {};
+    if (failures === 0 || failingSince === undefined || isDown) return undefined;
     const untried = [...chainsByHead(this.queue, destination).keys()].filter(
       ({ lastError, leaseUntil }) => lastError === undefined && leaseUntil === undefined,
     );
@@ -134,6 +131,8 @@ function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {
     payloadBytes,
     expiries,
     isIsolated,
+    failedAtMs: delivery.failedAt,
+    redriveAgeMs: delivery.redrivenAt === undefined ? undefined : now - delivery.redrivenAt,
     envelope,
     problem: undefined,
   };

@@ -59,11 +59,14 @@ function reschedule(delivery: InMemoryDelivery, outcome: Rescheduled, now: numbe
   delivery.availableAt = now + outcome.delayMs;
   delivery.holdsKey = delivery.orderingKey !== undefined;
   delivery.lastError = outcome.error;
+  delivery.awaitsReceiver = outcome.receiver !== undefined;
+  if (delivery.awaitsReceiver) delivery.failedAt = outcome.failedAtMs ?? now;
   delivery.attempts -= delivery.expiries + (outcome.refundAttempt ? 1 : 0);
 }
 
 function bury(delivery: InMemoryDelivery, outcome: DeadLettered): void {
   delivery.status = 'dead';
+  delivery.awaitsReceiver = false;
   delivery.holdsKey = delivery.orderingKey !== undefined && outcome.blocksKey;
   delivery.lastError = outcome.error;
 }

@@ -27,6 +27,10 @@ export interface InMemoryDelivery {
   /** Of the last claim, also when its lease is over; 0 before the first one. */
   token: number;
   lastError: string | undefined;
+  redrivenAt?: number;
+  /** The time of its last failure that an outage can cause, and whether that was its last outcome. */
+  failedAt?: number | undefined;
+  awaitsReceiver?: boolean;
 }
 
 export interface InMemoryLane {
@@ -40,6 +44,14 @@ export interface InMemoryLane {
 export interface InMemoryDestination {
   failures: number;
   resumeAt: number;
+  /** The evidence, as in the columns of the same names. */
+  failingSince?: number | undefined;
+  failedAt?: number;
+  failedCount?: number;
+  onlyFailedId?: string | undefined;
+  isDown?: boolean;
+  acceptedAt?: number;
+  recoveredAt?: number;
 }
 
 export interface NewDelivery {

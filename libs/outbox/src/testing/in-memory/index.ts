@@ -9,3 +9,4 @@ export {
   InMemoryQueue,
   type NewDelivery,
 } from './in-memory-queue.js';
+export { InMemoryReceiverStore } from './in-memory-receiver-store.js';

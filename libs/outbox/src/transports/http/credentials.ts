@@ -1,6 +1,6 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, NonRetryableError, RetryLaterError } from '../../errors/index.js';
 import { runIsolated } from '../../runtime/index.js';
-import { type Retry, withCause } from '../publish-outcome.js';
+import { type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';
 import { requireStaticHeaders } from './static-headers.js';
@@ -20,12 +20,12 @@ export interface CredentialOptions {
   readonly timeoutMs: number;
 }
 
-/** Runs the `headers` and `secret` functions. `mayBeOutage` is set if one throws or hangs, but not for an invalid result. */
+/** Runs the `headers` and `secret` functions. Returns an outcome instead if one fails or has an invalid result. */
 export async function loadCredentials(
   { headers, signer, timeoutMs }: CredentialOptions,
   event: OutgoingEvent,
   signals: readonly AbortSignal[],
-): Promise<Credentials | Retry> {
+): Promise<Credentials | PublishOutcome> {
   if (typeof headers !== 'function' && typeof signer !== 'function') return { headers, signer };
   const waiting = new AbortController();
   const abort = (): void => waiting.abort();
@@ -50,14 +50,18 @@ export async function loadCredentials(
   } catch (error) {
     if (running === undefined && error instanceof ConfigurationError) return { kind: 'retry', error: error.message };
     const problem = waiting.signal.aborted ? 'did not finish in time' : `failed (${codeOf(error)})`;
-    return withCause(
-      { kind: 'retry', error: `the "${running ?? 'headers'}" function ${problem}.`, mayBeOutage: true },
-      error,
-    );
+    return withCause(failureOf(error, `the "${running ?? 'headers'}" function ${problem}.`), error);
   } finally {
     clearTimeout(timer);
     for (const signal of signals) signal.removeEventListener('abort', abort);
   }
+}
+
+/** A token service that is down fails every event, so any other error may be an outage. */
+function failureOf(thrown: unknown, text: string): PublishOutcome {
+  if (thrown instanceof NonRetryableError) return { kind: 'dead', error: text };
+  if (thrown instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: thrown.delayMs };
+  return { kind: 'unreachable', error: text, mayBeEvent: true };
 }
 
 function computedHeaders(headers: Credentials['headers']): Credentials['headers'] {

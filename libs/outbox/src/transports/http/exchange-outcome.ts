@@ -1,12 +1,11 @@
 import { describeError } from '../../errors/index.js';
 import { held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { Ending, ExchangeResult } from './exchange.js';
-import { deferral } from './host-breakers.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
 import { classifyResponse } from './response-outcome.js';
 import { TargetRefusedError } from './target.js';
 
-type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs' | 'unreachableDelayMs'>;
+type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs'>;
 
 /**
  * What an exchange means for the event.
@@ -20,7 +19,7 @@ export function exchangeOutcome(result: ExchangeResult, origin: string, options:
 
 function classify(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
   const { head, ending } = result;
-  if (!result.wasSent) return unsentOutcome(ending, origin, options);
+  if (!result.wasSent) return unsentOutcome(ending, origin);
   if (head === undefined) {
     return {
       kind: 'retry',
@@ -29,28 +28,24 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
     };
   }
   const outcome = options.classify(head) ?? classifyResponse(head, origin, options.maxRetryAfterMs);
-  // A refusal is one as soon as its status is there; a success counts only when the receiver finished saying it.
-  if (outcome.kind === 'delivered' && ending.kind !== 'complete') {
+  // A response that breaks off may come from a receiver that crashed. One that this side cut short does not.
+  if (outcome.kind === 'delivered' && ending.kind !== 'complete' && ending.kind !== 'too-long') {
     return {
       kind: 'retry',
       error: `${origin} responded ${head.status}, but the response was incomplete: ${describe(ending)}`,
-      mayBeOutage: ending.kind !== 'too-long',
+      mayBeOutage: true,
     };
   }
   return outcome;
 }
 
 /** Nothing was sent, so that trying again costs the receiver nothing and the event no attempt. */
-function unsentOutcome(ending: Ending, origin: string, options: OutcomeOptions): PublishOutcome {
+function unsentOutcome(ending: Ending, origin: string): PublishOutcome {
   if (ending.kind === 'aborted') return held;
   if (ending.kind === 'failed' && ending.error instanceof TargetRefusedError) {
     return { kind: 'dead', error: `${origin}: ${ending.error.message}` };
   }
-  const error = `${origin} cannot be reached: ${describe(ending)}`;
-  const { unreachableDelayMs } = options;
-  if (unreachableDelayMs === undefined) return { kind: 'unreachable', error };
-  // One receiver of many is down: the others must go on, so only this event waits, and not in step with its like.
-  return deferral(error, unreachableDelayMs);
+  return { kind: 'unreachable', error: `${origin} cannot be reached: ${describe(ending)}`, scope: 'host' };
 }
 
 function describe(ending: Ending): string {

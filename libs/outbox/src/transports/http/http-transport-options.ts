@@ -21,8 +21,16 @@ import { WebhookSigner } from './webhook-signer.js';
 
 /** The URL, authentication, limits and response handling of HttpTransport. */
 export interface HttpTransportOptions {
-  /** The http or https URL to POST to, without credentials (use `headers`). A function is called once per attempt. */
+  /**
+   * The http or https URL to POST to, without credentials (use `headers`).
+   * A function is called whenever the event is claimed, and each URL that it returns is an endpoint.
+   */
   readonly url: string | ((event: OutgoingEvent) => string | Promise<string>);
+  /**
+   * With a `url` function: the label of the event's endpoint, such as a customer's id. Events with one label share a circuit
+   * breaker, and hooks, errors and operator tools show it. Default: the URL's origin and a digest of the rest.
+   */
+  readonly endpoint?: (event: OutgoingEvent) => string | undefined | Promise<string | undefined>;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
   /**
@@ -46,15 +54,18 @@ export interface HttpTransportOptions {
   /** Upper limit for a `Retry-After` delay; default 3,600,000 ms. */
   readonly maxRetryAfterMs?: number;
   /**
-   * If `url` is a function, how long an event is deferred when its host is unreachable; default 30,000 ms. Jitter
-   * shortens it by up to half. A fixed `url` opens the destination's circuit breaker instead.
+   * With a `url` function: a fixed pause for a host that cannot be reached. Jitter shortens it by up to half. Default: the
+   * destination's `pauseBaseMs`, doubling to `pauseCapMs`.
    */
   readonly unreachableDelayMs?: number;
-  /** Connections per origin; default 32. Keep it at or above `concurrency` × `batchesInFlight` of the destination. */
+  /**
+   * Connections per origin; default 32. With a fixed `url`, keep it at or above `concurrency` × `batchesInFlight` of the
+   * destination. With a `url` function, one endpoint gets at most half of them.
+   */
   readonly connections?: number;
   /**
-   * Returns a custom outcome for a response, or undefined for the built-in one. `delivered` still requires a complete
-   * response.
+   * Returns a custom outcome for a response, or undefined for the built-in one. `delivered` does not count if the
+   * response breaks off.
    */
   readonly classify?: (response: HttpResponseHead) => PublishOutcome | undefined;
   /**
@@ -68,13 +79,13 @@ export interface HttpTransportOptions {
 
 export interface ResolvedHttpOptions extends CredentialOptions {
   readonly url: URL | ((event: OutgoingEvent) => string | Promise<string>);
+  readonly endpoint: HttpTransportOptions['endpoint'];
   readonly source: string;
   readonly encoding: Encoding<CustomMessage>;
   readonly secureContext: SecureContext | undefined;
   readonly proxy: ProxyServer | undefined;
   readonly maxResponseBytes: number;
   readonly maxRetryAfterMs: number;
-  /** Undefined: an unreachable host means that the destination is unreachable. */
   readonly unreachableDelayMs: number | undefined;
   readonly connections: number;
   readonly classify: (response: HttpResponseHead) => PublishOutcome | undefined;
@@ -92,6 +103,7 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
   const lookup = options.lookup && isolated(options.lookup);
   return {
     url: typeof options.url === 'function' ? isolated(options.url) : fixedTarget(options.url, addressPolicy),
+    endpoint: resolveEndpoint(options),
     source: requireSource('HttpTransport', options.source),
     signer: resolveSigner(options),
     headers: typeof options.headers === 'function' ? options.headers : requireStaticHeaders(options.headers ?? {}),
@@ -102,14 +114,21 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
     timeoutMs: wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1),
     maxResponseBytes: wholeOption('maxResponseBytes', options.maxResponseBytes ?? 65_536, 0),
     maxRetryAfterMs: wholeOption('maxRetryAfterMs', options.maxRetryAfterMs ?? 3_600_000, 1),
-    unreachableDelayMs: isFixed
-      ? undefined
-      : wholeOption('unreachableDelayMs', options.unreachableDelayMs ?? 30_000, 1000),
+    unreachableDelayMs:
+      isFixed || options.unreachableDelayMs == null
+        ? undefined
+        : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
     classify: options.classify ? isolated(options.classify) : () => undefined,
     addressPolicy,
     lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),
   };
+}
+
+function resolveEndpoint({ url, endpoint }: HttpTransportOptions): ResolvedHttpOptions['endpoint'] {
+  if (endpoint === undefined) return undefined;
+  if (typeof url === 'function' && typeof endpoint === 'function') return isolated(endpoint);
+  throw new ConfigurationError('HttpTransport: "endpoint" must be a function, and requires a "url" function.');
 }
 
 /** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */

@@ -1,20 +1,21 @@
 import { setMaxListeners } from 'node:events';
 import { Agent, buildConnector } from 'undici';
-import { wallClockMs } from '../../runtime/index.js';
+import { halfJitterMs, systemRandom, wallClockMs } from '../../runtime/index.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
 import type { PreparedEvent } from '../custom-message.js';
-import { held, type PublishOutcome } from '../publish-outcome.js';
+import { held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';
 import { mayBeCertificateRejection } from './client-tls.js';
-import { CredentialOutages } from './credential-outages.js';
 import { type Credentials, loadCredentials } from './credentials.js';
+import { Endpoints } from './endpoints.js';
 import { type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { exchangeOutcome } from './exchange-outcome.js';
-import { HostBreakers } from './host-breakers.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
 import { proxyConnector } from './proxy-connector.js';
-import { parseTarget, TargetRefusedError } from './target.js';
+import { TargetRefusedError } from './target.js';
+
+const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
 
 /**
  * Publishes each event as one POST of a CloudEvent in structured JSON, signed as Standard Webhooks when there is a
@@ -23,18 +24,20 @@ import { parseTarget, TargetRefusedError } from './target.js';
  */
 export class HttpTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
+  /** Set if `url` is a function. */
+  readonly locate: Transport['locate'];
   readonly #options: ResolvedHttpOptions;
   readonly #agent: Agent;
-  readonly #hosts: HostBreakers | undefined;
-  readonly #outages: CredentialOutages;
+  readonly #target: URL | Endpoints;
   readonly #closing = new AbortController();
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: HttpTransportOptions) {
     this.#options = resolveHttpOptions(options);
-    const { connections, timeoutMs, lookup, unreachableDelayMs, secureContext, proxy } = this.#options;
-    this.#outages = new CredentialOutages(unreachableDelayMs);
-    this.#hosts = unreachableDelayMs === undefined ? undefined : new HostBreakers(unreachableDelayMs);
+    const { url, connections, timeoutMs, lookup, secureContext, proxy } = this.#options;
+    const target = url instanceof URL ? url : new Endpoints(url, this.#options);
+    this.#target = target;
+    this.locate = target instanceof URL ? undefined : (event) => target.locate(event);
     // One listener per socket and exchange is what this signal is for; all of them are removed again.
     setMaxListeners(0, this.#closing.signal);
     // `signal` reaches every socket, so that close() also ends those that are still connecting.
@@ -61,7 +64,7 @@ export class HttpTransport implements Transport {
     });
   }
 
-  /** Rejects only when a function from the options (`url`, `classify`) throws. */
+  /** Rejects only when a function from the options (`url`, `endpoint`, `classify`) throws. */
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#options.encoding(batch, signal, (events) =>
       Promise.all(events.map((event) => this.#publishOne(event, signal))),
@@ -75,13 +78,37 @@ export class HttpTransport implements Transport {
   }
 
   async #publishOne(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
-    const { url } = this.#options;
-    const target = url instanceof URL ? url : await untilAborted(this.#targetOf(url(event)), signal, () => undefined);
+    const endpoints = this.#target;
+    if (endpoints instanceof URL) return this.#post(event, endpoints, signal);
+    const isLocated = endpoints.isLocated(event);
+    const target = await untilAborted(endpoints.targetOf(event), signal, () => undefined);
     if (target === undefined)
       return isTimeout(signal.reason) ? { kind: 'retry', error: 'the "url" function did not finish in time.' } : held;
     if (target instanceof TargetRefusedError) return { kind: 'dead', error: target.message };
-    const post = (): Promise<PublishOutcome> => this.#outages.observe(() => this.#post(event, target, signal));
-    return this.#hosts === undefined ? post() : this.#hosts.send(target.origin, event.envelope.id, post);
+    const outcome = await this.#post(event, target, signal);
+    return isLocated ? this.#withChosenDelay(outcome) : this.#forEventOnly(outcome);
+  }
+
+  #withChosenDelay(outcome: PublishOutcome): PublishOutcome {
+    const { unreachableDelayMs } = this.#options;
+    if (outcome.kind !== 'unreachable' || outcome.scope !== 'host' || unreachableDelayMs === undefined) return outcome;
+    return {
+      kind: 'defer',
+      reason: outcome.error,
+      delayMs: Math.ceil(halfJitterMs(unreachableDelayMs, systemRandom)),
+      scope: 'host',
+    };
+  }
+
+  /** If the dispatcher does not know the endpoint, a failure of one receiver would pause all the others. */
+  #forEventOnly(outcome: PublishOutcome): PublishOutcome {
+    const { unreachableDelayMs = DEFAULT_UNREACHABLE_DELAY_MS } = this.#options;
+    if (outcome.kind === 'defer') return { kind: 'defer', reason: outcome.reason, delayMs: outcome.delayMs };
+    if (outcome.kind !== 'unreachable') return outcome;
+    return withCause(
+      { kind: 'defer', reason: outcome.error, delayMs: Math.ceil(halfJitterMs(unreachableDelayMs, systemRandom)) },
+      outcome.cause,
+    );
   }
 
   async #post(event: PreparedEvent, target: URL, signal: AbortSignal): Promise<PublishOutcome> {
@@ -91,33 +118,19 @@ export class HttpTransport implements Transport {
     const signals = [signal, this.#closing.signal];
     const credentials = await loadCredentials(this.#options, event, signals);
     if ('kind' in credentials) {
-      if (signals.some(({ aborted, reason }) => aborted && !isTimeout(reason))) return held;
-      const { mayBeOutage, error, cause } = credentials;
-      return mayBeOutage ? this.#outages.failed(event.envelope.id, error, cause) : credentials;
+      return signals.some(({ aborted, reason }) => aborted && !isTimeout(reason)) ? held : credentials;
     }
     const request = { url: target, headers: this.#headersOf(event, body, credentials), body };
-    return this.#outcomeOf(event, target, await exchange(this.#agent, request, this.#options, signals));
+    return this.#outcomeOf(target, await exchange(this.#agent, request, this.#options, signals));
   }
 
-  #outcomeOf({ envelope }: OutgoingEvent, target: URL, result: ExchangeResult): PublishOutcome {
+  #outcomeOf(target: URL, result: ExchangeResult): PublishOutcome {
     const { secureContext, classify } = this.#options;
     const outcome = exchangeOutcome(result, target.origin, this.#options);
     if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
     if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
-    return this.#outages.failed(
-      envelope.id,
-      `the client certificate may be missing or rejected: ${outcome.error}`,
-      outcome.cause,
-    );
-  }
-
-  async #targetOf(text: string | Promise<string>): Promise<URL | TargetRefusedError> {
-    try {
-      return parseTarget(await text, this.#options.addressPolicy);
-    } catch (error) {
-      if (error instanceof TargetRefusedError) return error;
-      throw error;
-    }
+    const error = `the client certificate may be missing or rejected: ${outcome.error}`;
+    return withCause({ kind: 'unreachable', error, mayBeEvent: true }, outcome.cause);
   }
 
   #headersOf(event: PreparedEvent, body: Buffer, { headers, signer }: Credentials): Record<string, string> {

@@ -10,12 +10,12 @@ export interface HttpResponseHead {
   readonly headers: HttpResponseHeaders;
 }
 
-/** Client errors that can pass: a wrong secret (401, 403), a deployment (404), a timeout (408), 425 and 429. */
-const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408, 425, 429]);
+/** Client errors that do not reject the event: a wrong secret (401, 403), a missing route (404, 410), 408, 425 and 429. */
+const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408, 410, 425, 429]);
 
 /**
- * The default verdict: 2xx delivered; 401, 403, 404, 408, 425, 429 and 5xx `retry`, or `defer` where a valid `Retry-After` says how
- * long; 3xx and every other 4xx `dead`. `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
+ * The default verdict: 2xx delivered; 401, 403, 404, 408, 410, 425, 429 and 5xx `retry`, or `defer` of the whole endpoint
+ * with a valid `Retry-After`; 3xx and every other 4xx `dead`. `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
  */
 export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
   const { status, headers } = response;
@@ -23,7 +23,7 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (status >= 200 && status < 300) {
     return headers['inbox-outcome'] === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
   }
-  // A handler deferred this one event, so the receiver itself is healthy.
+  // The inbox deferred this one event, so the receiver itself is healthy.
   const deferredMs = Number(headers['inbox-retry-after-ms']);
   if (deferredMs >= 1) {
     return {
@@ -36,5 +36,5 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (status < 500 && !TRANSIENT_CLIENT_ERRORS.has(status)) return { kind: 'dead', error: `${error}.` };
   const delayMs = retryAfterMs(headers['retry-after'], maxRetryAfterMs);
   if (delayMs === undefined) return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
-  return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs };
+  return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs, scope: 'endpoint' };
 }

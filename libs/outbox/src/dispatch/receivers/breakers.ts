@@ -1,0 +1,133 @@
+import type { EndpointReport } from '../../config/index.js';
+import { DeliveryError, storableText } from '../../errors/index.js';
+import { halfJitterMs } from '../../runtime/index.js';
+import type { TripRequest } from '../../store/destinations/index.js';
+import type { Endpoint } from '../../transports/index.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import { rateOf } from '../rate-limit.js';
+import { deferralMs } from '../settle-outcomes.js';
+import type { ReceiverFailure } from './outage-rule.js';
+import type { Visit } from './visit.js';
+
+const MOST_REPORTED = 10_000;
+
+/**
+ * Opens and closes the circuit breakers of one destination, and tells the log and the hooks. Their state is in the database.
+ * A write that fails is not repeated: the next failure opens the breaker, and an unreturned probe ends with its lease.
+ */
+export class Breakers {
+  /** How often this process has opened the destination's own breaker. Deliveries claimed before that are not started. */
+  openings = 0;
+  /** How often it has ended a probe of the destination without opening it again. An older `paused` answer is out of date. */
+  closings = 0;
+  /** The keys of the receivers that this process has reported as down. */
+  private readonly reported = new Set<string>();
+
+  constructor(private readonly parts: DispatchParts) {}
+
+  get isDestinationReportedDown(): boolean {
+    return this.reported.has('');
+  }
+
+  /** Returns the length of the pause in ms. */
+  async open(visit: Visit, failure: ReceiverFailure): Promise<number> {
+    const { destination, receivers, log } = this.parts;
+    const { receiver, isProbe } = visit;
+    const pause = this.pauseAfter(visit, failure);
+    const error = storableText(failure.error);
+    const pauseMs = await log
+      .withAvailability('breaker', () =>
+        receivers.trip({ destination: destination.name, receiver: receiver.key, isProbe, error, ...pause }),
+      )
+      .catch(() => pause.baseMs * pause.jitter);
+    if (receiver.kind === 'destination') this.openings += 1;
+    const isNews = this.reportDown(visit, failure.cause ?? new DeliveryError(error));
+    const isStillDown = isProbe && receiver.kind === 'destination' && failure.certainty !== 'unclear';
+    if (isNews || isStillDown) log.breakerOpen(receiver, failure, pauseMs);
+    return pauseMs;
+  }
+
+  /** The receiver has responded. */
+  async close(visit: Visit): Promise<void> {
+    await this.end(visit, 'close');
+    const { destination, hooks, log } = this.parts;
+    const { receiver, endpoint } = visit;
+    log.reachable(receiver);
+    if (endpoint === undefined) this.reportDestinationUp();
+    else {
+      this.reported.delete(receiver.key);
+      hooks?.onEndpointCircuitClosed?.(reportOf(destination.name, visit, endpoint));
+    }
+  }
+
+  /** The receiver has failed for longer than `maxOutageMs`. */
+  async stopWaiting(visit: Visit): Promise<void> {
+    await this.end(visit, 'close');
+    this.parts.log.outageTooLong(visit.receiver);
+  }
+
+  /** The probe was not sent, so another call can have it. */
+  giveProbeBack(visit: Visit): Promise<void> {
+    return this.end(visit, 'giveProbeBack');
+  }
+
+  /** Also called when a claim finds that another process has reached the destination. */
+  reportDestinationUp(): void {
+    if (this.reported.delete('')) this.parts.hooks?.onCircuitClosed?.({ destination: this.parts.destination.name });
+  }
+
+  /** This process cannot connect. Others may be connected, so the shared breaker stays closed. */
+  reportUnconnected(error: unknown): void {
+    this.reportDown(undefined, error);
+  }
+
+  /** An endpoint or host is accepting events, so its next outage is news. */
+  forget(key: string): void {
+    this.reported.delete(key);
+  }
+
+  private async end({ receiver }: Visit, write: 'close' | 'giveProbeBack'): Promise<void> {
+    const { destination, receivers, log } = this.parts;
+    await log
+      .withAvailability('breaker', () => receivers[write](destination.name, receiver.key))
+      .catch(() => undefined);
+    if (receiver.kind === 'destination') this.closings += 1;
+  }
+
+  private pauseAfter(
+    { receiver }: Visit,
+    { certainty, requestedMs }: ReceiverFailure,
+  ): Pick<TripRequest, 'baseMs' | 'capMs' | 'jitter' | 'isRequested'> {
+    const { destination, random } = this.parts;
+    if (requestedMs !== undefined) {
+      const pauseMs = deferralMs(requestedMs, destination);
+      return { baseMs: pauseMs, capMs: pauseMs, jitter: 1, isRequested: true };
+    }
+    // A probe of the destination bypasses the rate limit, and the jitter can halve a pause.
+    const spacingMs = receiver.kind === 'destination' ? (rateOf(destination)?.spacingMs ?? 0) : 0;
+    const baseMs = Math.max(destination.pauseBaseMs, 2 * spacingMs);
+    const capMs = Math.max(destination.pauseCapMs, baseMs);
+    // If bad events may be the cause, good ones wait for the next probe, so the pause stays short.
+    return {
+      baseMs,
+      capMs: certainty === 'unclear' ? Math.min(capMs, 2 * baseMs) : capMs,
+      jitter: halfJitterMs(1, random),
+    };
+  }
+
+  /** Returns whether it is news to this process. */
+  private reportDown(visit: Visit | undefined, error: unknown): boolean {
+    const { destination, hooks } = this.parts;
+    const key = visit?.receiver.key ?? '';
+    if (this.reported.has(key)) return false;
+    if (this.reported.size >= MOST_REPORTED) this.reported.clear();
+    this.reported.add(key);
+    if (visit?.endpoint === undefined) hooks?.onCircuitOpened?.({ destination: destination.name, error });
+    else hooks?.onEndpointCircuitOpened?.({ ...reportOf(destination.name, visit, visit.endpoint), error });
+    return true;
+  }
+}
+
+function reportOf(destination: string, { receiver }: Visit, { label, host }: Endpoint): EndpointReport {
+  return { destination, endpoint: label, host, scope: receiver.kind === 'host' ? 'host' : 'endpoint' };
+}

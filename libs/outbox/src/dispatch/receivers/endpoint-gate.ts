@@ -1,0 +1,168 @@
+import { storableText } from '../../errors/index.js';
+import { runIsolated, within } from '../../runtime/index.js';
+import type { Receiver, ReceiverState } from '../../store/destinations/index.js';
+import type { Endpoint, OutgoingEvent } from '../../transports/index.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import type { Breakers } from './breakers.js';
+import { EndpointSlots } from './endpoint-slots.js';
+import { receiversOf, type Visit } from './visit.js';
+
+const MAX_LABEL_LENGTH = 200;
+
+/** Leave to call an endpoint. */
+export interface Admission {
+  readonly kind: 'admitted';
+  readonly endpoint: Endpoint;
+  /** The host and the endpoint. */
+  readonly visits: readonly Visit[];
+  hasCompany(): boolean;
+  /** Frees the slot. */
+  leave(): void;
+}
+
+/** The event goes back to the queue, where it waits apart from the events of other receivers. */
+export interface Postponement {
+  readonly kind: 'postponed';
+  readonly endpoint: Endpoint;
+  readonly receiver: Receiver;
+  /** It waits for a slot, and not for a circuit breaker. */
+  readonly isBusy: boolean;
+}
+
+type States = ReadonlyMap<string, ReceiverState>;
+
+/**
+ * Keeps the endpoints of one destination from delaying each other (docs/decisions/0004). An event is admitted if its
+ * endpoint has a slot and no circuit breaker is in the way; otherwise it is postponed. When a slot becomes free, the next
+ * claim resumes as many postponed deliveries as can start. The planner's sweep resumes probes, and whatever this missed.
+ */
+export class EndpointGate {
+  private readonly slots: EndpointSlots;
+  /** By key: receivers that are known to have postponed deliveries. */
+  private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
+  /** The read that has not started yet. Events that arrive together share one statement. */
+  private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
+  private lastRead: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+  ) {
+    this.slots = new EndpointSlots(parts.destination.callsPerBatch * parts.destination.batchesInFlight);
+  }
+
+  get hasResumable(): boolean {
+    for (const { endpoint, receiver } of this.awaited.values()) {
+      if (this.slots.room(endpoint, receiver.kind) > 0) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Resolves to undefined if the transport names no endpoint. Never rejects.
+   *
+   * @param whenBusy `wait` suits a caller that makes no further claim.
+   */
+  async enter(
+    event: OutgoingEvent,
+    whenBusy: 'wait' | 'postpone',
+    signal: AbortSignal,
+  ): Promise<Admission | Postponement | undefined> {
+    const endpoint = await this.locate(event, signal);
+    if (endpoint === undefined) return undefined;
+    const receivers = receiversOf(endpoint);
+    for (;;) {
+      const states = await this.read(receivers);
+      const paused = receivers.find(({ key }) => (states.get(key)?.probeInMs ?? 0) > 0);
+      if (paused !== undefined) return { kind: 'postponed', endpoint, receiver: paused, isBusy: false };
+      const busy = this.slots.busyReceiver(endpoint);
+      if (busy === undefined) return this.admit(endpoint, receivers, states);
+      if (whenBusy === 'postpone') return { kind: 'postponed', endpoint, receiver: busy, isBusy: true };
+      await this.slots.nextRelease();
+    }
+  }
+
+  /** A postponement has been written. */
+  noteWritten(postponement: Postponement): void {
+    if (postponement.isBusy) this.awaited.set(postponement.receiver.key, postponement);
+  }
+
+  /** By receiver key, how many postponed deliveries can start now. */
+  takeResumes(): ReadonlyMap<string, number> {
+    const resumes = new Map<string, number>();
+    for (const [key, { endpoint, receiver }] of this.awaited) {
+      const room = this.slots.room(endpoint, receiver.kind);
+      if (room === 0) continue;
+      resumes.set(key, room);
+      this.awaited.delete(key);
+    }
+    return resumes;
+  }
+
+  private async admit(
+    endpoint: Endpoint,
+    receivers: readonly Receiver[],
+    states: States,
+  ): Promise<Admission | Postponement> {
+    this.slots.take(endpoint);
+    const visits: Visit[] = [];
+    for (const receiver of receivers) {
+      const { probeInMs = null, isFailing = false } = states.get(receiver.key) ?? {};
+      const isProbe = probeInMs !== null;
+      if (isProbe && !(await this.takeProbe(receiver))) {
+        this.slots.release(endpoint);
+        await Promise.all(visits.filter((visit) => visit.isProbe).map((visit) => this.breakers.giveProbeBack(visit)));
+        return { kind: 'postponed', endpoint, receiver, isBusy: false };
+      }
+      if (!isProbe && !isFailing) this.breakers.forget(receiver.key);
+      visits.push({ receiver, endpoint, isProbe, isFailing });
+    }
+    const leave = (): void => {
+      this.slots.release(endpoint);
+      for (const { receiver, isProbe } of visits) {
+        if (isProbe || states.get(receiver.key)?.hasPostponed) this.awaited.set(receiver.key, { endpoint, receiver });
+      }
+    };
+    return { kind: 'admitted', endpoint, visits, hasCompany: () => this.slots.callsTo(endpoint) > 1, leave };
+  }
+
+  private async locate(event: OutgoingEvent, signal: AbortSignal): Promise<Endpoint | undefined> {
+    const { transport, publishTimeoutMs } = this.parts.destination;
+    try {
+      const locating = runIsolated(async () => transport.locate?.(event));
+      const found = await within(publishTimeoutMs, 'no endpoint in time', locating, signal);
+      if (found === undefined) return undefined;
+      const storable = (text: string): string => storableText(text.slice(0, MAX_LABEL_LENGTH));
+      const maxCallsToHost = found.maxCallsToHost >= 1 ? Math.floor(found.maxCallsToHost) : 1;
+      return { label: storable(found.label), host: storable(found.host), maxCallsToHost };
+    } catch {
+      return undefined; // The publish meets the same problem, and gives it an outcome.
+    }
+  }
+
+  private takeProbe({ key }: Receiver): Promise<boolean> {
+    const { destination, receivers, log } = this.parts;
+    return log
+      .withAvailability('breaker', () => receivers.takeProbe(destination.name, key, destination.leaseMs))
+      .catch(() => false);
+  }
+
+  /** While the database is unavailable, what has been claimed is sent as to healthy receivers. */
+  private read(wanted: readonly Receiver[]): Promise<States> {
+    const { destination, receivers, log } = this.parts;
+    if (this.nextRead === undefined) {
+      const keys = new Set<string>();
+      const states = this.lastRead.then(async () => {
+        this.nextRead = undefined;
+        const read = await log
+          .withAvailability('breaker', () => receivers.read(destination.name, [...keys]))
+          .catch(() => []);
+        return new Map(read.map((state) => [state.key, state]));
+      });
+      this.nextRead = { keys, states };
+      this.lastRead = states;
+    }
+    for (const { key } of wanted) this.nextRead.keys.add(key);
+    return this.nextRead.states;
+  }
+}

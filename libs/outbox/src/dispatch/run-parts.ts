@@ -1,0 +1,27 @@
+import type { ClaimPlanner } from './claim-planner.js';
+import type { DispatchParts } from './dispatch-parts.js';
+import type { Breakers } from './receivers/breakers.js';
+import type { EndpointGate } from './receivers/endpoint-gate.js';
+import type { OutageJudge } from './receivers/outage-judge.js';
+import type { TransportConnection } from './transport-connection.js';
+
+/** What the runs of one destination in one process share. */
+export interface RunParts extends DispatchParts {
+  readonly connection: TransportConnection;
+  readonly planner: ClaimPlanner;
+  readonly breakers: Breakers;
+  readonly outages: OutageJudge;
+  /** Undefined if the transport has no endpoints. */
+  readonly endpoints: EndpointGate | undefined;
+}
+
+export interface RunOptions {
+  /** `once` ends after one claim, `drain` when nothing is due, and `loop` only when `draining` aborts. */
+  readonly mode: 'once' | 'drain' | 'loop';
+  /** Nothing more starts once it aborts. */
+  readonly draining: AbortSignal;
+  /** Running publishes are interrupted once it aborts. */
+  readonly cutOff: AbortSignal;
+  /** Receives unexpected errors. Without it, the run stops claiming and rejects. */
+  readonly onFault?: (error: unknown) => void;
+}

@@ -1,0 +1,56 @@
+import { PENDING } from '../db/delivery-state.js';
+import { namedParameters } from '../db/parameters.js';
+import type { OutboxNames } from '../table-names.js';
+
+export const RESUME_CHOSEN = namedParameters({ destination: 'text', receivers: 'text[]', counts: 'int[]' });
+export const RESUME_ALL = namedParameters({ destination: 'text', perReceiver: 'int' });
+
+/**
+ * Makes the oldest postponed deliveries of the given receivers due, unless their circuit breaker is open. Uses
+ * `…_by_receiver` and skips locked rows.
+ */
+export function resumeChosenSql(names: OutboxNames): string {
+  const p = RESUME_CHOSEN.placeholders;
+  return `with wanted as (
+  select w.receiver, w.count from unnest(${p.receivers}, ${p.counts}) as w(receiver, count)
+  where not exists (select from ${names.receiver} r
+    where r.destination = ${p.destination} and r.receiver = w.receiver and r.failures > 0)
+)
+${resumeWanted(names, p.destination)}`;
+}
+
+/**
+ * The same for every receiver with postponed deliveries. One whose circuit breaker is open gets one delivery when its probe
+ * is due. Reads one index entry per receiver. Returns one row: whether any delivery was postponed.
+ */
+export function resumeAllSql(names: OutboxNames): string {
+  const p = RESUME_ALL.placeholders;
+  const nextAfter = (key: string): string =>
+    `(select d.receiver ${postponed(names, p.destination)} and d.receiver > ${key} order by d.receiver limit 1)`;
+  return `with recursive awaited(receiver) as (
+  select ${nextAfter("''")}
+  union all
+  select ${nextAfter('a.receiver')} from awaited a where a.receiver is not null
+), wanted as (
+  select a.receiver, coalesce((select (r.resume_at <= now())::int from ${names.receiver} r
+    where r.destination = ${p.destination} and r.receiver = a.receiver and r.failures > 0), ${p.perReceiver}) as count
+  from awaited a where a.receiver is not null
+), resumed as (
+  ${resumeWanted(names, p.destination)}
+)
+select exists (select from wanted)`;
+}
+
+/** The key is a range so that only `…_by_receiver` can supply the order, whatever the statistics say. */
+function resumeWanted(names: OutboxNames, destination: string): string {
+  return `update ${names.delivery} set is_postponed = false, available_at = least(available_at, now())
+  where id = any (array(
+    select oldest.id from wanted w cross join lateral (
+      select d.id ${postponed(names, destination)} and d.receiver >= w.receiver and d.receiver <= w.receiver
+        and d.lease_until is null
+      order by d.receiver, d.id limit w.count for update skip locked) oldest))`;
+}
+
+function postponed(names: OutboxNames, destination: string): string {
+  return `from ${names.delivery} d where d.destination = ${destination} and d.status = ${PENDING} and d.is_postponed`;
+}
