@@ -1,8 +1,8 @@
-import { describeError } from '../errors/index.js';
 import { runIsolated } from '../runtime/index.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';
-import { type Dead, held, type PublishOutcome, withCause } from './publish-outcome.js';
+import { outcomeOfThrown } from './outcome-of-thrown.js';
+import { type Dead, held, type PublishOutcome } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 
 /** An event, written as its destination takes it. */
@@ -36,7 +36,7 @@ export function encodeBatch<M extends object>(
   return { encoded, outcomes };
 }
 
-/** `encode` calls the user's routing functions. An exception may be transient, so the event is retried. */
+/** `encode` calls the user's routing functions. What they throw concerns this event only. */
 function tryEncoding<M>(
   event: OutgoingEvent,
   encode: (event: OutgoingEvent) => M | Dead,
@@ -45,10 +45,7 @@ function tryEncoding<M>(
     const message = runIsolated(() => encode(event));
     return isDead(message) ? message : { event, message };
   } catch (error) {
-    return withCause(
-      { kind: 'retry', error: `a function in the transport's options threw: ${describeError(error)}` },
-      error,
-    );
+    return outcomeOfThrown(error, "a function in the transport's options threw");
   }
 }
 

@@ -11,6 +11,11 @@ export function outcomeOfThrown(error: unknown, description: string): PublishOut
   return withCause(classify(error, `${description}: ${describeError(error)}`), error);
 }
 
+/** Whether the error chooses an outcome other than a retry. */
+export function isRetryControl(error: unknown): boolean {
+  return classify(error, '').kind !== 'retry';
+}
+
 function classify(error: unknown, text: string): PublishOutcome {
   if (error instanceof NonRetryableError) return { kind: 'dead', error: text };
   if (error instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: error.delayMs };

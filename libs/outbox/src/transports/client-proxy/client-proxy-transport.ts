@@ -7,6 +7,7 @@ import type { CustomValue, PreparedEvent } from '../custom-message.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
 import { rejectInvalidTopic } from '../kafka/kafka-topic.js';
 import { Link } from '../link.js';
+import { outcomeOfThrown } from '../outcome-of-thrown.js';
 import { delivered, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
@@ -103,23 +104,31 @@ export class ClientProxyTransport implements Transport {
   async #publishOne(event: PreparedEvent<CustomValue>): Promise<PublishOutcome> {
     const message = event.custom?.value ?? toCloudEventJson(event, this.#source);
     if (event.custom === undefined && isDead(message)) return message;
-    const isKafka = isKafkaClient(this.#client);
+    let pattern: unknown;
     try {
-      const pattern = runIsolated(() => this.#pattern(event));
-      // Nest converts a numeric pattern to text.
-      const invalid = isKafka && typeof pattern !== 'number' ? rejectInvalidTopic(pattern) : undefined;
-      if (invalid !== undefined) return invalid;
+      pattern = runIsolated(() => this.#pattern(event));
+    } catch (error) {
+      return outcomeOfThrown(error, 'the "pattern" function threw');
+    }
+    // Nest converts a numeric pattern to text.
+    const isTopic = isKafkaClient(this.#client) && typeof pattern !== 'number';
+    return (isTopic ? rejectInvalidTopic(pattern) : undefined) ?? this.#send(pattern, message);
+  }
+
+  async #send(pattern: unknown, message: unknown): Promise<PublishOutcome> {
+    try {
       // An answer without a value is an answer.
       await lastValueFrom(this.#client[this.#method](pattern, message), { defaultValue: undefined });
       return delivered;
     } catch (error) {
+      // A handler's retry control arrives as a plain object.
       const { code, delayMs } = Object(error);
       if (code === 'NON_RETRYABLE') return withCause({ kind: 'dead', error: describeError(error) }, error);
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
-      if (isKafka && this.#method === 'emit') return kafkaFailure(error);
-      return withCause({ kind: 'retry', error: `the client failed to send the event: ${describeError(error)}` }, error);
+      if (isKafkaClient(this.#client) && this.#method === 'emit') return kafkaFailure(error);
+      return outcomeOfThrown(error, 'the client failed to send the event');
     }
   }
 }

@@ -1,6 +1,6 @@
 import { describeError } from '../../errors/index.js';
-import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
-import { withCause } from '../publish-outcome.js';
+import { isRetryControl, outcomeOfThrown } from '../outcome-of-thrown.js';
+import { type PublishOutcome, withCause } from '../publish-outcome.js';
 
 /** Names and numbers from "Error Codes" in the Kafka protocol guide. Clients agree on the numbers only. */
 type ErrorCodes = Readonly<Record<string, number>>;
@@ -49,14 +49,15 @@ const NO_CONNECTION = new Set<unknown>([
   'KafkaJSNoBrokerAvailableError',
 ]);
 
-export type KafkaFailure = Dead | Retry | Unreachable;
-
 /** What an error of the producer means for the events that it was given. */
-export function kafkaFailure(error: unknown): KafkaFailure {
+export function kafkaFailure(error: unknown): PublishOutcome {
+  // A client wraps what the application's partitioner or serializer throws.
+  const retryControl = causesOf(error).find(isRetryControl);
+  if (retryControl !== undefined) return outcomeOfThrown(retryControl, 'the Kafka producer threw');
   return withCause(classify(error), error);
 }
 
-function classify(error: unknown): KafkaFailure {
+function classify(error: unknown): PublishOutcome {
   const causes = causesOf(error);
   const text = describeError(causes.at(-1) ?? error);
   if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka rejected the record: ${text}` };

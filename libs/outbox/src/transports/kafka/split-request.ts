@@ -30,7 +30,7 @@ export function splitBySize(entries: KafkaRequest, maxBytes: number): KafkaReque
 
 /** Smaller requests that isolate the topic or record which caused the error; none if it applies to the whole request. */
 export function splitAfterError(request: KafkaRequest, error: unknown): KafkaRequest[] {
-  const isAboutRecord = kafkaFailure(error).kind === 'dead';
+  const isAboutRecord = ['dead', 'defer'].includes(kafkaFailure(error).kind);
   const byTopic = [...groupBy(request, ({ message }) => message.topic).values()];
   if (byTopic.length > 1 && (isAboutRecord || isAboutTopic(error))) return byTopic;
   if (!isAboutRecord || request.length === 1) return [];

@@ -1,5 +1,6 @@
 import { isolated, waitFor } from '../../runtime/index.js';
 import { orderedKey } from '../ordered-key.js';
+import { isRetryControl, outcomeOfThrown } from '../outcome-of-thrown.js';
 import { delivered, held, type PublishOutcome } from '../publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';
@@ -8,7 +9,8 @@ import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
 /** Controls the outcomes that MemoryTransport returns. */
 export interface MemoryTransportOptions {
   /**
-   * Returns the outcome of each event; default: delivered. A throw or rejection makes the whole `publish` call reject,
+   * Returns the outcome of each event; default: delivered. A NonRetryableError, RetryLaterError or
+   * DestinationUnavailableError chooses the outcome of its event. Any other error makes the whole `publish` call reject,
    * as a broken transport would.
    *
    * @param attempt The event's attempt number, from 1.
@@ -95,7 +97,7 @@ export class MemoryTransport implements Transport {
 
   async #ask(event: OutgoingEvent, respond: Respond, signal: AbortSignal): Promise<PublishOutcome> {
     this.#received.push(event);
-    const outcome = await untilAborted(Promise.resolve(respond(event, event.attempt)), signal, unanswered);
+    const outcome = await untilAborted(outcomeOf(respond, event), signal, unanswered);
     if (outcome.kind === 'delivered') {
       this.#accepted.push(event);
       this.#wakeWaiting();
@@ -115,6 +117,15 @@ type Respond = NonNullable<MemoryTransportOptions['respond']>;
 interface Waiting {
   readonly count: number;
   readonly reached: AbortController;
+}
+
+async function outcomeOf(respond: Respond, event: OutgoingEvent): Promise<PublishOutcome> {
+  try {
+    return await respond(event, event.attempt);
+  } catch (error) {
+    if (!isRetryControl(error)) throw error;
+    return outcomeOfThrown(error, 'the "respond" function threw');
+  }
 }
 
 /** An answer that never comes must not outlive the call. */
