@@ -17,6 +17,7 @@ const DEAD = ['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE', 'INVALID_RECORD', 'I
 const UNREACHABLE = [
   'LEADER_NOT_AVAILABLE',
   'NOT_ENOUGH_REPLICAS',
+  'POLICY_VIOLATION',
   'CLUSTER_AUTHORIZATION_FAILED',
   'SASL_AUTHENTICATION_FAILED',
   'UNSUPPORTED_SASL_MECHANISM',
@@ -84,6 +85,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
     ['INVALID_TOPIC_EXCEPTION', 'retry'],
     ['UNKNOWN_TOPIC_OR_PARTITION', 'retry'],
     ['NOT_ENOUGH_REPLICAS', 'unreachable'],
+    ['POLICY_VIOLATION', 'unreachable'],
     ['NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'retry'],
   ])('%s of one topic costs the events of another one nothing', async (type, kind) => {
     const kafka = refusing(({ topic }) => topic.endsWith('locked'), type);

@@ -14,7 +14,7 @@ import type { OutgoingEvent, Transport, TransportCapabilities } from '../transpo
 import { unanswered } from '../unanswered.js';
 import { untilAborted } from '../until-aborted.js';
 import { toCustomPacket } from './custom-packet.js';
-import { isKafkaClient, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
+import { isKafkaClient, isKafkaError, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
 
 /** The `ClientProxy` methods that the transport uses. */
 export interface EmittingClient {
@@ -127,7 +127,7 @@ export class ClientProxyTransport implements Transport {
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
-      if (isKafkaClient(this.#client) && this.#method === 'emit') return kafkaFailure(error);
+      if (isKafkaError(this.#client, this.#method, error)) return kafkaFailure(error);
       return outcomeOfThrown(error, 'the client failed to send the event');
     }
   }

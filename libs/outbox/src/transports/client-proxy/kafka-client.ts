@@ -17,6 +17,12 @@ export function isKafkaClient(client: object): client is KafkaClient {
   return client.constructor?.name === 'ClientKafka';
 }
 
+/** Whether an error of a `ClientKafka` or a subclass comes from Kafka. With `send`, it can also be a handler's reply. */
+export function isKafkaError(client: object, method: 'emit' | 'send', error: unknown): boolean {
+  if (!('subscribeToResponseOf' in client)) return false;
+  return method === 'emit' || (error instanceof Error && error.name.startsWith('KafkaJS'));
+}
+
 /**
  * Returns a copy of a `ClientKafka` whose settings let `emit` complete for a record that is not stored: `acks` of 0 or 1,
  * or KafkaJS's idempotent producer, which reuses sequence numbers after an error. The caller closes the copy.

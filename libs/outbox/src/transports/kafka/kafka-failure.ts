@@ -32,6 +32,9 @@ const CLUSTER_ERRORS = {
 /** Too few brokers are running to accept the write. */
 const OUTAGE_ERRORS = { LEADER_NOT_AVAILABLE: 5, NOT_ENOUGH_REPLICAS: 19 };
 
+/** A quota is exceeded. Azure Event Hubs reports it as a policy violation; the negative code is librdkafka's own. */
+const THROTTLING_ERRORS = { POLICY_VIOLATION: 44, THROTTLING_QUOTA_EXCEEDED: 89, ERR__QUEUE_FULL: -184 };
+
 /** Expected while a leader moves or a topic is being created. */
 const STALE_METADATA_ERRORS = { UNKNOWN_TOPIC_OR_PARTITION: 3, LEADER_NOT_AVAILABLE: 5, NOT_LEADER_OR_FOLLOWER: 6 };
 
@@ -62,6 +65,7 @@ function classify(error: unknown): PublishOutcome {
   const text = describeError(causes.at(-1) ?? error);
   if (hasCode(error, RECORD_ERRORS)) return { kind: 'dead', error: `Kafka rejected the record: ${text}` };
   if (hasCode(error, OUTAGE_ERRORS)) return { kind: 'unreachable', error: `Kafka cannot accept writes: ${text}` };
+  if (hasCode(error, THROTTLING_ERRORS)) return { kind: 'unreachable', error: `Kafka is throttling writes: ${text}` };
   const isUnreachable =
     hasCode(error, CLUSTER_ERRORS) ||
     causes.some(({ code, name }) => NO_CONNECTION.has(code) || NO_CONNECTION.has(name));
