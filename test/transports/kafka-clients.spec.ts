@@ -73,6 +73,16 @@ describe.each(['', '..', 'with space', 'größe', 'x'.repeat(250)])('the invalid
   });
 });
 
+it.each([
+  ['__consumer_offsets', 'dead'],
+  ['__transaction_state', 'dead'],
+  ['__share_group_state', 'dead'],
+  ['__cluster_metadata', 'dead'],
+  ['__orders', 'delivered'],
+])('only the internal topics of Kafka are reserved: an event for %s is %s', async (topic, kind) => {
+  expect(await publishOne(new KafkaTransport({ kafka: () => idle, topic: () => topic }))).toMatchObject({ kind });
+});
+
 it('a producer that hangs in connect() is replaced, and one that hangs in disconnect() does not block close()', async () => {
   vi.useFakeTimers();
   const hang = (): Promise<void> => new Promise(() => undefined);

@@ -128,6 +128,22 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     await arrivals.take(1);
   });
 
+  it('a subject with a wildcard is dead, but "*" and ">" within a token are ordinary characters', async () => {
+    const transport = new NatsTransport({ ...options, subject: ({ envelope }) => `${name}.${envelope.payload}` });
+    const batch = ['own.*', '*.own', 'own.>', 'a*b>'].map((payload) => outgoingEvent({ payload }));
+    const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
+    await transport.close();
+    const dead = { kind: 'dead', error: expect.stringContaining('wildcard') };
+    expect(outcomes).toEqual([dead, dead, dead, { kind: 'delivered' }]);
+    await arrivals.take(1);
+  });
+
+  it.each(['$OUTBOX.active', '$JS.API', '$JS.ACK', '$SYS'])('a subject under %s is dead', async (prefix) => {
+    const transport = new NatsTransport({ ...options, subject: () => `${prefix}.${name}` });
+    const outcome = await publishOne(transport).finally(() => transport.close());
+    expect(outcome).toEqual({ kind: 'dead', error: expect.stringContaining('reserved') });
+  });
+
   it('an acknowledgement that does not come in time makes it go on over another connection', async () => {
     const proxy = await startTcpProxy(nats.url);
     const transport = new NatsTransport({ ...options, nats: proxy.through(nats.url), ackTimeoutMs: 200 });
