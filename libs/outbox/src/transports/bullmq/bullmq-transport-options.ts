@@ -17,7 +17,7 @@ export interface BullmqTransportOptions {
   readonly redis: RedisStreamsTransportOptions['redis'];
   /** Name of the queue. */
   readonly queue: string;
-  /** BullMQ's key prefix; default `bull`. */
+  /** BullMQ's key prefix; default `bull`. On Redis Cluster, it or `queue` must contain a hash tag, such as `{emails}`. */
   readonly prefix?: string;
   /** Returns the job name. Default: the event's type. */
   readonly jobName?: (event: OutgoingEvent) => string;

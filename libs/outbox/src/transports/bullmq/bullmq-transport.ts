@@ -18,6 +18,7 @@ import {
   type ResolvedBullmqOptions,
   resolveBullmqOptions,
 } from './bullmq-transport-options.js';
+import { missingHashTag } from './hash-tag.js';
 
 const READY_TIMEOUT_MS = 10_000;
 const REPLICATION_TIMEOUT_MS = 2000;
@@ -88,9 +89,9 @@ export class BullmqTransport implements Transport {
     const { encoded, outcomes } = encodeBatch(events, (event) => this.#jobOf(event));
     await Promise.all(
       encoded.map(({ event, message: { name, data, options } }) =>
-        connection.queue
-          .add(name, data, options)
-          .catch((error: unknown) => outcomes.set(event, failureOf(error, connection))),
+        connection.queue.add(name, data, options).catch((error: unknown) => {
+          outcomes.set(event, missingHashTag(error, this.#options) ?? failureOf(error, connection));
+        }),
       ),
     );
     const added = outcomes.size < events.length ? await this.#replicate(connection) : unanswered;
