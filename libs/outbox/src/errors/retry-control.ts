@@ -49,7 +49,8 @@ export class RetryLaterError extends InboxUnavailableError {
 
 /**
  * Thrown by a listener when the service that it calls is down for every event. No attempt is spent: the circuit breaker of
- * the listener's destination opens, and closes again when a probe succeeds. In any other handler it defers the event.
+ * the listener's destination opens, and closes again when a probe succeeds. An HTTP route asks its sender to pause the
+ * whole endpoint. In any other handler it defers the event.
  *
  * What to do: restore the service. The events wait without a time limit.
  */

@@ -17,6 +17,7 @@ import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 import { StaleEvents } from './order/stale-events.js';
+import { toUnavailableError } from './outage-errors.js';
 import { toProcessedEntry } from './processed-entry.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
@@ -220,7 +221,7 @@ export class InboxService {
   }
 
   private unavailable({ consumer, event }: InboxMessage, cause?: unknown): InboxUnavailableError {
-    return new InboxUnavailableError(
+    return toUnavailableError(
       `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or reported a transient error. Deliver it again later.`,
       this.limits.retryAfterSeconds,
       cause,

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { InboxUnavailableError } from '../../errors/index.js';
 import { type EventQueue, type QueuedEvent, type ReceivedEvent, toPayloadJson } from '../../event/index.js';
 import type { ApplyEvent } from './apply-event.js';
 import { positionOf } from './order/position.js';
+import { toUnavailableError } from './outage-errors.js';
 import { toProcessedEntry } from './processed-entry.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
@@ -25,7 +25,7 @@ export function storeForLater(queue: EventQueue): ApplyEvent {
     try {
       return { outcome: (await queue.add(queued)) ? 'processed' : 'duplicate', result: undefined };
     } catch (error) {
-      throw new InboxUnavailableError(
+      throw toUnavailableError(
         `consumer "${consumer}" could not store event ${event.id}. Deliver it again later.`,
         options.retryAfterSeconds,
         error,

@@ -2,15 +2,28 @@ import { DatabaseUnreachableError } from '../../errors/index.js';
 
 /** True if the error, or one that it wraps, is a database timeout or has a code that matches `codes`. */
 export function isTransientError(error: unknown, codes: RegExp): boolean {
-  const errors = new Set([error]);
-  for (const one of errors) {
-    if (typeof one !== 'object' || one === null) continue;
-    if (one instanceof DatabaseUnreachableError) return true;
+  return causesOf(error).some((one) => one instanceof DatabaseUnreachableError) || hasErrorCode(error, codes);
+}
+
+/** True if the error, or one that it wraps, is the database's and has a code that matches `codes`. */
+export function hasErrorCode(error: unknown, codes: RegExp): boolean {
+  return causesOf(error).some((one) => {
     const code = 'code' in one ? String(one.code) : '';
     // Errors of other services have five-character codes too; only PostgreSQL's have a severity.
-    if (codes.test(code) && (code.length !== 5 || 'severity' in one)) return true;
-    if ('driverError' in one) errors.add(one.driverError);
-    if ('cause' in one) errors.add(one.cause);
+    return codes.test(code) && (code.length !== 5 || 'severity' in one);
+  });
+}
+
+/** The error and everything that it wraps. */
+function causesOf(error: unknown): readonly object[] {
+  const errors = new Set([error].filter(isObject));
+  for (const one of errors) {
+    if ('driverError' in one && isObject(one.driverError)) errors.add(one.driverError);
+    if ('cause' in one && isObject(one.cause)) errors.add(one.cause);
   }
-  return false;
+  return [...errors];
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
 }

@@ -1,5 +1,6 @@
 export type { AppliedPosition, PositionKey } from './applied-position.js';
 export { type InboxDatabase, inboxDatabaseOf } from './choose-inbox-database.js';
+export { isLimitedToEvent } from './event-error.js';
 export type {
   FailedMessageKey,
   FailedMessageStore,

@@ -14,6 +14,7 @@ import type { ApplyEvent } from '../../core/apply-event.js';
 import type { Failure } from '../../core/failure.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import type { Outcome, Sender } from '../../core/inbound-message.js';
+import { concernsEveryEvent, DatabaseOutageError } from '../../core/outage-errors.js';
 import type { InboxSource } from '../../sources/inbox-source.js';
 import { allowAcknowledgement, noteFailureStatus } from './acknowledgement.js';
 import { headerOf, type InboundRequest } from './inbound-request.js';
@@ -74,15 +75,20 @@ export class HttpSender implements Sender {
 
   fail(failure: Failure): never {
     const { error } = this.handler.inbox.shutdown.excuse(failure);
-    if (error instanceof InboxUnavailableError) {
-      this.platform.setHeader(this.response, 'retry-after', String(error.retryAfterSeconds));
-    }
-    if (error instanceof RetryLaterError) {
-      this.platform.setHeader(this.response, 'inbox-retry-after-ms', String(error.delayMs));
-    }
+    if (error instanceof InboxUnavailableError) this.setRetryHeaders(error);
     const exception = toHttpException(error);
     if (exception instanceof HttpException) noteFailureStatus(this.response, exception.getStatus());
     throw exception;
+  }
+
+  /** `Retry-After` alone pauses the whole endpoint. The second header limits the delay to this event. */
+  private setRetryHeaders(error: InboxUnavailableError): void {
+    this.platform.setHeader(this.response, 'retry-after', String(error.retryAfterSeconds));
+    // A replica that is shutting down closes its own pool, which says nothing about the other replicas.
+    const isOnlyThisReplica = error instanceof DatabaseOutageError && this.handler.inbox.shutdown.signal.aborted;
+    if (concernsEveryEvent(error) && !isOnlyThisReplica) return;
+    const delayMs = error instanceof RetryLaterError ? error.delayMs : error.retryAfterSeconds * 1000;
+    this.platform.setHeader(this.response, 'inbox-retry-after-ms', String(delayMs));
   }
 }
 

@@ -1,4 +1,5 @@
-import { InboxRefusedError, InboxUnavailableError } from '../../../errors/index.js';
+import { InboxRefusedError } from '../../../errors/index.js';
+import { InboxOutageError } from '../../core/outage-errors.js';
 import { isJson, mediaTypeOf } from '../../formats/media-type.js';
 
 /** The members of Express and Fastify requests that the inbox uses. */
@@ -59,7 +60,7 @@ export function requireRawBody(
     );
   }
   if (!Buffer.isBuffer(rawBody)) {
-    throw new InboxUnavailableError(howToKeepRawBody(platform, mediaType), limits.retryAfterSeconds);
+    throw new InboxOutageError(howToKeepRawBody(platform, mediaType), limits.retryAfterSeconds);
   }
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);

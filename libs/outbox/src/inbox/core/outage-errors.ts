@@ -1,0 +1,22 @@
+import { DestinationUnavailableError, InboxUnavailableError } from '../../errors/index.js';
+import { isLimitedToEvent } from '../../store/inbox/index.js';
+
+/** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */
+export class InboxOutageError extends InboxUnavailableError {
+  override readonly name = 'InboxUnavailableError';
+}
+
+/** An outage in which the database cannot be reached or refuses writes. */
+export class DatabaseOutageError extends InboxOutageError {}
+
+/** The error for an event that the database did not take. Without a cause, another delivery of it is in progress. */
+export function toUnavailableError(message: string, retryAfterSeconds: number, cause: unknown): InboxUnavailableError {
+  if (cause === undefined || isLimitedToEvent(cause))
+    return new InboxUnavailableError(message, retryAfterSeconds, cause);
+  return new DatabaseOutageError(message, retryAfterSeconds, cause);
+}
+
+/** Whether the sender's other events would fail too. Any other InboxUnavailableError concerns only its own event. */
+export function concernsEveryEvent(error: InboxUnavailableError): boolean {
+  return error instanceof InboxOutageError || error instanceof DestinationUnavailableError;
+}
