@@ -19,11 +19,18 @@ interface Outage {
   readonly expiresAt: number;
 }
 
-/** Collects what keeps the broker consumers of this process from making progress. */
+/** A consumer's last event was turned away because of a database outage. */
+interface Refusal {
+  readonly reason: string;
+  readonly expiresAt: number;
+}
+
+/** Collects what keeps the consumers of this process from making progress. */
 export class ConsumerHealth {
   private readonly logger = new Logger('Inbox');
   private readonly servers: { readonly name: string; readonly read: () => ServerState }[] = [];
   private readonly outages = new Map<string, Outage>();
+  private readonly refusals = new Map<string, Refusal>();
   private readonly stalls = new Set<{ readonly handler: string }>();
   private ignoredByInbox = 0;
 
@@ -47,6 +54,7 @@ export class ConsumerHealth {
     };
   }
 
+  /** A broker message is held in this process until the database is available. */
   databaseFailed(consumer: string, reason: string, retryInMs: number): void {
     const now = monotonicMs();
     const firstRetryAt = this.currentOutages().get(consumer)?.firstRetryAt ?? now + retryInMs;
@@ -54,8 +62,19 @@ export class ConsumerHealth {
     this.outages.set(consumer, { reason, firstRetryAt, lastFailureAt: now, expiresAt });
   }
 
+  /** An event met a database outage, whichever protocol brought it. */
+  databaseRefused(consumer: string, reason: string, retryInMs: number): void {
+    this.refusals.set(consumer, { reason, expiresAt: monotonicMs() + retryInMs + OUTAGE_EXPIRY_MS });
+  }
+
+  /** The database took the event's record. A held message stays held, because counting its failure may still fail. */
+  handlerReached(consumer: string): void {
+    this.refusals.delete(consumer);
+  }
+
   databaseResponded(consumer: string): void {
     this.outages.delete(consumer);
+    this.refusals.delete(consumer);
   }
 
   countIgnored(): void {
@@ -78,15 +97,28 @@ export class ConsumerHealth {
     });
     const outages = [...this.currentOutages()]
       .filter(([, { firstRetryAt, lastFailureAt }]) => lastFailureAt >= firstRetryAt)
-      .map(([consumer, { reason }]) => `consumer "${consumer}" cannot use its database: ${reason}`);
+      .map(([consumer, { reason }]) => describeOutage(consumer, reason));
     const stalls = [...this.stalls].map(
       ({ handler }) => `${handler} has not finished a message within ${this.stalledAfterMs} ms`,
     );
     return [...servers, ...outages, ...new Set(stalls)];
   }
 
-  private currentOutages(): ReadonlyMap<string, Outage> {
-    for (const [consumer, { expiresAt }] of this.outages) if (expiresAt < monotonicMs()) this.outages.delete(consumer);
-    return this.outages;
+  /** Consumers whose last event met a database outage. The process itself keeps receiving. */
+  get warnings(): readonly string[] {
+    return [...withoutExpired(this.refusals)].map(([consumer, { reason }]) => describeOutage(consumer, reason));
   }
+
+  private currentOutages(): ReadonlyMap<string, Outage> {
+    return withoutExpired(this.outages);
+  }
+}
+
+function withoutExpired<T extends { readonly expiresAt: number }>(byConsumer: Map<string, T>): ReadonlyMap<string, T> {
+  for (const [consumer, { expiresAt }] of byConsumer) if (expiresAt < monotonicMs()) byConsumer.delete(consumer);
+  return byConsumer;
+}
+
+function describeOutage(consumer: string, reason: string): string {
+  return `consumer "${consumer}" cannot use its database: ${reason}`;
 }

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError, InboxRefusedError } from '../../errors/index.js';
+import { ConfigurationError, describeError, InboxRefusedError } from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { isRealType } from '../sources/read-message.js';
@@ -8,6 +8,7 @@ import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerI
 import { type Failure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
+import { DatabaseOutageError } from './outage-errors.js';
 
 /** How a message ended for its handler, unless it failed. */
 export type Outcome = 'processed' | 'duplicate' | 'ignored';
@@ -236,12 +237,22 @@ export class InboundMessage {
     } catch (error) {
       const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
       logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure);
+      this.reportToHealth(failure);
       return await this.fail(failure);
     } finally {
       endWatch?.();
     }
     inbox.health.databaseResponded(consumer);
     return this.succeed(applied.outcome, applied.result);
+  }
+
+  private reportToHealth({ error, isFromHandler }: Failure): void {
+    const { inbox, consumer } = this.handler;
+    if (error instanceof DatabaseOutageError) {
+      inbox.health.databaseRefused(consumer, describeError(error.cause), error.retryAfterSeconds * 1000);
+    } else if (isFromHandler) {
+      inbox.health.handlerReached(consumer);
+    }
   }
 
   private async succeed(outcome: Outcome, result: unknown): Promise<unknown> {

@@ -3,7 +3,10 @@ import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/term
 import { InboxHealthService } from '../../inbox/index.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
-/** Health indicator for `@nestjs/terminus` that reports the broker consumers of this process. */
+/**
+ * Health indicator for `@nestjs/terminus` that reports the consumers of this process. Before Terminus 12.1, `degraded` is
+ * reported as `up` with the same details.
+ */
 @Injectable()
 export class InboxHealthIndicator {
   constructor(
@@ -15,6 +18,9 @@ export class InboxHealthIndicator {
   isHealthy<const Key extends string>(key: Key): HealthIndicatorResult<Key> {
     const { status, reasons, ignored } = this.health.check();
     const indicator = indicatorSession(this.indicators, key);
-    return status === 'up' ? indicator.up({ ignored }) : indicator.down({ reasons, ignored });
+    if (status === 'up') return indicator.up({ ignored });
+    const details = { reasons, ignored };
+    if (status === 'down') return indicator.down(details);
+    return indicator.degraded ? indicator.degraded(details) : indicator.up(details);
   }
 }
