@@ -31,6 +31,7 @@ const PLANTED: Readonly<Record<string, Sources>> = {
     'inbox/nest/message-server/index.ts': 'export const server = 1;\n',
   },
   'room-dispatch': { 'dispatch/planted.ts': importing('../transaction/index.js') },
+  'room-relay': { 'relay/planted.ts': importing('../dispatch/index.js') },
   'room-ops': { 'ops/planted.ts': importing('../dispatch/index.js') },
   'room-cqrs': { 'cqrs/planted.ts': importing('../dispatch/index.js') },
   'room-cli': { 'cli/planted.ts': importing('../dispatch/index.js') },
@@ -41,9 +42,10 @@ const PLANTED: Readonly<Record<string, Sources>> = {
       { 'transports/memory/planted.ts': importing(name) },
     ]),
   ),
-  'subjects-of-emit': { 'emit/planted.ts': importing('../store/relay/index.js') },
+  'subjects-of-emit': { 'emit/planted.ts': importing('../store/replay/index.js') },
   'subjects-of-inbox': { 'inbox/planted.ts': importing('../store/replay/index.js') },
   'subjects-of-dispatch': { 'dispatch/planted.ts': importing('../store/replay/index.js') },
+  'subjects-of-relay': { 'relay/planted.ts': importing('../store/replay/index.js') },
   ...Object.fromEntries(
     SUBJECTS.map((subject) => [
       `subjects-of-store/${subject}`,
@@ -69,6 +71,11 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'inbox-never-reaches-the-relay': {
     'inbox/planted.ts': importing('../store/migrations/index.js'),
     'store/migrations/index.ts': importing('../table-names.js'),
+    'store/table-names.ts': importing('./relay/index.js'),
+  },
+  'emit-and-dispatch-never-reach-the-relay': {
+    'dispatch/planted.ts': importing('../store/db/index.js'),
+    'store/db/index.ts': importing('../table-names.js'),
     'store/table-names.ts': importing('./relay/index.js'),
   },
   'optional-client-only-in-store-relay': { 'dispatch/planted.ts': importing('pg-logical-replication') },

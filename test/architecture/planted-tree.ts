@@ -7,7 +7,7 @@ import { clients } from '../package/entries.js';
 export type Sources = Readonly<Record<string, string>>;
 
 const ROOMS =
-  'errors runtime transaction event telemetry transports config store/db store/relay store/replay store/testing emit inbox dispatch ops cli testing transports/http transports/memory';
+  'errors runtime transaction event telemetry transports config store/db store/relay store/replay store/testing emit inbox dispatch relay ops cli testing transports/http transports/memory';
 
 const CLIENTS = [...clients.map(({ name }) => name), 'commander', 'pg-logical-replication'];
 

@@ -32,10 +32,11 @@ import { EVENT_QUEUE } from './event/index.js';
 import { ListenerExplorer } from './inbox/index.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
+import { WalEventRelay } from './relay/index.js';
 import { logLine, ShutdownOrder, Signal } from './runtime/index.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
-import { PostgresEventStore } from './store/event-log/index.js';
+import { type EventRelay, PostgresEventStore } from './store/event-log/index.js';
 import { OutboxTelemetry } from './telemetry/index.js';
 import { connectNestjsCls, TransactionContext } from './transaction/index.js';
 
@@ -44,6 +45,7 @@ const OPTIONS = Symbol('OutboxModule:options');
 const NAMES = Symbol('OutboxModule:names');
 const CONTEXT = Symbol('OutboxModule:transaction-context');
 const EMITTED = Symbol('OutboxModule:emitted');
+const RELAY = Symbol('OutboxModule:relay');
 const DETECTOR = Symbol('OutboxModule:silent-change-detector');
 const TELEMETRY = Symbol('OutboxModule:telemetry');
 
@@ -120,6 +122,12 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         ),
     },
     {
+      provide: RELAY,
+      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions, emitted: Signal<string>) =>
+        new WalEventRelay(source, names, options, emitted),
+      inject: [dataSource, NAMES, OPTIONS, EMITTED],
+    },
+    {
       provide: CONTEXT,
       useFactory: (
         source: DataSource,
@@ -160,10 +168,19 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         names: OutboxNames,
         options: ResolvedOptions,
         emitted: Signal<string>,
+        relay: EventRelay,
         detector: SilentChangeDetector | undefined,
         telemetry: OutboxTelemetry,
-      ) => new OutboxService(context, new PostgresEventStore(names, options), options, emitted, detector, telemetry),
-      inject: [CONTEXT, NAMES, OPTIONS, EMITTED, DETECTOR, TELEMETRY],
+      ) =>
+        new OutboxService(
+          context,
+          new PostgresEventStore(names, relay, options),
+          options,
+          emitted,
+          detector,
+          telemetry,
+        ),
+      inject: [CONTEXT, NAMES, OPTIONS, EMITTED, RELAY, DETECTOR, TELEMETRY],
     },
     {
       provide: EVENT_QUEUE,
@@ -177,6 +194,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         names: OutboxNames,
         options: ResolvedOptions,
         emitted: Signal<string>,
+        relay: EventRelay,
         moduleRef: ModuleRef,
         telemetry: OutboxTelemetry,
         shutdown: ShutdownOrder,
@@ -186,12 +204,13 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
           names,
           options,
           emitted,
+          relay,
           moduleRef,
           telemetry,
           shutdown,
           scheduleName,
         }),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED, ModuleRef, TELEMETRY, ShutdownOrder],
+      inject: [dataSource, NAMES, OPTIONS, EMITTED, RELAY, ModuleRef, TELEMETRY, ShutdownOrder],
     },
     ...operatingProviders(dataSource, { OPTIONS, NAMES, EMITTED, TELEMETRY }),
   ];

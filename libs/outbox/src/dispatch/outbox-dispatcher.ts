@@ -12,13 +12,13 @@ import {
   UnfinishedWork,
 } from '../runtime/index.js';
 import type { OutboxNames } from '../store/db/index.js';
+import type { EventRelay, RunningRelay } from '../store/event-log/index.js';
 import { PostgresScheduledStore, SCHEDULED_WAKE_UP } from '../store/scheduled/index.js';
 import type { OutboxTelemetry } from '../telemetry/index.js';
 import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
-import { WalRelay } from './relay/wal-relay.js';
 import { ScheduledEvents } from './scheduled/scheduled-events.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
@@ -30,6 +30,7 @@ export interface OutboxDispatcherParts {
   readonly names: OutboxNames;
   readonly options: ResolvedOptions;
   readonly emitted: Signal<string>;
+  readonly relay: EventRelay;
   readonly moduleRef: ModuleRef;
   readonly telemetry: OutboxTelemetry;
   readonly shutdown: ShutdownOrder;
@@ -49,7 +50,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private engine: DispatcherEngine | undefined;
   private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
-  private relay: WalRelay | undefined;
+  private relay: RunningRelay | undefined;
   /** Other processes have been told to take over, and nothing has been claimed since. */
   private hasHandedOver = false;
 
@@ -61,14 +62,14 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
     await runDetached(async () => {
-      const { dataSource, names, options, emitted, moduleRef, telemetry } = this.parts;
+      const { dataSource, names, options, emitted, relay, moduleRef, telemetry } = this.parts;
       if (options.dispatcher.enabled) attachTransports(options, moduleRef, this.unfinished);
       const engine = options.dispatcher.enabled
         ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
         : undefined;
       this.engine = engine;
       this.scheduled =
-        engine && new ScheduledEvents(new PostgresScheduledStore(engine.pool, names), emitted, this.logger);
+        engine && new ScheduledEvents(new PostgresScheduledStore(engine.pool, names, relay), emitted, this.logger);
       const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
       if (runsLoop) {
         engine.startLoops();
@@ -97,7 +98,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
             }
           : undefined,
       );
-      if (engine !== undefined && options.relay !== 'poll') this.relay = this.startRelay(engine);
+      if (engine !== undefined) this.relay = relay.start(engine.pool);
     });
   }
 
@@ -163,22 +164,6 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     this.hasHandedOver = true;
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
-  }
-
-  private startRelay({ pool }: DispatcherEngine): WalRelay {
-    const { dataSource, names, options, emitted } = this.parts;
-    const relay = new WalRelay({
-      dataSource,
-      names,
-      options,
-      client: pool,
-      logger: new Logger('OutboxRelay'),
-      onQueued: (destinations) => {
-        for (const destination of destinations) emitted.announce(destination);
-      },
-    });
-    relay.start();
-    return relay;
   }
 
   private isTicking = false;

@@ -1,3 +1,4 @@
+export type { EventRelay, PendingEmit, RunningRelay } from './event-relay.js';
 export {
   type CancelTarget,
   type EventStore,

@@ -1,63 +1,62 @@
-import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import { insertDeliveries } from '../queue/insert-deliveries.js';
 import type { OutboxNames } from '../table-names.js';
 import { ALL_EMITTED, EMITTED, type EmittedInput } from './emitted-input.js';
+import { RELAYED_XID, selectTakeover } from './event-relay.js';
+
+const UNLESS_TAKEN_OVER = "(select takeover from relay) <> 'events'";
 
 /**
- * What reads the log from the WAL queues the events; else this statement does. The sequence is seen as it is now, while a
- * row would be seen as the caller's transaction sees it, which may have begun before a switch. It is looked at under the
- * lock of the log that an insert takes, so who holds that lock can change it between two emitters.
- *
- * In mode 3 events have no rows until they are read (send-events.sql.ts): then there are none here, unless `lastMode` is 3.
+ * The takeover (event-relay.ts) is read under the lock that an insert takes on the log, so a switch that holds that
+ * lock falls between two emits. `input` is empty unless `condition` is true.
  */
-function relayAndInput(names: OutboxNames, emitted: EmittedInput, lastMode = WAL): string {
+function relayAndInput(names: OutboxNames, emitted: EmittedInput, condition: string): string {
   return `relay as materialized (
-  select last_value::int as mode, last_value > ${POLL} as reads_wal from ${names.relayMode}
-), ${emitted.where(`(select mode from relay) <= ${lastMode}`)}`;
+  ${selectTakeover(names)}
+), ${emitted.where(condition)}`;
 }
-
-/** @param relay the name of the expression that says how events get into the queue. */
-const walXid = (relay: string): string => `case when (select reads_wal from ${relay}) then pg_current_xact_id() end`;
 
 /** Either all events of the list are stored or none; `backend_pid` is for PreparedSession. */
-const ANSWER = 'select count(*)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid';
+const ANSWER =
+  'select count(*)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid';
 
 /**
- * Writes unordered events and, unless they are read from the WAL, a delivery for each destination. Locks nothing that exists.
+ * Writes unordered events and a delivery for each destination, except what the relay has taken over. Locks nothing that
+ * exists.
  *
- * Answers one row. `stored`: how many events were written, either all or none. `mode`: of the relay; 3 stores none.
+ * Returns one row. `stored`: how many events were written, either all or none. `takeover`: `events` stores none.
  */
 export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
-  return insertUnordered(names, relayAndInput(names, emitted), emitted.columns);
+  const isRelayed = "(select takeover <> 'nothing' from relay)";
+  return insertUnordered(names, relayAndInput(names, emitted, UNLESS_TAKEN_OVER), isRelayed, emitted.columns);
 }
 
 /**
- * As insertUnorderedEventsSql, but it always stores, because COMMIT follows before the result is read. If the mode has
- * changed to 3, it queues the events itself, which is safe in any mode for events without an order.
+ * As insertUnorderedEventsSql, but it always stores, because COMMIT follows before the result is read. If the takeover
+ * has changed to `events`, it also writes the deliveries, which is always safe for events without an order.
  */
 export function insertEventsAtCommitSql(names: OutboxNames): string {
-  return insertUnordered(
-    names,
-    `relay as materialized (
-  select last_value::int as mode, last_value = ${WAL} as reads_wal from ${names.relayMode}
-), input as materialized (${EMITTED})`,
-  );
+  const input = `relay as materialized (
+  ${selectTakeover(names)}
+), input as materialized (${EMITTED})`;
+  return insertUnordered(names, input, "(select takeover = 'deliveries' from relay)");
 }
 
-function insertUnordered(names: OutboxNames, input: string, columns = ''): string {
+/** @param isRelayed the condition under which the deliveries are left to the relay. */
+function insertUnordered(names: OutboxNames, input: string, isRelayed: string, columns = ''): string {
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
     payload_bytes: 'i.payload_bytes',
   });
   return `with ${input}, stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, wal_xid)
-  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, ${walXid('relay')}
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
+  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations,
+    case when ${isRelayed} then pg_current_xact_id() end
   from input i
 ), queued as (
   ${insert}
   from input i cross join lateral unnest(i.destinations) as d(destination)
-  where not (select reads_wal from relay)
+  where not ${isRelayed}
 )
 ${ANSWER}${columns} from input`;
 }
@@ -67,26 +66,24 @@ ${ANSWER}${columns} from input`;
  * order, and holds it to the end of the transaction: a second writer of the aggregate waits here, so sequence numbers
  * and delivery ids follow the order of commit. The last event of an aggregate in the list says how many it `adds`, and
  * each one how many are `behind` it. The deliveries join the counters on purpose: their ids must not be drawn before
- * the counter is locked. Nor may the relay be looked at before (`settled`): a writer that waited here through a switch would queue
- * its event at once, and the one before it, of a writer that began later, would come out of the WAL behind it.
+ * the counter is locked. Nor may the takeover be read before (`settled`): a writer that waited here through a switch
+ * would queue its event at once, and the relay would queue the preceding event, of a writer that began later, behind it.
+ *
+ * @param condition under which the events are stored.
  */
-export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
-  return insertOrdered(names, relayAndInput(names, emitted), emitted.columns);
-}
-
-/** As insertOrderedEventsSql, in mode 3 too: without a usable slot, rows are the only safe place for events. */
-export function insertEventsWithoutSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
-  return insertOrdered(names, relayAndInput(names, emitted, WAL_ONLY), emitted.columns);
-}
-
-function insertOrdered(names: OutboxNames, input: string, columns: string): string {
+export function insertOrderedEventsSql(
+  names: OutboxNames,
+  emitted = ALL_EMITTED,
+  condition = UNLESS_TAKEN_OVER,
+): string {
+  const isRelayed = "(select takeover <> 'nothing' from settled)";
   const insert = insertDeliveries(names, {
     event_id: 'n.id',
     destination: 'd.destination',
     ordering_key: 'n.ordering_key',
     payload_bytes: 'n.payload_bytes',
   });
-  return `with ${input}, counted as materialized (
+  return `with ${relayAndInput(names, emitted, condition)}, counted as materialized (
   insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, i.adds
   from input i where i.adds is not null
@@ -94,21 +91,22 @@ function insertOrdered(names: OutboxNames, input: string, columns: string): stri
   on conflict (aggregatetype, aggregateid) do update set sequence = a.sequence + excluded.sequence
   returning a.aggregatetype, a.aggregateid, a.sequence
 ), settled as materialized (
-  select last_value > ${POLL} as reads_wal from ${names.relayMode} where (select count(*) from counted) >= 0
+  ${selectTakeover(names)} where (select count(*) from counted) >= 0
 ), numbered as materialized (
   select i.*, c.sequence - i.behind as sequence
   from input i
   left join counted c on i.ordering_key is not null and c.aggregatetype = i.aggregatetype and c.aggregateid = i.aggregateid
   order by i.place
 ), stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations, wal_xid)
-  select n.id, n.aggregatetype, n.aggregateid, n.type, n.payload, n.headers, n.version, n.sequence, n.destinations, ${walXid('settled')}
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations, ${RELAYED_XID})
+  select n.id, n.aggregatetype, n.aggregateid, n.type, n.payload, n.headers, n.version, n.sequence, n.destinations,
+    case when ${isRelayed} then pg_current_xact_id() end
   from numbered n
 ), queued as (
   ${insert}
   from numbered n cross join lateral unnest(n.destinations) as d(destination)
-  where not (select reads_wal from settled)
+  where not ${isRelayed}
   order by n.place
 )
-${ANSWER}${columns} from input`;
+${ANSWER}${emitted.columns} from input`;
 }

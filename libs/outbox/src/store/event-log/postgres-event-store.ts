@@ -1,23 +1,17 @@
 import { endedError, type PgResult, type TransactionTicket } from '../../transaction/index.js';
 import { byteaText } from '../db/pg-native.js';
-import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import type { OutboxNames } from '../table-names.js';
 import { cancelEventsSql, lockCancelKeySql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
+import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
 import { toEventRows } from './event-rows.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
-import {
-  insertEventsAtCommitSql,
-  insertEventsWithoutSlotSql,
-  insertOrderedEventsSql,
-  insertUnorderedEventsSql,
-} from './insert-events.sql.js';
+import { insertEventsAtCommitSql, insertOrderedEventsSql, insertUnorderedEventsSql } from './insert-events.sql.js';
 import { scheduleEventsSql } from './schedule-events.sql.js';
-import { sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 
-type Statements = Readonly<Record<'unordered' | 'ordered' | 'sent' | 'sentToIdleSlot' | 'withoutSlot', Statement>>;
+type Statements = Readonly<Record<'unordered' | 'ordered', Statement>>;
 
 export class PostgresEventStore implements EventStore {
   private readonly plain: Statements;
@@ -26,18 +20,19 @@ export class PostgresEventStore implements EventStore {
   private readonly scheduling: Statement;
   private readonly lockCancelKeySql: string;
   private readonly cancelSql: string;
-  /** The relay mode that was last seen. Each statement checks the current one itself. */
-  private mode: unknown;
+  /** The takeover that was last seen, if any. Each statement checks the current one itself. */
+  private takeover: Takeover | undefined;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
-  constructor(names: OutboxNames, options: { readonly preparesStatements: boolean }) {
+  constructor(
+    names: OutboxNames,
+    private readonly relay: Pick<EventRelay, 'store'>,
+    options: { readonly preparesStatements: boolean },
+  ) {
     const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
       unordered: statement(insertUnorderedEventsSql(names, emitted)),
       ordered: statement(insertOrderedEventsSql(names, emitted)),
-      sent: statement(sendEventsSql(names, emitted)),
-      sentToIdleSlot: statement(sendEventsToIdleSlotSql(names, emitted)),
-      withoutSlot: statement(insertEventsWithoutSlotSql(names, emitted)),
     });
     this.plain = statements(ALL_EMITTED);
     this.deduplicating = statements(unlessDuplicate(names));
@@ -58,24 +53,20 @@ export class PostgresEventStore implements EventStore {
       ? statements.ordered
       : statements.unordered;
     const rowsJson = toEventRows(events);
-    const execute = async ({ text, name }: Statement) => {
-      const { rows } = await ticket.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
-      const [row = {}] = rows;
-      return { stored: outcomeOf(row, events.length), mode: row.mode, mayReadRelay: row.may_read_relay === true };
+    const emit: PendingEmit = {
+      hasDedupeKey: options.dedupe !== undefined,
+      async execute({ text, name }) {
+        const { rows } = await ticket.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
+        return rows[0] ?? {};
+      },
     };
-    if (options.schedule !== undefined) return (await execute(this.scheduling)).stored ?? throwEnded();
-    if (inserted === this.plain.unordered && this.postpone(ticket, rowsJson)) return { areQueued: this.mode === POLL };
-    for (;;) {
-      const isSending = this.mode === WAL_ONLY;
-      const { stored, mode, mayReadRelay } = await execute(isSending ? statements.sent : inserted);
-      this.mode = mode;
-      if (stored !== undefined) return stored;
-      if ((mode === WAL_ONLY) !== isSending) continue;
-      if (!isSending) throwEnded();
-      // No reader streams the slot. The transaction now shares the senders' lock, so the mode cannot change.
-      const sent = mayReadRelay ? (await execute(statements.sentToIdleSlot)).stored : undefined;
-      return sent ?? (await execute(statements.withoutSlot)).stored ?? throwEnded();
+    if (options.schedule !== undefined) {
+      return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
     }
+    if (inserted === this.plain.unordered && this.postpone(ticket, rowsJson)) {
+      return { areQueued: this.takeover === 'nothing' };
+    }
+    return this.insertNow(emit, inserted, events.length);
   }
 
   async cancel(ticket: TransactionTicket, { id, key }: CancelTarget): Promise<boolean> {
@@ -86,11 +77,24 @@ export class PostgresEventStore implements EventStore {
     return (rows[0] ?? throwEnded()).is_canceled === true;
   }
 
+  /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
+  private async insertNow(emit: PendingEmit, statement: Statement, count: number): Promise<StoredEvents> {
+    for (;;) {
+      const wasTakenOver = this.takeover === 'events';
+      const row = await (wasTakenOver ? this.relay.store(emit) : emit.execute(statement));
+      this.takeover = takeoverOf(row);
+      const stored = outcomeOf(row, count);
+      if (stored !== undefined) return stored;
+      const isTakenOver = this.takeover === 'events';
+      if (isTakenOver === wasTakenOver) throwEnded();
+    }
+  }
+
   private postpone(ticket: TransactionTicket, rowsJson: string): boolean {
-    if (ticket.sendWithCommit === undefined || (this.mode !== POLL && this.mode !== WAL)) return false;
+    if (ticket.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
     const { text, name } = this.atCommit;
     return ticket.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
-      this.mode = rows[0]?.mode;
+      this.takeover = takeoverOf(rows[0]);
     });
   }
 }
@@ -105,7 +109,11 @@ function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
 /** Undefined if the statement did nothing. */
 function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
   if (Array.isArray(row.first_ids)) return { areQueued: false, firstIds: row.first_ids };
-  return row.stored === events ? { areQueued: row.mode === POLL } : undefined;
+  return row.stored === events ? { areQueued: takeoverOf(row) === 'nothing' } : undefined;
+}
+
+function takeoverOf(row: SqlRow | undefined): Takeover | undefined {
+  return row?.takeover as Takeover | undefined; // selectTakeover returns no other value
 }
 
 function throwEnded(): never {

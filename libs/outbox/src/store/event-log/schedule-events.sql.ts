@@ -1,11 +1,11 @@
-import { WAL_ONLY } from '../db/relay-mode.js';
 import type { OutboxNames } from '../table-names.js';
 import { unlessDuplicate } from './emitted-input.js';
+import { selectTakeover } from './event-relay.js';
 
 /**
  * Stores events (emitted-input.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
  * Creates missing counters of ordered aggregates and locks no existing one: a dispatcher can skip a locked counter, but
- * would have to wait for an uncommitted one. In mode 3 only the WAL reader writes counters.
+ * would have to wait for an uncommitted one. A relay that has taken over events is the only writer of counters.
  * Returns one row; `stored` is 0 for a duplicate or in another transaction.
  */
 export function scheduleEventsSql(names: OutboxNames): string {
@@ -14,7 +14,7 @@ export function scheduleEventsSql(names: OutboxNames): string {
   return `with ${emitted.where('true')}, counters as (
   insert into ${names.aggregate} (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, 0 from input i
-  where i.adds is not null and (select last_value from ${names.relayMode}) <> ${WAL_ONLY} and not exists (
+  where i.adds is not null and (${selectTakeover(names)}) <> 'events' and not exists (
     select from ${names.aggregate} a where a.aggregatetype = i.aggregatetype and a.aggregateid = i.aggregateid offset 0)
   order by i.aggregatetype, i.aggregateid
   on conflict do nothing

@@ -3,6 +3,7 @@ import type { TransactionTicket } from '../../transaction/index.js';
 import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../db/dispatcher-pool.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { isCanceled, isLockTimeout } from '../db/sql-state.js';
+import type { EventRelay } from '../event-log/event-relay.js';
 import type { StorableEvent } from '../event-log/event-store.js';
 import { PostgresEventStore } from '../event-log/postgres-event-store.js';
 import type { OutboxNames } from '../table-names.js';
@@ -41,8 +42,9 @@ export class PostgresScheduledStore {
   constructor(
     private readonly pool: Pick<DispatcherPool, 'query' | 'transaction' | 'forLockWaits'>,
     private readonly names: OutboxNames,
+    relay: EventRelay,
   ) {
-    this.log = new PostgresEventStore(names, { preparesStatements: false });
+    this.log = new PostgresEventStore(names, relay, { preparesStatements: false });
   }
 
   /**

@@ -1,9 +1,9 @@
 import type { Logger } from '@nestjs/common';
-import type { ResolvedOptions } from '../../config/index.js';
-import { describeError } from '../../errors/index.js';
-import { logLine, monotonicMs } from '../../runtime/index.js';
-import { byTheRelay } from '../../store/audit/index.js';
-import { lsnText, type RelayChange, type RelayControl, type RelayState } from '../../store/relay/index.js';
+import type { ResolvedOptions } from '../config/index.js';
+import { describeError } from '../errors/index.js';
+import { logLine, monotonicMs } from '../runtime/index.js';
+import { byTheRelay } from '../store/audit/index.js';
+import { lsnText, type RelayChange, type RelayControl, type RelayState } from '../store/relay/index.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */
 const BEGIN_AGAIN_MS = 30_000;

@@ -1,8 +1,9 @@
-import { WAL_ONLY } from '../db/relay-mode.js';
-import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from '../relay/event-message.js';
-import { slotNameOf } from '../relay/relay-ddl.js';
+import { ALL_EMITTED, type EmittedInput } from '../event-log/emitted-input.js';
+import { selectTakeover } from '../event-log/event-relay.js';
+import { insertOrderedEventsSql } from '../event-log/insert-events.sql.js';
 import type { OutboxNames } from '../table-names.js';
-import { ALL_EMITTED, type EmittedInput } from './emitted-input.js';
+import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
+import { slotNameOf } from './relay-ddl.js';
 
 /** A slot that is still being created has no confirmed position. */
 const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
@@ -15,7 +16,7 @@ const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null
  * Shares the lock of the senders to the end of the transaction, and looks at the mode only then: who has the lock for
  * himself can change it between two emitters.
  *
- * Answers one row. `stored`: how many events were sent, either all or none. `mode`: of the relay; only 3 sends any.
+ * Answers one row. `stored`: how many events were sent, either all or none. `takeover`: only `events` sends any.
  *
  * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
  * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.
@@ -41,6 +42,11 @@ export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTE
   );
 }
 
+/** As insertOrderedEventsSql, in `wal-only` mode too: without a usable slot, rows are the only safe place for events. */
+export function insertEventsWithoutSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return insertOrderedEventsSql(names, emitted, 'true');
+}
+
 function mayReadRelay(names: OutboxNames): string {
   return `has_table_privilege(${literal(names.relay)}, 'select')`;
 }
@@ -49,8 +55,8 @@ function sendIf(names: OutboxNames, emitted: EmittedInput, usableSlot: string): 
   return `with sending as materialized (
   select pg_advisory_xact_lock_shared(hashtextextended(${literal(sendersOf(names))}, 0))
 ), relay as materialized (
-  select case when count(*) > 0 then (select last_value::int from ${names.relayMode}) end as mode from sending
-), ${emitted.where(`case when (select mode from relay) = ${WAL_ONLY} then exists (${usableSlot}) end`)}, sent as materialized (
+  select case when count(*) > 0 then (${selectTakeover(names)}) end as takeover from sending
+), ${emitted.where(`case when (select takeover from relay) = 'events' then exists (${usableSlot}) end`)}, sent as materialized (
   select pg_logical_emit_message(true, ${literal(eventPrefixOf(names))}, convert_to(row_to_json(m)::text, 'UTF8')) as lsn
   from (
     select ${MESSAGE_FORMAT} as format, pg_current_xact_id()::text as xid, clock_timestamp() as created_at, i.id, i.aggregatetype,
@@ -58,7 +64,7 @@ function sendIf(names: OutboxNames, emitted: EmittedInput, usableSlot: string): 
     from input i order by i.place
   ) m
 )
-select count(lsn)::int as stored, (select mode from relay) as mode, pg_backend_pid() as backend_pid,
+select count(lsn)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid,
   count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay${emitted.columns}
 from sent`;
 }

@@ -1,16 +1,16 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../../config/index.js';
-import { describeError, storableText } from '../../errors/index.js';
-import { fullJitterMs, logLine, systemRandom, waitFor } from '../../runtime/index.js';
-import type { OutboxNames, SqlClient, SqlSteps } from '../../store/db/index.js';
+import type { ResolvedOptions } from '../config/index.js';
+import { describeError, storableText } from '../errors/index.js';
+import { fullJitterMs, logLine, systemRandom, waitFor } from '../runtime/index.js';
+import type { OutboxNames, SqlClient, SqlSteps } from '../store/db/index.js';
 import {
   eventPrefixOf,
   milestoneOf,
   PostgresReadingStore,
   PostgresRelayControl,
   type Reading,
-} from '../../store/relay/index.js';
+} from '../store/relay/index.js';
 import { RelayUpkeep } from './relay-upkeep.js';
 import { WalReading } from './wal-reading.js';
 

@@ -1,8 +1,8 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ConnectionError } from '../../errors/index.js';
-import { logLine, waitFor } from '../../runtime/index.js';
-import { type Reading, type ReadingStore, WalStream } from '../../store/relay/index.js';
+import { ConnectionError } from '../errors/index.js';
+import { logLine, waitFor } from '../runtime/index.js';
+import { type Reading, type ReadingStore, WalStream } from '../store/relay/index.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 
 export interface WalReadingParts {

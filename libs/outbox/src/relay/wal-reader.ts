@@ -1,6 +1,6 @@
-import { UnexpectedStateError } from '../../errors/index.js';
-import { orderingKey } from '../../event/index.js';
-import { monotonicMs, waitFor } from '../../runtime/index.js';
+import { UnexpectedStateError } from '../errors/index.js';
+import { orderingKey } from '../event/index.js';
+import { monotonicMs, waitFor } from '../runtime/index.js';
 import {
   type EventMessage,
   type Lsn,
@@ -12,7 +12,7 @@ import {
   type ReadProgress,
   readEventMessage,
   type WalChange,
-} from '../../store/relay/index.js';
+} from '../store/relay/index.js';
 
 export interface WalReaderEvents {
   /** Names of the destinations that have something new. */

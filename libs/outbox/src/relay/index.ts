@@ -1,0 +1,1 @@
+export { WalEventRelay } from './wal-event-relay.js';

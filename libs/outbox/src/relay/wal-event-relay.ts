@@ -1,0 +1,49 @@
+import { Logger } from '@nestjs/common';
+import type { DataSource } from 'typeorm';
+import type { ResolvedOptions } from '../config/index.js';
+import type { Signal } from '../runtime/index.js';
+import type { DispatcherPool, OutboxNames, SqlRow } from '../store/db/index.js';
+import type { EventRelay, PendingEmit, RunningRelay } from '../store/event-log/index.js';
+import { WalOnlyWriter } from '../store/relay/index.js';
+import { WalRelay } from './wal-relay.js';
+
+/**
+ * Connects the WAL relay to emit and dispatch. Every process has one, because the mode is stored in the database: a
+ * process with `relay: 'poll'` never reads the WAL, but must emit in every mode.
+ *
+ * `poll` takes over nothing, `wal` the deliveries, and `wal-only` the events.
+ */
+export class WalEventRelay implements EventRelay {
+  private readonly writer: WalOnlyWriter;
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly names: OutboxNames,
+    private readonly options: ResolvedOptions,
+    /** Receives the name of each destination that has new deliveries. */
+    private readonly emitted: Signal<string>,
+  ) {
+    this.writer = new WalOnlyWriter(names, options);
+  }
+
+  store(emit: PendingEmit): Promise<SqlRow> {
+    return this.writer.store(emit);
+  }
+
+  start(pool: DispatcherPool): RunningRelay | undefined {
+    const { dataSource, names, options, emitted } = this;
+    if (options.relay === 'poll') return undefined;
+    const relay = new WalRelay({
+      dataSource,
+      names,
+      options,
+      client: pool,
+      logger: new Logger('OutboxRelay'),
+      onQueued: (destinations) => {
+        for (const destination of destinations) emitted.announce(destination);
+      },
+    });
+    relay.start();
+    return relay;
+  }
+}
