@@ -18,9 +18,9 @@ const ROOMS = {
   inbox: ['store', 'transaction', 'config', 'telemetry', 'event', 'errors', 'runtime'],
   dispatch: ['store', 'transports', 'config', 'telemetry', 'event', 'errors', 'runtime'],
   relay: ['store', 'config', 'event', 'errors', 'runtime'],
-  ops: ['inbox', 'store', 'config', 'telemetry', 'event', 'errors', 'runtime'],
+  ops: ['relay', 'inbox', 'store', 'config', 'telemetry', 'event', 'errors', 'runtime'],
   cqrs: ['emit', 'inbox', 'event', 'errors'],
-  cli: ['ops', 'inbox', 'store', 'config', 'event', 'errors', 'runtime'],
+  cli: ['ops', 'relay', 'inbox', 'store', 'config', 'event', 'errors', 'runtime'],
   testing: [
     'emit',
     'inbox',

@@ -141,10 +141,6 @@ export {
   type PartitionOptions,
   PartitionService,
   type RedriveOptions,
-  type RelayHealth,
-  RelayService,
-  type RelaySwitchOptions,
-  type RelaySwitchReport,
   type ReplayOptions,
   ReplayService,
   type RetentionOptions,
@@ -153,6 +149,7 @@ export {
   RetentionService,
 } from './ops/index.js';
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
+export { type RelayHealth, RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './relay/index.js';
 export type { ManualChange, Operation } from './store/audit/index.js';
 export type { DestinationBacklog } from './store/backlog/index.js';
 export type { FailureCause } from './store/db/index.js';

@@ -1,4 +1,5 @@
 import { wholeNumber } from '../config/index.js';
+import { type RelayHealth, relayHealthOf } from '../relay/index.js';
 import type { DestinationBacklog, VitalSignsStore } from '../store/backlog/index.js';
 import type { RelayControl } from '../store/relay/index.js';
 import {
@@ -9,7 +10,6 @@ import {
   judgeDestination,
   worstOf,
 } from './health-verdict.js';
-import { type RelayHealth, relayHealthOf } from './relay-health.js';
 
 const DAY_MS = 86_400_000;
 

@@ -51,8 +51,6 @@ export {
   type PartitionOptions,
   PartitionService,
 } from './partition.service.js';
-export { RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './relay.service.js';
-export { type RelayHealth, relayHealthOf } from './relay-health.js';
 export { type ReplayOptions, ReplayService } from './replay.service.js';
 export {
   type RetentionOptions,

@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import { RelayService } from '../relay/index.js';
 import type { Signal } from '../runtime/index.js';
 import { PostgresOperationStore } from '../store/audit/index.js';
 import { PostgresBacklogStore } from '../store/backlog/index.js';
@@ -18,7 +19,6 @@ import { EventLogService } from './events/event-log.service.js';
 import { OutboxHealthService } from './health.service.js';
 import { OperationLogService } from './operation-log.service.js';
 import { PartitionService } from './partition.service.js';
-import { RelayService } from './relay.service.js';
 import { ReplayService } from './replay.service.js';
 import { RetentionService } from './retention.service.js';
 

@@ -1,5 +1,6 @@
 import type { Relay } from '../../config/index.js';
-import { bytesInWords, type RelaySwitchReport, relayHealthOf } from '../../ops/index.js';
+import { bytesInWords } from '../../ops/index.js';
+import { type RelaySwitchReport, relayHealthOf } from '../../relay/index.js';
 import { lsnText, type RelayState } from '../../store/relay/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';

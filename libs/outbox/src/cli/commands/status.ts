@@ -4,11 +4,10 @@ import {
   type DestinationCondition,
   durationInWords,
   judgeDestination,
-  type RelayHealth,
-  relayHealthOf,
   type Verdict,
   worstOf,
 } from '../../ops/index.js';
+import { type RelayHealth, relayHealthOf } from '../../relay/index.js';
 import type { DestinationBacklog } from '../../store/backlog/index.js';
 import type { DestinationState } from '../../store/destinations/index.js';
 import type { RelayState } from '../../store/relay/index.js';

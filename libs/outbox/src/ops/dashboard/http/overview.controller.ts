@@ -1,6 +1,7 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
+import { relayHealthOf } from '../../../relay/index.js';
 import { wallClockMs } from '../../../runtime/index.js';
-import { mergeOperations, relayHealthOf } from '../../index.js';
+import { mergeOperations } from '../../index.js';
 import { DashboardFigures } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';

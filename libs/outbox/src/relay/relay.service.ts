@@ -1,7 +1,7 @@
 import type { Relay } from '../config/index.js';
 import { RelayNotChangedError } from '../errors/index.js';
 import { monotonicMs, pause, type Signal, wallClockMs } from '../runtime/index.js';
-import type { ManualChange } from '../store/audit/index.js';
+import { checkChange, type ManualChange } from '../store/audit/index.js';
 import type {
   DestinationTally,
   HoldBounds,
@@ -11,7 +11,6 @@ import type {
   RelayState,
   RelayTallies,
 } from '../store/relay/index.js';
-import { checkChange } from './check-change.js';
 
 /** The result of `switchTo()`. */
 export interface RelaySwitchReport {
