@@ -1,3 +1,8 @@
+/**
+ * @deprecated The outbox always uses its PostgreSQL stores, so no other store can be plugged in. There is no replacement.
+ * @module
+ */
+
 export type { ChangedDeliveries, ManualChange } from '../../store/audit/index.js';
 export type { DeadLetter, DeadLetterFilter, DeadLetterStore, RedriveRequest } from '../../store/dead-letters/index.js';
 export type { BreakerStore, TripRequest } from '../../store/destinations/index.js';

@@ -7,14 +7,14 @@ import { outcomeCases } from './outcome-cases.js';
 import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from './store-under-test.js';
 
 /**
- * Returns the contract tests for a DeliveryStore with its BreakerStore and DeadLetterStore.
+ * Deprecated: returns the contract tests for a DeliveryStore with its BreakerStore and DeadLetterStore.
  *
  * `for (const { title, run } of storeContract(() => store)) it(title, run);`
  *
- * They cover claims, ordering, leases, fencing tokens, dead letters and the circuit breaker. The outbox always uses its
- * PostgreSQL stores; the contract is for simulations and ports.
+ * They cover claims, ordering, leases, fencing tokens, dead letters and the circuit breaker.
  *
  * @param store returns the open store. Each case empties it, so the cases must not run concurrently.
+ * @deprecated The outbox always uses its PostgreSQL stores, so no other store can be plugged in. There is no replacement.
  */
 export function storeContract(store: () => StoreUnderTest): readonly ContractCase[] {
   const cases = [claimCases, orderCases, outcomeCases, fencingCases, breakerCases].flatMap((of) => of(store));

@@ -43,7 +43,11 @@ export interface QueueState {
   readonly archive: readonly string[];
 }
 
-/** A store with the controls that the contract tests need. Its clock advances only through `passTime`. */
+/**
+ * A store with the controls that the contract tests need. Its clock advances only through `passTime`.
+ *
+ * @deprecated Together with `storeContract`.
+ */
 export interface StoreUnderTest {
   readonly deliveries: DeliveryStore;
   readonly breakers: BreakerStore;
