@@ -178,6 +178,13 @@ describe('the doctor', () => {
     });
   }
 
+  it('advises removing the wal-only option while the outbox is polled', async () => {
+    expect(await ask('relay reader', { outbox: { relay: 'wal-only' } })).toMatchObject({
+      status: 'warning',
+      advice: 'Remove the option: "wal-only" is deprecated.',
+    });
+  });
+
   it('nothing is found where all is right', async () => {
     await database.query(
       `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,

@@ -2,6 +2,7 @@ import type { OnApplicationShutdown, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from './config/index.js';
 import { checkAtStart, examinedAt } from './ops/index.js';
+import { warnOfWalOnly } from './relay/index.js';
 import { type OutboxNames, ownTables } from './store/db/index.js';
 import { ensureSchema, outboxComponent } from './store/migrations/index.js';
 
@@ -22,6 +23,7 @@ export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
 
   async onModuleInit(): Promise<void> {
     await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
+    await warnOfWalOnly(this.dataSource, this.names, this.options);
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }
 

@@ -17,7 +17,7 @@ export type StartUpChecks = 'warn' | 'refuse' | 'off';
 /**
  * How events enter the delivery queue. `poll`: emit writes the event log and the queue. `wal`: emit writes the event
  * log, and a WAL reader fills the queue. `wal-only`: emit writes only a WAL message, and the reader writes both tables;
- * unread events are lost if the server loses that WAL.
+ * it is deprecated, because unread events are lost if the server loses that WAL.
  */
 export type Relay = 'poll' | 'wal' | 'wal-only';
 
@@ -228,7 +228,8 @@ export interface OutboxModuleOptions {
   /**
    * How events enter the delivery queue; default `poll`. With `wal` or `wal-only`, this process can become the WAL
    * reader, and an outbox that was never switched adopts the mode at startup. Both require `pg-logical-replication` and
-   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`.
+   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`. `wal-only` is
+   * deprecated, because it can lose events, and logs a warning at startup.
    */
   readonly relay?: Relay;
   /** Settings of the WAL reader, if `relay` is `wal` or `wal-only`. */

@@ -70,6 +70,12 @@ export class RelayService {
   }
 
   /**
+   * Switches the relay mode without losing or reordering events.
+   *
+   * @deprecated `wal-only` loses unread events if the replication slot is lost. Use `poll` or `wal`.
+   */
+  switchTo(relay: 'wal-only', change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
+  /**
    * Switches the relay mode without losing or reordering events. At most `queued` deliveries of the report are
    * duplicated. A switch to polling blocks emits until the reader reaches the end of the WAL. A switch to the WAL needs
    * a process with `relay: 'wal'`, and is reverted if no reader starts in time.
@@ -78,6 +84,7 @@ export class RelayService {
    * locked.
    * @throws ConfigurationError for a change without a name or a reason.
    */
+  switchTo(relay: Relay, change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
   async switchTo(relay: Relay, change: ManualChange, options: RelaySwitchOptions = {}): Promise<RelaySwitchReport> {
     checkChange('switchTo', change);
     const {

@@ -1,6 +1,6 @@
 import type { Relay } from '../../config/index.js';
 import { bytesInWords } from '../../ops/index.js';
-import { type RelaySwitchReport, relayHealthOf } from '../../relay/index.js';
+import { type RelaySwitchReport, relayHealthOf, WAL_ONLY_DEPRECATION } from '../../relay/index.js';
 import { lsnText, type RelayState } from '../../store/relay/index.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
@@ -23,7 +23,7 @@ export function addRelay(shelf: Shelf): void {
       shelf,
       group,
       'switch <relay>',
-      'switch to "poll", "wal" or "wal-only" while applications run',
+      'switch to "poll", "wal" or the deprecated "wal-only" while applications run',
       switchRelay,
     ),
   )
@@ -54,6 +54,7 @@ function inWords(state: RelayState): string {
 async function switchRelay({ session, options, args, terminal }: Call<SwitchOptions>): Promise<Answer> {
   const change = changeBy(options);
   const relay = relayNamed(args[0]);
+  if (relay === 'wal-only') terminal.say(`Warning: ${WAL_ONLY_DEPRECATION}`);
   const { relay: service } = await session.outbox();
   const says = PLANS[relay];
   return approved({ says, data: { relay } }, options, terminal, async () => {

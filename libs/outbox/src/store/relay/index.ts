@@ -2,6 +2,7 @@ export { type EventMessage, eventPrefixOf, readEventMessage } from './event-mess
 export { type Lsn, lsnText } from './lsn.js';
 export { PostgresReadingStore } from './postgres-reading-store.js';
 export { PostgresRelayControl } from './postgres-relay-control.js';
+export { readRelayMode } from './read-relay.js';
 export type { QueueAnswer, ReadEvent, Reading, ReadingStore, ReadPart, ReadProgress } from './reading-store.js';
 export { milestoneOf } from './relay-catch-up.js';
 export type {

@@ -17,3 +17,8 @@ export function readRelaySql(names: OutboxNames): string {
   pg_wal_lsn_diff(pg_current_wal_lsn(), r.position)::float8 as unread_bytes
 from ${names.relay} r left join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database()`;
 }
+
+/** Returns one row with the `mode`. Every role may read the sequence. */
+export function readRelayModeSql(names: OutboxNames): string {
+  return `select last_value::int as mode from ${names.relayMode}`;
+}

@@ -22,21 +22,22 @@ export const relayReaderCheck: Check = {
       return options !== undefined && options.relay !== 'poll'
         ? warning(
             `the configuration has \`relay: '${options.relay}'\`, but the active mode is "poll"`,
-            `Run \`outbox relay switch ${options.relay}\` while the application is running. The application log shows why it did not switch automatically.`,
+            options.relay === 'wal-only'
+              ? 'Remove the option: "wal-only" is deprecated.'
+              : 'Run `outbox relay switch wal` while the application is running. The application log shows why it did not switch automatically.',
           )
         : undefined;
     }
-    const needed = relay === 'wal-only' ? relay : 'wal';
     if (slotState === 'lost') {
       return problem(
         `the replication slot ${slot} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread events are lost' : 'unread events remain in the event log'}`,
-        `Start an application with \`relay: '${needed}'\`, which replaces the slot. If that fails, check the application log.`,
+        "Start an application with `relay: 'wal'`, which replaces the slot. If that fails, check the application log.",
       );
     }
     if (reader === undefined) {
       return problem(
         `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}; ${bytesInWords(unreadBytes)} are unread`,
-        `Start an application with \`relay: '${needed}'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
+        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
       );
     }
     if (error !== undefined) {

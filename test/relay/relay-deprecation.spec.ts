@@ -1,0 +1,73 @@
+import { Logger } from '@nestjs/common';
+import { type OutboxModuleOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { type CliResult, outboxHere } from '../cli/outbox-cli.js';
+import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
+import { closeWalApp, relayRow, startWalApp } from '../support/wal-app.js';
+
+const DEPRECATED = /wal-only relay is deprecated.*can lose committed events.*outbox relay switch poll/;
+
+describe('the deprecation of wal-only', () => {
+  let app: OutboxApp;
+  beforeAll(async () => {
+    app = await startWalApp();
+  });
+  afterEach(() => vi.restoreAllMocks());
+  afterAll(() => closeWalApp(app));
+
+  const switchTo = (relay: Relay): Promise<unknown> =>
+    app.module.get(RelayService).switchTo(relay, { by: 'test', reason: 'to prepare the case' });
+
+  async function warningsAtStartup(outbox: Partial<OutboxModuleOptions>): Promise<string[]> {
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const started = await startOutboxApp({ database: app.database, outbox });
+    await started.close();
+    return warn.mock.calls.map(([message]) => String(message)).filter((message) => message.includes('deprecated'));
+  }
+
+  const switchByCli = (...args: string[]): Promise<CliResult> =>
+    outboxHere(['relay', 'switch', ...args, '--reason', 'to test the warning'], {
+      env: { DATABASE_URL: app.database.url },
+    });
+
+  it.each<[string, Relay, Partial<OutboxModuleOptions>, string]>([
+    ['the option selects it', 'wal', { relay: 'wal-only' }, 'option'],
+    ['the option selects it and checks are off', 'wal', { relay: 'wal-only', startUpChecks: 'off' }, 'option'],
+    ['the option and the database select it', 'wal-only', { relay: 'wal-only' }, 'option'],
+    ['only the database selects it', 'wal-only', {}, 'database'],
+    ['the process only emits', 'wal-only', { dispatcher: { enabled: false } }, 'database'],
+  ])('an application starts with one warning if %s', async (_, mode, options, source) => {
+    await switchTo(mode);
+    const warnings = await warningsAtStartup(options);
+    expect(warnings).toEqual([expect.stringMatching(DEPRECATED)]);
+    expect(warnings[0]).toMatch(new RegExp(`selectedBy="?${source}`));
+  });
+
+  it.each<[string, Relay, Partial<OutboxModuleOptions>]>([
+    ['the mode is wal', 'wal', { relay: 'wal' }],
+    ['only the database selects it and checks are off', 'wal-only', { startUpChecks: 'off' }],
+  ])('an application starts without the warning if %s', async (_, mode, options) => {
+    await switchTo(mode);
+    expect(await warningsAtStartup(options)).toEqual([]);
+  });
+
+  it('outbox relay switch warns on standard error, and still switches', async () => {
+    await switchTo('wal');
+    const { code, out, err } = await switchByCli('wal-only', '--yes', '--json');
+    expect(err).toMatch(DEPRECATED);
+    expect([code, JSON.parse(out).to]).toEqual([0, 'wal-only']);
+  });
+
+  it('outbox relay switch warns in a dry run', async () => {
+    await switchTo('wal');
+    expect((await switchByCli('wal-only', '--dry-run')).err).toMatch(DEPRECATED);
+    expect(await relayRow(app)).toMatchObject({ mode: 2 });
+  });
+
+  it('a switch to polling ends the warnings', async () => {
+    await switchTo('wal-only');
+    const { code, err } = await switchByCli('poll', '--yes');
+    expect([code, err]).toEqual([0, '']);
+    expect(await warningsAtStartup({})).toEqual([]);
+  });
+});
