@@ -42,7 +42,7 @@ In the ordering rows, a key is an aggregate, and "half in one" means that half o
   {
     title: 'Polling and the WAL relays',
     text: `Each round starts a new application on a new database, so the absolute figures include more warm-up than the other benchmarks.
-See [the WAL relay](guides/wal.md) for when to use each mode.`,
+See [the WAL relay](guides/wal.md) for a description of each mode.`,
     ids: ['relays', 'relay-load', 'hot-aggregate'],
   },
 ];

@@ -200,7 +200,7 @@ function explained(failure: unknown, slot: string): unknown {
     case UNDEFINED_OBJECT:
       if (!describeError(failure).includes('publication')) return failure;
       return new ConfigurationError(
-        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal-only.md, then run \`select pg_drop_replication_slot('${slot}')\`.`,
+        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`select pg_drop_replication_slot('${slot}')\`.`,
         failure,
       );
     default:
