@@ -65,6 +65,7 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
   set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
     available_at = clock_timestamp() + n.place * coalesce($12::float8, 0) * interval '1 millisecond',
     holds_key = d.holds_key or (d.lane is not null and n.place > 0 and $12::float8 > 0),
+    redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     history = ${withRedrive('$9::text')}
   from numbered n where d.id = n.id and d.status = ${DEAD}
   returning d.destination

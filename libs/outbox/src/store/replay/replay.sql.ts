@@ -78,6 +78,7 @@ export function queueReplayedSql(names: OutboxNames): string {
   on conflict (event_id, destination) do update
   set id = default, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
     created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
+    redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     last_error = null, history = ${withRedrive('$5::text')}
   where d.status = ${DONE}
   returning 1
