@@ -97,7 +97,10 @@ describe('the doctor', () => {
       () => database.query('update outbox_schema_version set version = 1'),
     ],
     ['inbox tables', { inbox: { dedupeWindowMs: 2, longestRedeliveryMs: 1 } }, 'problem', 'are missing'],
-    ['indexes', {}, 'problem', 'outbox_delivery_dead', () => database.query('drop index outbox_delivery_dead')],
+    ...['dead', 'ready', 'key', 'by_receiver', 'waiting'].map((suffix): Case => {
+      const index = `outbox_delivery_${suffix}`;
+      return ['indexes', {}, 'problem', index, () => database.query(`drop index ${index}`)];
+    }),
     ['lease', { outbox: memory({ leaseMs: 10_500 }) }, 'warning', 'less than 1000 ms'],
     [
       'dedupe window',

@@ -25,7 +25,18 @@ export const indexesCheck: Check = {
 };
 
 function indexesOf(names: OutboxNames): string[] {
-  const delivery = ['event', 'unordered', 'lane', 'holding', 'dead', 'archived'];
+  const delivery = [
+    'event',
+    'unordered',
+    'lane',
+    'holding',
+    'dead',
+    'archived',
+    'ready',
+    'key',
+    'by_receiver',
+    'waiting',
+  ];
   const indexes = [names.index('event', 'created_at'), ...delivery.map((suffix) => names.index('delivery', suffix))];
   return indexes.map((index) => `${names.schema}.${index}`);
 }
