@@ -13,7 +13,7 @@ export const moment: (text: string) => Date = optionParser(parseTime);
 export function strayCharacterWarnings(options: object): string[] {
   return Object.entries(options)
     .filter(([name]) =>
-      ['aggregateId', 'aggregateType', 'type', 'consumer', 'correlationId', 'causationId'].includes(name),
+      ['aggregateId', 'aggregateType', 'type', 'endpoint', 'consumer', 'correlationId', 'causationId'].includes(name),
     )
     .filter(([, value]) => /^$|^[\s"'“‘]|[\s"'”’]$|\p{Cf}/u.test(String(value)))
     .map(([, value]) => `Warning: ${JSON.stringify(value)} is matched exactly, including any quotes and whitespace.`);

@@ -113,6 +113,10 @@ export function withAggregate(command: Command): Command {
     .option('--aggregate-id <id>', 'filter by aggregate id');
 }
 
+export function withEndpoint(command: Command): Command {
+  return command.option('--endpoint <label>', 'filter by the label of an endpoint');
+}
+
 export function withTimes(command: Command, verb: string): Command {
   return command
     .option(`--${verb}-before <time>`, `${verb} before this time, such as "2026-01-31 10:00" (UTC) or "2h ago"`, moment)

@@ -1,6 +1,6 @@
 import type { DeadLetter, DeadLetterDetails } from '../../store/dead-letters/index.js';
 import { counted } from '../print/counted.js';
-import { facts, table, visible } from '../print/table.js';
+import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 
 export function deadLetterTable(letters: readonly DeadLetter[], total: number): string {
@@ -8,6 +8,7 @@ export function deadLetterTable(letters: readonly DeadLetter[], total: number): 
   const shown = table(letters, [
     ['id', ({ id }) => id],
     ['destination', ({ destination }) => destination],
+    ...unlessEmpty(letters, ['endpoint', ({ endpoint }) => endpoint]),
     ['type', ({ type }) => type],
     ['aggregate', (letter) => aggregateOf(letter)],
     ['attempts', ({ attempts }) => attempts],
@@ -27,6 +28,7 @@ export function deadLetterDetails(letter: Details): string {
   const shown = facts([
     ['id', letter.id],
     ['destination', letter.destination],
+    ['endpoint', letter.endpoint],
     ['event', letter.eventId],
     ['type', letter.type],
     ['aggregate', aggregateOf(letter)],

@@ -11,6 +11,7 @@ import {
   type Shelf,
   withAggregate,
   withAll,
+  withEndpoint,
   withLimit,
   withRate,
   withRecordedChange,
@@ -49,7 +50,10 @@ export function addDeadLetters(shelf: Shelf): void {
 }
 
 function withFilter(command: Command): Command {
-  return withTimes(withCause(withAggregate(command)), 'created').option('--type <type>', 'filter by event type');
+  return withTimes(withCause(withEndpoint(withAggregate(command))), 'created').option(
+    '--type <type>',
+    'filter by event type',
+  );
 }
 
 async function list({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {
@@ -127,6 +131,7 @@ function filterOf(options: FilterOptions, ids: readonly string[]): DeadLetterFil
     aggregateId,
     createdBefore,
     createdAfter,
+    endpoint: options.endpoint,
     cause: options.cause,
     ids: ids.length === 0 ? undefined : parseIds(ids, 'row'),
   }) as DeadLetterFilter; // nothing in it is undefined

@@ -1,5 +1,5 @@
 import type { EventPage, EventTimeline, FoundEvent } from '../../store/search/index.js';
-import { facts, table, visible } from '../print/table.js';
+import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 
 export function eventPageText({ events, next, notes }: EventPage): string {
@@ -11,11 +11,11 @@ export function eventPageText({ events, next, notes }: EventPage): string {
 }
 
 export function timelineText(event: EventTimeline & { readonly payload?: string; readonly headers?: object }): string {
-  const deliveries = event.deliveries.map(({ destination, state }) => {
+  const deliveries = event.deliveries.map(({ destination, endpoint, state }) => {
     const steps = event.steps
       .filter((step) => step.destination === destination)
       .map(({ at, text, error }) => `  ${(when(at) ?? '').padEnd(20)}  ${text}${error ? `: ${error}` : ''}`);
-    return [`${destination}: ${state}`, ...steps].map(visible).join('\n');
+    return [`${receiverText(destination, endpoint)}: ${state}`, ...steps].map(visible).join('\n');
   });
   return paragraphs([
     facts([
@@ -36,6 +36,10 @@ export function timelineText(event: EventTimeline & { readonly payload?: string;
   ]);
 }
 
+export function receiverText(destination: string, endpoint: string | undefined): string {
+  return endpoint === undefined ? destination : `${destination} (${endpoint})`;
+}
+
 /** One line per event and destination. */
 function eventTable(events: readonly FoundEvent[]): string {
   const rows = events.flatMap((event) =>
@@ -47,6 +51,7 @@ function eventTable(events: readonly FoundEvent[]): string {
     ['type', ({ event }) => event.type],
     ['aggregate', ({ event }) => `${event.aggregateType} ${event.aggregateId}`],
     ['destination', ({ delivery }) => delivery?.destination],
+    ...unlessEmpty(rows, ['endpoint', ({ delivery }) => delivery?.endpoint]),
     ['state', ({ delivery }) => delivery?.state],
     ['error', ({ delivery }) => delivery?.error],
   ]);

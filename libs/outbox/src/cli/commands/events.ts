@@ -1,3 +1,4 @@
+import type { Command } from 'commander';
 import { EVENT_NOT_FOUND, parseId } from '../../ops/index.js';
 import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../store/search/index.js';
 import type { Answer } from '../answer.js';
@@ -9,6 +10,7 @@ import {
   type Shelf,
   withAggregate,
   withChange,
+  withEndpoint,
   withLimit,
   withRecordedChange,
   withTimes,
@@ -22,23 +24,27 @@ import { withCause } from './failures.js';
 
 export function addEvents(shelf: Shelf): void {
   const group = shelf.program.command('events').description('search events and show what happened to them');
-  withCause(
-    withLimit(withTimes(withAggregate(addCommand(shelf, group, 'list', 'search, newest first', list)), 'emitted')),
-  )
-    .option('--type <type>', 'filter by event type')
+  withLimit(withEventFilter(addCommand(shelf, group, 'list', 'search, newest first', list)))
     .option('--state <state>', EVENT_STATES.join(', '))
-    .option('--correlation-id <id>', 'filter by correlation id')
-    .option('--causation-id <id>', 'caused by this event')
     .option('--after <cursor>', 'continue after the previous page');
   addCommand(shelf, group, 'show <id>', 'show the timeline of an event', show).option(
     '--payload',
     'include the payload and headers, which may be confidential',
   );
   withCause(
-    withRecordedChange(addCommand(shelf, group, 'retry [id]', 'end the backoff of retrying events', retry)),
+    withEndpoint(
+      withRecordedChange(addCommand(shelf, group, 'retry [id]', 'end the backoff of retrying events', retry)),
+    ),
   ).option('--destination <name>', 'filter by destination');
   withRecordedChange(addCommand(shelf, group, 'cancel <id>', 'cancel a scheduled event', cancel));
   withChange(addCommand(shelf, group, 'index', 'build the search index concurrently', index));
+}
+
+function withEventFilter(command: Command): Command {
+  return withCause(withTimes(withEndpoint(withAggregate(command)), 'emitted'))
+    .option('--type <type>', 'filter by event type')
+    .option('--correlation-id <id>', 'filter by correlation id')
+    .option('--causation-id <id>', 'caused by this event');
 }
 
 async function list({
@@ -64,12 +70,12 @@ async function show({ session, options, args }: Call<{ readonly payload?: boolea
 async function retry({ session, options, args, terminal }: Call<RetryFilter & RecordedChangeOptions>): Promise<Answer> {
   const change = changeBy(options);
   const eventId = args[0] === undefined ? undefined : parseId(args[0], 'event');
-  const { destination, cause } = options;
-  if ((eventId ?? destination ?? cause) === undefined)
-    throw new UsageError('specify an event id, --destination or --cause. Nothing was changed.');
+  const { destination, endpoint, cause } = options;
+  if ((eventId ?? destination ?? endpoint ?? cause) === undefined)
+    throw new UsageError('specify an event id, --destination, --endpoint or --cause. Nothing was changed.');
   const services = await session.outbox();
   await requireKnownDestination(destination, session, services);
-  const filter = { eventId, destination, cause };
+  const filter = { eventId, destination, endpoint, cause };
   const selected = await services.events.countRetrying(filter);
   if (selected === 0)
     throw new Failure(

@@ -3,10 +3,11 @@ import { parseCause } from '../../ops/index.js';
 import type { ParkedGroup } from '../../store/inbox/index.js';
 import type { FailureGroup } from '../../store/search/index.js';
 import type { Answer } from '../answer.js';
-import { addCommand, type Call, type Shelf, withLimit } from '../command.js';
+import { addCommand, type Call, type Shelf, withEndpoint, withLimit } from '../command.js';
 import { visible } from '../print/table.js';
 import { when } from '../print/when.js';
 import { sidesOf } from '../sides.js';
+import { receiverText } from './event-words.js';
 
 const COMMANDS = {
   retrying: 'events retry --destination',
@@ -15,26 +16,23 @@ const COMMANDS = {
 } as const;
 
 export function addFailures(shelf: Shelf): void {
-  withLimit(
-    addCommand(
-      shelf,
-      shelf.program,
-      'failures',
-      'group retrying events, dead letters and parked messages by cause',
-      work,
-    ),
-  );
+  const description = 'group retrying events, dead letters and parked messages by cause';
+  withEndpoint(withLimit(addCommand(shelf, shelf.program, 'failures', description, work)));
 }
 
 export function withCause(command: Command): Command {
   return command.option('--cause <id>', 'with this cause, as listed by "outbox failures"', parseCause);
 }
 
-async function work({ session, options: { limit } }: Call<{ readonly limit: number }>): Promise<Answer> {
+async function work({
+  session,
+  options,
+}: Call<{ readonly limit: number; readonly endpoint?: string }>): Promise<Answer> {
+  const { limit, endpoint } = options;
   const { hasOutbox, hasInbox } = await sidesOf(session);
   const found = [
-    ...(hasOutbox ? await (await session.outbox()).events.failures({ limit: limit + 1 }) : []),
-    ...(hasInbox ? await (await session.inbox()).failed.groups() : []),
+    ...(hasOutbox ? await (await session.outbox()).events.failures({ endpoint, limit: limit + 1 }) : []),
+    ...(hasInbox && endpoint === undefined ? await (await session.inbox()).failed.groups() : []),
   ];
   const groups = found.sort((one, other) => other.count - one.count).slice(0, limit);
   const hasMore = found.length > limit;
@@ -44,12 +42,17 @@ async function work({ session, options: { limit } }: Call<{ readonly limit: numb
 
 function groupText(group: FailureGroup | ParkedGroup): string {
   const name = group.state === 'parked' ? group.consumer : group.destination;
-  const quoted = /^[\w.:/-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`;
+  const endpoint = group.state === 'parked' ? undefined : group.endpoint;
+  const endpointFlag = endpoint === undefined ? '' : ` --endpoint ${shellWord(endpoint)}`;
   return [
-    `${group.count} ${group.state} at ${name}, oldest ${when(group.oldest)}`,
+    `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${when(group.oldest)}`,
     `  ${group.pattern || 'No error was kept.'}`,
-    `  outbox ${COMMANDS[group.state]} ${quoted} --cause ${group.cause}`,
+    `  outbox ${COMMANDS[group.state]} ${shellWord(name)}${endpointFlag} --cause ${group.cause}`,
   ]
     .map(visible)
     .join('\n');
+}
+
+function shellWord(text: string): string {
+  return /^[\w.:/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

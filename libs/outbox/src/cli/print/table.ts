@@ -19,6 +19,12 @@ export function table<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
     .join('\n');
 }
 
+/** The column, unless it would be empty in every row. */
+export function unlessEmpty<Row>(rows: readonly Row[], column: Column<Row>): Column<Row>[] {
+  const [, cell] = column;
+  return rows.some((row) => cell(row) !== undefined) ? [column] : [];
+}
+
 /** Names and values below each other, the names as wide as the widest. */
 export function facts(entries: readonly (readonly [name: string, value: string | number | undefined])[]): string {
   const shown = entries.filter(([, value]) => value !== undefined);

@@ -104,11 +104,15 @@ export class EventLogService {
     return this.store.payload(eventId);
   }
 
-  /** Retrying events and dead letters by cause, largest group first. @param options.limit 1 to 100,000, default 100. */
+  /**
+   * Retrying events and dead letters by destination, endpoint and cause, largest group first.
+   *
+   * @param options.limit 1 to 100,000, default 100.
+   */
   async failures(
-    options: { readonly destination?: string; readonly limit?: number } = {},
+    options: { readonly destination?: string; readonly endpoint?: string; readonly limit?: number } = {},
   ): Promise<readonly FailureGroup[]> {
-    return this.store.failures(options.destination, wholeNumber('limit', options.limit, 100, 1, 100_000));
+    return this.store.failures(options, wholeNumber('limit', options.limit, 100, 1, 100_000));
   }
 
   /** How many deliveries `retryNow` would change. */
@@ -155,11 +159,13 @@ export class EventLogService {
 }
 
 /** A search filter is assignable to a retry filter. Ignoring its other conditions would widen the change. */
-function checkedRetry(action: string, { eventId, destination, cause, ...rest }: RetryFilter): RetryFilter {
+function checkedRetry(action: string, { eventId, destination, endpoint, cause, ...rest }: RetryFilter): RetryFilter {
   const [other] = Object.entries(rest).find(([, value]) => value !== undefined) ?? [];
   if (other !== undefined)
-    throw new ConfigurationError(`${action}() cannot filter by "${other}". Use eventId, destination or cause.`);
-  const filter = { eventId, destination, cause };
+    throw new ConfigurationError(
+      `${action}() cannot filter by "${other}". Use eventId, destination, endpoint or cause.`,
+    );
+  const filter = { eventId, destination, endpoint, cause };
   checkCondition(action, filter);
   return checkedFilter(filter);
 }

@@ -34,6 +34,7 @@ function currentStep({ dueAt }: FoundEvent, delivery: EventDelivery, head: Found
     case 'unread':
       return { text: 'The relay has not yet confirmed reading it from the WAL' };
     case 'pending':
+      if (delivery.isPostponed) return { text: 'Postponed while its endpoint or host is busy or failing' };
       return { at: nextAttemptAt, text: 'Ready for a dispatcher' };
     case 'waiting': {
       const held = head?.deliveries.find(({ destination }) => destination === delivery.destination);

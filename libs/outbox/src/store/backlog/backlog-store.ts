@@ -3,7 +3,7 @@ export interface DestinationBacklog {
   readonly destination: string;
   /** Waiting for a first attempt or a retry. */
   readonly pending: number;
-  /** Of `pending`: tried before, even if the attempt was refunded. Absent if there are none. */
+  /** Of `pending`: tried before, even if the attempt was refunded, and not postponed. Absent if there are none. */
   readonly retrying?: number;
   /** Under a valid lease. */
   readonly processing: number;

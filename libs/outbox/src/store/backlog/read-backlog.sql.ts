@@ -11,7 +11,8 @@ export function readBacklogSql(names: OutboxNames): string {
   return `with grouped as (
   select destination, attempts, status = ${DEAD} as is_dead,
     case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
-    count(*) as total, count(*) filter (where attempts > 0 or last_error is not null) as tried, min(created_at) as oldest
+    count(*) as total, min(created_at) as oldest,
+    count(*) filter (where (attempts > 0 or last_error is not null) and not is_postponed) as tried
   from ${names.delivery} where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )

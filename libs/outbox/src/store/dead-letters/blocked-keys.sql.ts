@@ -6,7 +6,10 @@ import type { OutboxNames } from '../table-names.js';
 const SELECTED = `h.holds_key and ($1::text is null or h.destination = $1)
   and ($2::text is null or e.aggregatetype = $2) and ($3::text is null or e.aggregateid = $3)`;
 
-/** What holds an aggregate back, oldest first, at most $4. Rides `…_holding` and `…_lane`. Locks nothing. */
+/**
+ * What holds an aggregate back, oldest first, at most $4. A postponed delivery is only waiting for its turn, like any pending
+ * one. Rides `…_holding` and `…_lane`. Locks nothing.
+ */
 export function listBlockedKeysSql(names: OutboxNames): string {
   return `select h.id::text, h.event_id, h.destination, h.status = ${DEAD} as is_dead, h.available_at, h.last_error,
   e.type, e.aggregatetype, e.aggregateid,
@@ -14,7 +17,8 @@ export function listBlockedKeysSql(names: OutboxNames): string {
     where f.destination = h.destination and f.lane = h.lane and f.ordering_key = h.ordering_key
       and f.status = ${PENDING} and f.id > h.id)::int as followers
 from ${names.delivery} h left join ${names.event} e on e.id = h.event_id
-where ${SELECTED} and (h.status = ${DEAD} or (h.status = ${PENDING} and h.available_at > clock_timestamp()))
+where ${SELECTED}
+  and (h.status = ${DEAD} or (h.status = ${PENDING} and not h.is_postponed and h.available_at > clock_timestamp()))
 order by h.id limit $4`;
 }
 

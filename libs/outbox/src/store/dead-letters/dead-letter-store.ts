@@ -7,6 +7,8 @@ export interface DeadLetter {
   readonly id: string;
   readonly eventId: string;
   readonly destination: string;
+  /** The label of its endpoint, for a destination with a `url` function. */
+  readonly endpoint?: string;
   readonly type: string | undefined;
   readonly aggregateType: string | undefined;
   readonly aggregateId: string | undefined;
@@ -46,6 +48,8 @@ export interface DeadLetterDetails extends DeadLetter {
 /** Selects dead letters. All given conditions must hold. */
 export interface DeadLetterFilter {
   readonly destination?: string;
+  /** The label of an endpoint. */
+  readonly endpoint?: string;
   readonly ids?: readonly string[];
   readonly type?: string;
   readonly aggregateType?: string;

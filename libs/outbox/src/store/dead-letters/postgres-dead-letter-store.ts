@@ -24,6 +24,7 @@ interface DeadLetterRow {
   readonly id: string;
   readonly event_id: string;
   readonly destination: string;
+  readonly endpoint: string | null;
   readonly attempts: number;
   readonly last_error: string | null;
   readonly created_at: Date;
@@ -64,19 +65,18 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
       ...valuesOf(filter),
       limit,
       after ?? null,
-      filter.cause,
     ]);
     // The columns are those of the statement; a test prepares it against the migrated schema.
     return (rows as unknown as readonly DeadLetterRow[]).map(toDeadLetter);
   }
 
   async count(filter: DeadLetterFilter): Promise<number> {
-    const { rows } = await this.client.query(countDeadLettersSql(this.names), [...valuesOf(filter), filter.cause]);
+    const { rows } = await this.client.query(countDeadLettersSql(this.names), valuesOf(filter));
     return Number(rows[0]?.total);
   }
 
   async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
-    const { rows } = await this.client.query(oldestDeadLetterSql(this.names), [...valuesOf(filter), filter.cause]);
+    const { rows } = await this.client.query(oldestDeadLetterSql(this.names), valuesOf(filter));
     return (rows[0]?.oldest as Date | null) ?? undefined; // a timestamptz
   }
 
@@ -93,7 +93,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     { limit, spacingMs } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
     const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
-    const values = [...valuesOf(filter), limit, ...operationValues(change, details), spacingMs, filter.cause];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, details), spacingMs];
     return changedIn((await this.client.query(redriveDeadLettersSql(this.names), values)).rows);
   }
 
@@ -102,7 +102,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     change: ManualChange,
     limit = EVERYTHING_AT_ONCE.limit,
   ): Promise<ChangedDeliveries> {
-    const values = [...valuesOf(filter), limit, ...operationValues(change, filter), filter.cause];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, filter)];
     return changedIn((await this.client.query(discardDeadLettersSql(this.names), values)).rows);
   }
 }
@@ -116,6 +116,8 @@ function valuesOf(filter: DeadLetterFilter): unknown[] {
     filter.aggregateId ?? null,
     filter.createdBefore ?? null,
     filter.createdAfter ?? null,
+    filter.cause ?? null,
+    filter.endpoint ?? null,
   ];
 }
 
@@ -124,6 +126,7 @@ function toDeadLetter(row: DeadLetterRow): DeadLetter {
     id: row.id,
     eventId: row.event_id,
     destination: row.destination,
+    endpoint: row.endpoint ?? undefined,
     type: row.type ?? undefined,
     aggregateType: row.aggregatetype ?? undefined,
     aggregateId: row.aggregateid ?? undefined,

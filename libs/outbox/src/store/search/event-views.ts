@@ -32,6 +32,8 @@ export interface EventFilter {
   readonly aggregateId?: string;
   readonly type?: string;
   readonly destination?: string;
+  /** The label of an endpoint. Only undelivered events that have failed, or were deferred or postponed, match it. */
+  readonly endpoint?: string;
   /** At `destination`, or at any destination if none is given. */
   readonly state?: EventState;
   /** The cause of a failure group. */
@@ -48,7 +50,11 @@ export interface EventFilter {
 /** What is known about an event at one destination. */
 export interface EventDelivery {
   readonly destination: string;
+  /** The label of its endpoint, for a destination with a `url` function. */
+  readonly endpoint?: string;
   readonly state: EventState;
+  /** True while it is `pending` because its endpoint or host is busy or failing. It then has no `nextAttemptAt`. */
+  readonly isPostponed?: boolean;
   /** The delivery id, while the delivery is in the queue. Dead letters are redriven by it. */
   readonly id?: string;
   /** Undefined if it was not kept. */
@@ -108,11 +114,13 @@ export interface EventTimeline extends FoundEvent {
   readonly notes: readonly string[];
 }
 
-/** Retrying events or dead letters of one destination that share a cause. */
+/** Retrying events or dead letters of one destination and endpoint that share a cause. */
 export interface FailureGroup extends FailureCause {
   readonly state: 'retrying' | 'dead';
   readonly destination: string;
+  /** The label of its endpoint, for a destination with a `url` function. */
+  readonly endpoint?: string;
 }
 
 /** Selects retrying deliveries. All given conditions must hold. */
-export type RetryFilter = Pick<EventFilter, 'eventId' | 'destination' | 'cause'>;
+export type RetryFilter = Pick<EventFilter, 'eventId' | 'destination' | 'endpoint' | 'cause'>;

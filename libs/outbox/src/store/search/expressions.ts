@@ -7,6 +7,7 @@ export function queueState(names: OutboxNames): string {
   return `case when d.status = ${DEAD} then 'dead' when d.status = ${DONE} then 'delivered'
     when d.lease_until > now() then 'in-flight'
     when d.ordering_key is not null and ${headOf(names, 'd.ordering_key', 'd.destination')} < d.id then 'waiting'
+    when d.is_postponed then 'pending'
     when d.last_error is not null and (d.attempts > 0 or d.history -> -1 -> 'redrivenBy' is null) then 'retrying'
     else 'pending' end`;
 }

@@ -20,11 +20,11 @@ export interface SearchRequest {
 }
 
 /** The table that a search starts from. Only the log needs an index or a time bound. */
-export function startOf({ state, cause }: EventFilter): SearchScope['start'] {
+export function startOf({ state, cause, endpoint }: EventFilter): SearchScope['start'] {
   if (state === 'scheduled') return 'scheduled';
   if (state === 'discarded') return 'archive';
   if (state === 'delivered' || state === 'unread') return 'log';
-  return state === undefined && cause === undefined ? 'log' : 'queue';
+  return (state ?? cause ?? endpoint) === undefined ? 'log' : 'queue';
 }
 
 /** An operator's reads of events across the log, the queue and the schedule, and the actions on what they find. */
@@ -60,6 +60,7 @@ export class PostgresSearchStore {
       afterId,
       limit,
       from,
+      filter.endpoint,
     ];
     const { rows } = await this.client.query(
       searchEventsSql(this.names, { start: startOf(filter), readsScheduled }),
@@ -78,18 +79,22 @@ export class PostgresSearchStore {
     return undefined;
   }
 
-  async failures(destination: string | undefined, limit: number): Promise<readonly FailureGroup[]> {
-    const { rows } = await this.client.query(groupFailuresSql(this.names), [destination, limit]);
-    return rows as unknown as readonly FailureGroup[]; // the statement names its columns after the fields
+  async failures(
+    { destination, endpoint }: Pick<EventFilter, 'destination' | 'endpoint'>,
+    limit: number,
+  ): Promise<readonly FailureGroup[]> {
+    const { rows } = await this.client.query(groupFailuresSql(this.names), [destination, limit, endpoint]);
+    const groups = rows.map((row) => ({ ...row, endpoint: row.endpoint ?? undefined }));
+    return groups as unknown as readonly FailureGroup[]; // the statement names its columns after the fields
   }
 
-  async countRetrying({ eventId, destination, cause }: RetryFilter): Promise<number> {
-    const { rows } = await this.client.query(countRetryingSql(this.names), [eventId, destination, cause]);
+  async countRetrying(filter: RetryFilter): Promise<number> {
+    const { rows } = await this.client.query(countRetryingSql(this.names), retryValues(filter));
     return Number(rows[0]?.total);
   }
 
   async retryNow(filter: RetryFilter, change: ManualChange): Promise<ChangedDeliveries> {
-    const values = [...operationValues(change, filter), filter.eventId, filter.destination, filter.cause];
+    const values = [...operationValues(change, filter), ...retryValues(filter)];
     return changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
   }
 
@@ -97,6 +102,10 @@ export class PostgresSearchStore {
     const values = [...operationValues(change, { eventId }), eventId];
     return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
   }
+}
+
+function retryValues({ eventId, destination, cause, endpoint }: RetryFilter): unknown[] {
+  return [eventId, destination, cause, endpoint];
 }
 
 function revive(key: string, value: unknown): unknown {

@@ -25,12 +25,15 @@ const SELECTED = `($1::uuid is null or e.id = $1) and ($2::text is null or e.agg
 const COLUMNS = `e.id, e.type, e.aggregatetype, e.aggregateid, e.created_at, e.destinations,
   e.headers ->> 'correlation-id' as correlation_id, e.headers ->> 'causation-id' as causation_id`;
 
+/** Causes and endpoints are known only for deliveries in the queue. */
+const IGNORES_QUEUE = '$7::text is null and $17::text is null';
+
 const NEWEST = 'order by created_at desc, id desc limit $15';
 
 /**
  * Up to $15 events with their deliveries, newest first. Each null for all: $1 id, $2 aggregate type, $3 aggregate id, $4 type,
  * $5 destination, $6 state, $7 cause, $8 correlation id, $9 the same if it is a UUID, $10 causation id, $11 emitted from,
- * $12 emitted before, $13 and $14 the cursor, $16 a lower time bound for the log alone.
+ * $12 emitted before, $13 and $14 the cursor, $16 a lower time bound for the log alone, $17 endpoint.
  * Locks nothing. Uses the search index, the primary key or the BRIN index on `created_at`, so it must be planned for its values.
  */
 export function searchEventsSql(
@@ -44,15 +47,16 @@ export function searchEventsSql(
     archive: `e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
     queue: `e.id in (select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and ($5::text is null or d.destination = $5)
+        and ($17::text is null or d.endpoint = $17)
         and ($6::text is null or ${queueState(names)} = $6) and ${hasCause('$7')})`,
     scheduled: `$6::text <> 'scheduled'`,
   }[start];
   const scheduled = `union all (select ${COLUMNS}, null, null, e.due_at from ${names.scheduled} e
-    where ${SELECTED} and coalesce($6, 'scheduled') = 'scheduled' and $7::text is null ${NEWEST})`;
+    where ${SELECTED} and coalesce($6, 'scheduled') = 'scheduled' and ${IGNORES_QUEUE} ${NEWEST})`;
   return `with found as materialized (
   select * from ((select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at from ${names.event} e
     where ${SELECTED} and ($16::timestamptz is null or e.created_at >= $16)
-      and ${started} ${start === 'queue' ? '' : 'and $7::text is null'} ${NEWEST})
+      and ${started} ${start === 'queue' ? '' : `and ${IGNORES_QUEUE}`} ${NEWEST})
   ${readsScheduled ? scheduled : ''}) candidates ${NEWEST}
 )
 select to_char(e.created_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z_"') || e.id as cursor,
@@ -83,11 +87,12 @@ function state(names: OutboxNames): string {
 
 function delivery(names: OutboxNames): string {
   const isIdle = `d.status = ${PENDING} and (d.lease_until is null or d.lease_until <= now())`;
-  return `json_build_object('destination', t.destination, 'id', d.id::text,
+  return `json_build_object('destination', t.destination, 'id', d.id::text, 'endpoint', d.endpoint,
     'state', case when e.due_at is not null then 'scheduled' else ${state(names)} end,
     'attempts', coalesce(d.attempts, a.attempts), 'error', case when d.status <> ${DONE} then d.last_error end,
     'history', case when d.id is not null then coalesce(d.history, '[]') end,
-    'nextAttemptAt', case when ${queueState(names)} in ('pending', 'retrying') then d.available_at end,
+    'isPostponed', case when d.is_postponed and ${queueState(names)} = 'pending' then true end,
+    'nextAttemptAt', case when not d.is_postponed and ${queueState(names)} in ('pending', 'retrying') then d.available_at end,
     'finishedAt', coalesce(d.done_at, a.done_at),
     'waitsBehind', (select h.event_id from ${names.delivery} h
       where ${isIdle} and h.id = ${headOf(names, 'd.ordering_key', 'd.destination')} and h.id < d.id),

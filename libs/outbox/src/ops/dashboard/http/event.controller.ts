@@ -26,11 +26,12 @@ export class EventController {
   }
 
   @Get('failures')
-  async failures(@Res() response: unknown): Promise<void> {
+  async failures(@Query() query: unknown, @Res() response: unknown): Promise<void> {
+    const endpoint = Fields.of(query, ['endpoint']).text('endpoint');
     const { events, inbox } = this.services;
     const [groups, parked = []] = await Promise.all([
-      events.failures({ limit: MOST_GROUPS + 1 }),
-      inbox?.parked.failures(),
+      events.failures({ endpoint, limit: MOST_GROUPS + 1 }),
+      endpoint === undefined ? inbox?.parked.failures() : [],
     ]);
     this.replies.json(response, {
       groups: [...groups.slice(0, MOST_GROUPS), ...parked.slice(0, MOST_GROUPS)],

@@ -7,6 +7,7 @@ import type { Fields } from './fields.js';
 
 export const DEAD_LETTER_FILTER = [
   'destination',
+  'endpoint',
   'ids',
   'cause',
   'type',
@@ -28,7 +29,7 @@ export const REPLAY_FILTER = [
 
 export const BLOCKED_KEY_FILTER = ['destination', 'aggregateType', 'aggregateId'] as const;
 
-export const RETRY_FILTER = ['eventId', 'destination', 'cause'] as const;
+export const RETRY_FILTER = ['eventId', 'destination', 'endpoint', 'cause'] as const;
 
 export const EVENT_FILTER = [
   ...RETRY_FILTER,
@@ -47,6 +48,7 @@ export function eventFilter(fields: Fields): EventFilter {
   return {
     ...replayFilter(fields),
     eventId: eventId && parseId(eventId, 'event'),
+    endpoint: fields.text('endpoint'),
     state: state === undefined ? undefined : eventState(state),
     cause: cause && parseCause(cause),
     correlationId: fields.text('correlationId'),
@@ -57,6 +59,7 @@ export function eventFilter(fields: Fields): EventFilter {
 export function deadLetterFilter(fields: Fields): DeadLetterFilter {
   return {
     ...blockedKeyFilter(fields),
+    endpoint: fields.text('endpoint'),
     ids: fields.ids('ids'),
     type: fields.text('type'),
     cause: fields.text('cause'),

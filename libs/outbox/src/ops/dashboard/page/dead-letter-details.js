@@ -42,6 +42,7 @@ function facts(letter) {
   const { destination, type, eventId, aggregateType, aggregateId, sequence, emittedAt, attempts, error } = letter;
   return [
     ['Destination', destination],
+    ...(letter.endpoint === undefined ? [] : [['Endpoint', letter.endpoint]]),
     ['Event', `${type ?? '?'}  ${eventId}`],
     [
       'Aggregate',

@@ -2,7 +2,7 @@ import { get } from './api.js';
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { openDeadLetter } from './dead-letter-details.js';
 import { button, el } from './dom.js';
-import { aggregateLink, eventsLink } from './event-parts.js';
+import { aggregateLink, endpointLink, eventsLink } from './event-parts.js';
 import { FilterForm } from './filter-form.js';
 import { count, moment } from './format.js';
 import { nothing, table } from './table.js';
@@ -14,6 +14,7 @@ export class DeadLetters {
   #form = new FilterForm(
     [
       ['destination', 'Destination'],
+      ['endpoint', 'Endpoint'],
       ['type', 'Event type'],
       ['aggregateType', 'Aggregate type'],
       ['aggregateId', 'Aggregate id'],
@@ -102,7 +103,7 @@ export class DeadLetters {
           'aria-label': `Show dead letter ${letter.id}`,
           onclick: () => openDeadLetter(letter.id, (verb) => this.#act(verb, { ids: [letter.id] })),
         }),
-        letter.destination,
+        el('div', {}, letter.destination, endpointLink(letter)),
         letter.type === undefined ? 'No longer in the log' : eventsLink(letter.type, { show: letter.eventId }),
         el(
           'div',

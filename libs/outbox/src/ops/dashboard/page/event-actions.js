@@ -16,7 +16,7 @@ export function openRetry(filter, onDone) {
       return {
         isPossible: count > 0,
         lines: [
-          `This ends the backoff of ${several(count, 'event')} for ${filter.destination}.`,
+          `This ends the backoff of ${several(count, 'event')} for ${filter.endpoint ?? filter.destination}.`,
           'The retry counts as an attempt. An event that fails its last attempt becomes a dead letter.',
         ],
       };

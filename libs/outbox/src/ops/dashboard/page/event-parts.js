@@ -40,6 +40,13 @@ export const eventsLink = (text, query) => el('a', { href: `#events?${new URLSea
 export const aggregateLink = ({ aggregateType, aggregateId }) =>
   eventsLink(`${aggregateType} ${aggregateId}`, { aggregateType, aggregateId });
 
+/**
+ * The label of an endpoint, if there is one, as a link to its undelivered events.
+ * @param {{ destination: string, endpoint?: string }} delivery
+ */
+export const endpointLink = ({ destination, endpoint }) =>
+  endpoint === undefined ? '' : el('div', { class: 'minor' }, eventsLink(endpoint, { destination, endpoint }));
+
 /** @param {readonly string[]} notes */
 export const notice = (notes) => (notes.length === 0 ? '' : el('p', { class: 'notice' }, notes.join(' ')));
 
@@ -56,8 +63,15 @@ export function eventTable(label, events) {
       el(
         'div',
         { class: 'deliveries' },
-        ...event.deliveries.map(({ destination, state, error }) =>
-          el('div', {}, stateTag(state), ` ${destination}`, error && el('div', { class: 'minor error-text' }, error)),
+        ...event.deliveries.map(({ destination, endpoint, state, error }) =>
+          el(
+            'div',
+            {},
+            stateTag(state),
+            ` ${destination}`,
+            endpointLink({ destination, endpoint }),
+            error && el('div', { class: 'minor error-text' }, error),
+          ),
         ),
       ),
     ],

@@ -2,7 +2,7 @@
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
 import { openCancel, openRetry } from './event-actions.js';
-import { aggregateLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
+import { aggregateLink, endpointLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
 import { hiddenPayload } from './payload.js';
 
 /** @typedef {import('./event-parts.js').Json<import('../../../store/search/event-views.js').EventTimeline>} Timeline */
@@ -54,7 +54,7 @@ export function timeline(event, onDone) {
  * @param {Timeline['deliveries'][number]} delivery
  * @param {() => unknown} onDone
  */
-function deliverySection(event, { id, destination, state, waitsBehind }, onDone) {
+function deliverySection(event, { id, destination, endpoint, state, waitsBehind }, onDone) {
   const steps = event.steps
     .filter((step) => step.destination === destination)
     .map(({ at, text, error }) =>
@@ -72,6 +72,7 @@ function deliverySection(event, { id, destination, state, waitsBehind }, onDone)
       'header',
       {},
       el('strong', {}, destination),
+      endpointLink({ destination, endpoint }),
       stateTag(state),
       state === 'retrying' &&
         button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }, onDone) }),

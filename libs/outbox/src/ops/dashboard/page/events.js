@@ -19,6 +19,7 @@ export class Events {
       ['type', 'Event type'],
       ['state', 'State'],
       ['destination', 'Destination'],
+      ['endpoint', 'Endpoint'],
       ['eventId', 'Event id'],
       ['correlationId', 'Correlation id'],
       ['causationId', 'Causation id'],

@@ -3,7 +3,8 @@ import { get } from './api.js';
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
 import { openParkedRedrive, openRetry } from './event-actions.js';
-import { eventsLink, stateTag, time } from './event-parts.js';
+import { endpointLink, eventsLink, stateTag, time } from './event-parts.js';
+import { FilterForm } from './filter-form.js';
 import { count } from './format.js';
 import { nothing, table } from './table.js';
 
@@ -16,20 +17,29 @@ export class Failures {
   title = 'Failures';
   #onDone;
   #list = el('div', {});
+  #form = new FilterForm([['endpoint', 'Endpoint']], 'Filter', () => this.#onDone());
 
   /** @param {() => unknown} onDone */
   constructor(onDone) {
     this.#onDone = onDone;
-    this.element = el('div', {}, this.#list, el('div', { class: 'actions' }, button('Refresh', { onclick: onDone })));
+    this.element = el(
+      'div',
+      {},
+      this.#form.element,
+      this.#list,
+      el('div', { class: 'actions' }, button('Refresh', { onclick: onDone })),
+    );
   }
 
   async refresh() {
+    const filter = this.#form.read();
     /** @type {{ groups: Group[], hasMore: boolean }} */
-    const { groups, hasMore } = await get('events/failures');
+    const { groups, hasMore } = await get('events/failures', filter);
+    const scope = filter.endpoint === undefined ? '' : ' for this endpoint';
     const columns = ['State', 'Receiver', 'Cause', { title: 'Events', isNumber: true }, 'Oldest', 'Actions'];
     this.#list.replaceChildren(
       groups.length === 0
-        ? nothing('No failures', 'Nothing is retrying, dead or parked.')
+        ? nothing('No failures', `Nothing is retrying, dead or parked${scope}.`)
         : table(
             'Failures by cause',
             columns,
@@ -41,11 +51,11 @@ export class Failures {
 
   /** @param {Group} group */
   #row(group) {
-    const { state, cause, pattern, example } = group;
+    const { state, pattern, example } = group;
     return {
       cells: [
         stateTag(state),
-        state === 'parked' ? group.consumer : group.destination,
+        state === 'parked' ? group.consumer : el('div', {}, group.destination, endpointLink(group)),
         el(
           'div',
           {},
@@ -54,7 +64,7 @@ export class Failures {
         ),
         state === 'parked'
           ? el('a', { href: '#inbox' }, count(group.count))
-          : eventsLink(count(group.count), { state, destination: group.destination, cause }),
+          : eventsLink(count(group.count), { state, ...filterOf(group) }),
         time(group.oldest),
         button(state === 'retrying' ? 'Retry now' : 'Redrive', { onclick: () => this.#act(group) }),
       ],
@@ -64,9 +74,14 @@ export class Failures {
   /** @param {Group} group */
   #act(group) {
     if (group.state === 'parked') return openParkedRedrive(group, this.#onDone);
-    const filter = { destination: group.destination, cause: group.cause };
+    const filter = filterOf(group);
     return group.state === 'dead'
       ? openDeadLetterAction('redrive', filter, this.#onDone)
       : openRetry(filter, this.#onDone);
   }
+}
+
+/** @param {{ destination: string, endpoint?: string, cause: string }} group */
+function filterOf({ destination, endpoint, cause }) {
+  return { destination, ...(endpoint !== undefined && { endpoint }), cause };
 }
