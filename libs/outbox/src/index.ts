@@ -186,6 +186,7 @@ export type { DestinationTally, LostEvents, RelayState } from './store/relay/ind
 export type { ReplayFilter, ReplayPreview } from './store/replay/index.js';
 export type { PrunedRows } from './store/retention/index.js';
 export type {
+  DiscardedPending,
   EventDelivery,
   EventFilter,
   EventPage,
@@ -193,6 +194,8 @@ export type {
   EventTimeline,
   FailureGroup,
   FoundEvent,
+  PendingCount,
+  PendingFilter,
   RetryFilter,
   TimelineStep,
 } from './store/search/index.js';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { EVENT_NOT_FOUND, parseId } from '../../ops/index.js';
+import { EVENT_NOT_FOUND, PENDING_STATES, parseId } from '../../ops/index.js';
 import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../store/search/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions, changeBy, type RecordedChangeOptions } from '../approve.js';
@@ -19,6 +19,7 @@ import { counted } from '../print/counted.js';
 import { visible } from '../print/table.js';
 import { when } from '../print/when.js';
 import { requireKnownDestination } from '../selection.js';
+import { discardEvents } from './discard-events.js';
 import { eventPageText, timelineText } from './event-words.js';
 import { withCause } from './failures.js';
 
@@ -36,6 +37,9 @@ export function addEvents(shelf: Shelf): void {
       withRecordedChange(addCommand(shelf, group, 'retry [id]', 'end the backoff of retrying events', retry)),
     ),
   ).option('--destination <name>', 'filter by destination');
+  withRecordedChange(
+    withEventFilter(addCommand(shelf, group, 'discard [ids...]', 'discard pending events', discardEvents)),
+  ).option('--state <state>', PENDING_STATES.join(', '));
   withRecordedChange(addCommand(shelf, group, 'cancel <id>', 'cancel a scheduled event', cancel));
   withChange(addCommand(shelf, group, 'index', 'build the search index concurrently', index));
 }

@@ -5,11 +5,14 @@ import { type Signal, wallClockMs } from '../../runtime/index.js';
 import type { ManualChange } from '../../store/audit/index.js';
 import { DAY_MS } from '../../store/partitions/index.js';
 import {
+  type DiscardedPending,
   type EventFilter,
   type EventPage,
   type EventTimeline,
   type FailureGroup,
   type FoundEvent,
+  type PendingCount,
+  type PendingFilter,
   type PostgresSearchStore,
   type RetryFilter,
   type SearchIndex,
@@ -18,15 +21,18 @@ import {
 } from '../../store/search/index.js';
 import { checkChange, checkCondition, checkEventIds } from '../check-change.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';
+import { checkedPendingFilter } from './check-pending-filter.js';
 import { timelineSteps } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
   'This outbox has no such event. It may be uncommitted, canceled, removed by retention, or from another service.';
 
 const RECENT_MS = 300_000;
+/** PostgreSQL's largest integer. */
+const NO_LIMIT = 2_147_483_647;
 const INDEX_ADVICE = 'Run "outbox events index" once to search the whole log.';
 
-/** Finds events, shows what happened to them, and retries or cancels them. Changes are recorded in the audit log. */
+/** Finds events, shows what happened to them, and retries, discards or cancels them. Changes are recorded in the audit log. */
 export class EventLogService {
   constructor(
     private readonly store: PostgresSearchStore,
@@ -131,6 +137,31 @@ export class EventLogService {
     const { count, destinations } = await this.store.retryNow(checkedRetry('retryNow', filter), change);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
+  }
+
+  /** How many deliveries `discardPending` would discard, and how many it would skip. */
+  async countPending(filter: PendingFilter): Promise<PendingCount> {
+    return this.store.countPending(checkedPendingFilter('countPending', filter));
+  }
+
+  /**
+   * Discards deliveries that are pending, waiting or retrying, and lets the later events of their aggregates continue. The
+   * events stay in the event log. Deliveries in flight are skipped and counted. Dead letters are not selected.
+   *
+   * @param options.limit maximum number, oldest first; default all.
+   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   */
+  async discardPending(
+    filter: PendingFilter,
+    change: ManualChange,
+    options: { readonly limit?: number } = {},
+  ): Promise<DiscardedPending> {
+    const checked = checkedPendingFilter('discardPending', filter);
+    checkChange('discardPending', change);
+    const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
+    const { destinations, ...result } = await this.store.discardPending(checked, change, limit);
+    for (const destination of destinations) this.emitted.announce(destination);
+    return result;
   }
 
   /** Deletes a scheduled event. @returns false if it is not scheduled, or has already entered the log. */

@@ -10,6 +10,7 @@ export interface Operation {
   readonly action:
     | 'redrive'
     | 'discard'
+    | 'discard-pending'
     | 'release'
     | 'replay'
     | 'pause'

@@ -124,3 +124,24 @@ export interface FailureGroup extends FailureCause {
 
 /** Selects retrying deliveries. All given conditions must hold. */
 export type RetryFilter = Pick<EventFilter, 'eventId' | 'destination' | 'endpoint' | 'cause'>;
+
+/** Selects deliveries that are neither completed nor dead. All given conditions must hold. */
+export interface PendingFilter extends Omit<EventFilter, 'eventId' | 'state'> {
+  readonly eventIds?: readonly string[];
+  /** Default: all three. */
+  readonly state?: 'pending' | 'waiting' | 'retrying';
+}
+
+/** The pending deliveries that a filter selects. */
+export interface PendingCount {
+  readonly discardable: number;
+  /** Under a valid lease. They cannot be discarded until their attempt has ended. */
+  readonly inFlight: number;
+}
+
+/** The result of discarding pending deliveries. */
+export interface DiscardedPending {
+  readonly discarded: number;
+  /** Selected, but skipped because a dispatcher held them. They may still be delivered. */
+  readonly inFlight: number;
+}

@@ -1,4 +1,5 @@
 export {
+  type DiscardedPending,
   EVENT_STATES,
   type EventDelivery,
   type EventFilter,
@@ -7,6 +8,8 @@ export {
   type EventTimeline,
   type FailureGroup,
   type FoundEvent,
+  type PendingCount,
+  type PendingFilter,
   type RetryFilter,
   type TimelineStep,
 } from './event-views.js';

@@ -3,8 +3,17 @@ import { type ChangedDeliveries, changedIn, type ManualChange, operationValues }
 import type { SqlClient } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';
+import { countPendingSql, discardPendingSql } from './discard-pending.sql.js';
 import { cancelScheduledSql, countRetryingSql, groupFailuresSql, retryNowSql } from './event-actions.sql.js';
-import type { EventFilter, FailureGroup, FoundEvent, RetryFilter } from './event-views.js';
+import type {
+  DiscardedPending,
+  EventFilter,
+  FailureGroup,
+  FoundEvent,
+  PendingCount,
+  PendingFilter,
+  RetryFilter,
+} from './event-views.js';
 import { readPayloadSql, type SearchScope, searchEventsSql } from './search-events.sql.js';
 
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -98,6 +107,25 @@ export class PostgresSearchStore {
     return changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
   }
 
+  async countPending(filter: PendingFilter): Promise<PendingCount> {
+    const [row] = (await this.client.query(countPendingSql(this.names), pendingValues(filter))).rows;
+    return { discardable: Number(row?.discardable), inFlight: Number(row?.in_flight) };
+  }
+
+  async discardPending(
+    filter: PendingFilter,
+    change: ManualChange,
+    limit: number,
+  ): Promise<DiscardedPending & Pick<ChangedDeliveries, 'destinations'>> {
+    const values = [...pendingValues(filter), limit, ...operationValues(change, filter)];
+    const [row] = (await this.client.query(discardPendingSql(this.names), values)).rows;
+    return {
+      discarded: Number(row?.discarded),
+      inFlight: Number(row?.in_flight),
+      destinations: JSON.parse(String(row?.destinations)),
+    };
+  }
+
   async cancel(eventId: string, change: ManualChange): Promise<boolean> {
     const values = [...operationValues(change, { eventId }), eventId];
     return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
@@ -106,6 +134,23 @@ export class PostgresSearchStore {
 
 function retryValues({ eventId, destination, cause, endpoint }: RetryFilter): unknown[] {
   return [eventId, destination, cause, endpoint];
+}
+
+function pendingValues(filter: PendingFilter): unknown[] {
+  return [
+    filter.eventIds,
+    filter.destination,
+    filter.endpoint,
+    filter.state,
+    filter.cause,
+    filter.type,
+    filter.aggregateType,
+    filter.aggregateId,
+    filter.correlationId,
+    filter.causationId,
+    filter.emittedAfter,
+    filter.emittedBefore,
+  ];
 }
 
 function revive(key: string, value: unknown): unknown {

@@ -63,6 +63,16 @@ export class EventController {
     this.replies.json(response, { count });
   }
 
+  @Post('discard')
+  async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.of(body, ['eventId', 'destination', ...CHANGE]);
+    const filter = { eventIds: [fields.requiredText('eventId')], destination: fields.requiredText('destination', 100) };
+    const result = await this.services.events.discardPending(filter, this.operator.changeOf(request, fields));
+    if (result.inFlight > 0) throw new ConflictException('The event is in flight. Try again after this attempt.');
+    if (result.discarded === 0) throw new ConflictException('The event is no longer pending. Refresh the page.');
+    this.replies.json(response, { count: result.discarded });
+  }
+
   @Post('cancel')
   async cancel(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(body, ['eventId', ...CHANGE]);

@@ -29,6 +29,31 @@ export function openRetry(filter, onDone) {
 
 /**
  * @param {{ id: string, type: string }} event
+ * @param {string} destination
+ * @param {() => unknown} onDone
+ */
+export function openDiscard({ id, type }, destination, onDone) {
+  openAction({
+    title: 'Discard a pending event',
+    verb: 'Discard',
+    isDangerous: true,
+    describe: async () => ({
+      isPossible: true,
+      lines: [
+        `This discards ${type} ${id} for ${destination}.`,
+        'The event stays in the log. Later events of its aggregate continue without it.',
+      ],
+    }),
+    perform: async (change) => {
+      await post('events/discard', { eventId: id, destination, ...change });
+      return 'Event discarded.';
+    },
+    onDone,
+  });
+}
+
+/**
+ * @param {{ id: string, type: string }} event
  * @param {() => unknown} onDone
  */
 export function openCancel({ id, type }, onDone) {

@@ -1,7 +1,7 @@
 // @ts-check
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
-import { openCancel, openRetry } from './event-actions.js';
+import { openCancel, openDiscard, openRetry } from './event-actions.js';
 import { aggregateLink, endpointLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
 import { hiddenPayload } from './payload.js';
 
@@ -77,6 +77,8 @@ function deliverySection(event, { id, destination, endpoint, state, waitsBehind 
       state === 'retrying' &&
         button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }, onDone) }),
       state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }, onDone) }),
+      ['pending', 'waiting', 'retrying'].includes(state) &&
+        button('Discard', { class: 'danger-quiet', onclick: () => openDiscard(event, destination, onDone) }),
       waitsBehind && eventsLink('Show the blocking event', { show: waitsBehind }),
     ),
     el('ol', {}, ...steps),
