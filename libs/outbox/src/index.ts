@@ -161,7 +161,7 @@ export type {
   DeadLetterDetails,
   DeadLetterFilter,
 } from './store/dead-letters/index.js';
-export type { DestinationState } from './store/destinations/index.js';
+export type { DestinationState, FailingEndpoint } from './store/destinations/index.js';
 export type {
   ConsumerBacklog,
   ParkedGroup,

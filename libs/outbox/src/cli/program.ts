@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import type { Shelf } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addDoctor } from './commands/doctor.js';
+import { addEndpoints } from './commands/endpoints.js';
 import { addEvents } from './commands/events.js';
 import { addFailures } from './commands/failures.js';
 import { addInbox } from './commands/inbox.js';
@@ -55,6 +56,7 @@ const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
   addDoctor,
   addEvents,
   addFailures,
+  addEndpoints,
   addDeadLetters,
   addKeys,
   addReplay,

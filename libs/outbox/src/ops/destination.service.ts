@@ -1,7 +1,8 @@
+import { wholeNumber } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import type { Signal } from '../runtime/index.js';
 import type { ManualChange } from '../store/audit/index.js';
-import type { DestinationState, DestinationStore } from '../store/destinations/index.js';
+import type { DestinationState, DestinationStore, FailingEndpoint } from '../store/destinations/index.js';
 import { checkChange } from './check-change.js';
 
 /** Reports the circuit breaker state and progress of destinations, and pauses or resumes them in all dispatchers. */
@@ -17,6 +18,18 @@ export class DestinationService {
   /** Lists every destination that has been served by a dispatcher or paused. */
   list(): Promise<readonly DestinationState[]> {
     return this.store.list();
+  }
+
+  /**
+   * Lists the endpoints and hosts that have accepted nothing since they last failed. Those with pending deliveries come
+   * first, then those that have failed longest.
+   *
+   * @param options.limit 1 to 100,000, default 100.
+   */
+  async failingEndpoints(
+    options: { readonly destination?: string; readonly limit?: number } = {},
+  ): Promise<readonly FailingEndpoint[]> {
+    return this.store.failingEndpoints(options.destination, wholeNumber('limit', options.limit, 100, 1, 100_000));
   }
 
   /**

@@ -1,13 +1,25 @@
 import { operationId, recordOperation } from '../audit/record-operation.js';
+import { hasPendingDelivery, IS_FAILING } from '../db/failing-receiver.js';
 import type { OutboxNames } from '../table-names.js';
 
 const OPERATION = { actor: '$2', reason: '$3', details: '$4' };
 
 /** What is known of each destination. Locks nothing. */
 export function listDestinationsSql(names: OutboxNames): string {
-  return `select destination, failures, last_error, delivered::float8 as delivered, progressed_at, paused_at, paused_by, pause_reason,
+  return `select destination, failures, failing_since, delivered::float8 as delivered, progressed_at, paused_at, paused_by, pause_reason,
+  case when failures > 0 then last_error end as last_error,
   case when failures > 0 and resume_at > clock_timestamp() then resume_at end as resume_at
 from ${names.destination} order by destination`;
+}
+
+/** At most $2 failing endpoints and hosts of destination $1, or null for all. Reads the receiver table and locks nothing. */
+export function listFailingEndpointsSql(names: OutboxNames): string {
+  return `select r.destination, r.kind, r.name, r.failing_since, r.failed_count, r.failures, r.last_error,
+  case when r.failures > 0 and r.resume_at > clock_timestamp() then r.resume_at end as resume_at,
+  ${hasPendingDelivery(names)} as has_pending
+from ${names.receiver} r
+where ($1::text is null or r.destination = $1) and ${IS_FAILING}
+order by has_pending desc, r.failing_since, r.destination, r.name limit $2`;
 }
 
 /** Pauses destination $1 for all dispatchers, also before its first event. Locks its row; zero rows: it was paused. */

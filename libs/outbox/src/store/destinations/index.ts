@@ -1,5 +1,6 @@
 export type { BreakerStore, TripRequest } from './breaker-store.js';
 export type { DestinationState, DestinationStore, ProgressStore } from './destination-store.js';
+export type { FailingEndpoint } from './failing-endpoint.js';
 export { PostgresDestinationStore } from './postgres-destination-store.js';
 export { PostgresReceiverStore } from './postgres-receiver-store.js';
 export type {

@@ -2,11 +2,19 @@ import { type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import type { DestinationState, DestinationStore, ProgressStore } from './destination-store.js';
-import { listDestinationsSql, noteProgressSql, pauseDestinationSql, resumeDestinationSql } from './destinations.sql.js';
+import {
+  listDestinationsSql,
+  listFailingEndpointsSql,
+  noteProgressSql,
+  pauseDestinationSql,
+  resumeDestinationSql,
+} from './destinations.sql.js';
+import type { FailingEndpoint } from './failing-endpoint.js';
 
 interface DestinationRow {
   readonly destination: string;
   readonly failures: number;
+  readonly failing_since: Date | null;
   readonly last_error: string | null;
   readonly resume_at: Date | null;
   readonly delivered: number;
@@ -14,6 +22,14 @@ interface DestinationRow {
   readonly paused_at: Date | null;
   readonly paused_by: string | null;
   readonly pause_reason: string | null;
+}
+
+interface ReceiverRow
+  extends Pick<DestinationRow, 'destination' | 'failures' | 'failing_since' | 'last_error' | 'resume_at'> {
+  readonly kind: FailingEndpoint['kind'];
+  readonly name: string;
+  readonly failed_count: number;
+  readonly has_pending: boolean;
 }
 
 export class PostgresDestinationStore implements DestinationStore, ProgressStore {
@@ -26,6 +42,12 @@ export class PostgresDestinationStore implements DestinationStore, ProgressStore
     const { rows } = await this.client.query(listDestinationsSql(this.names), []);
     // The columns are those of the statement; a test prepares it against the migrated schema.
     return (rows as unknown as readonly DestinationRow[]).map(toState);
+  }
+
+  async failingEndpoints(destination: string | undefined, limit: number): Promise<readonly FailingEndpoint[]> {
+    const { rows } = await this.client.query(listFailingEndpointsSql(this.names), [destination, limit]);
+    // As above.
+    return (rows as unknown as readonly ReceiverRow[]).map(toFailingEndpoint);
   }
 
   pause(destination: string, change: ManualChange): Promise<boolean> {
@@ -51,6 +73,7 @@ function toState(row: DestinationRow): DestinationState {
     destination: row.destination,
     failures: row.failures,
     error: row.last_error ?? undefined,
+    failingSince: row.failing_since ?? undefined,
     resumeAt: row.resume_at ?? undefined,
     delivered: row.delivered,
     progressedAt: row.progressed_at ?? undefined,
@@ -58,5 +81,19 @@ function toState(row: DestinationRow): DestinationState {
       row.paused_at === null
         ? undefined
         : { at: row.paused_at, by: row.paused_by ?? '', reason: row.pause_reason ?? '' },
+  };
+}
+
+function toFailingEndpoint(row: ReceiverRow): FailingEndpoint {
+  return {
+    destination: row.destination,
+    kind: row.kind,
+    name: row.name,
+    failingSince: row.failing_since ?? undefined,
+    failedCount: row.failed_count,
+    isBreakerOpen: row.failures > 0,
+    resumeAt: row.resume_at ?? undefined,
+    error: row.last_error ?? undefined,
+    hasPending: row.has_pending,
   };
 }
