@@ -11,7 +11,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The oldest undelivered event for {{ $labels.messaging_destination_name }} is {{ $value | humanizeDuration }} old.
-          description: No dispatcher is running, or the destination is down or overloaded.
+          description: No dispatcher is running, the destination is down or overloaded, or bad events or failing endpoints wait. "outbox status" tells which.
 
       - alert: OutboxMakesNoProgress
         expr: |
@@ -22,7 +22,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Events are queued for {{ $labels.messaging_destination_name }}, and none was delivered for ten minutes.
-          description: Check that a dispatcher is running, then search its application log for "destination unreachable".
+          description: Run "outbox status". "unreachable" is an outage, "undecided" is an outage or bad events, and "stopped" alone means that no dispatcher is running.
 
       - alert: OutboxIsNotSeen
         expr: absent(outbox_backlog_oldest_age)

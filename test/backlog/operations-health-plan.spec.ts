@@ -25,5 +25,17 @@ describe.each([5000, 3])(
       expect(reads).toContain('Index Scan outbox_delivery outbox_delivery_unordered');
       expect(buffers).toBeLessThan(FEW_PAGES);
     });
+
+    it('does not read the queue for an open circuit breaker or for failing endpoints', async () => {
+      await queue.database.query(`update outbox_destination set failures = 1, failing_since = now(), failed_count = 3;
+        update outbox_delivery set last_error = 'HTTP 500', receiver = '1' where id <= 50000;
+        insert into outbox_destination_receiver (destination, receiver, kind, name, failures, failing_since)
+        select 'memory', n, 'endpoint', n, 1, now() from generate_series(1, 20) n`);
+      await queue.database.query('vacuum (analyze) outbox_delivery');
+      const { reads, buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
+      expect(reads.filter((read) => read.endsWith(' outbox_delivery'))).toEqual([]);
+      expect(reads.join()).toContain('outbox_delivery_by_receiver');
+      expect(buffers).toBeLessThan(FEW_PAGES);
+    });
   },
 );

@@ -1,4 +1,5 @@
-import type { DestinationBacklog, VitalSigns } from '../store/backlog/index.js';
+import { type DestinationBacklog, FAILING_AFTER, type VitalSigns } from '../store/backlog/index.js';
+import { endpointsReason, inWords, stoppedReason, undecidedReason } from './health-reasons.js';
 
 /** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
@@ -16,12 +17,18 @@ export interface HealthThresholds {
 /** `degraded`: an operator should check the reasons. `down`: events are due, but none is delivered. */
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
-/** A cause of a status other than `up`. `failing`: three or more attempts failed since the last delivery. */
+/**
+ * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: an outage or bad events; no attempts
+ * are spent. `failing`: three or more attempts failed since the last delivery. `endpoints`: events wait for failing
+ * endpoints or hosts.
+ */
 export type DestinationCondition =
   | 'paused'
   | 'unreachable'
   | 'failing'
+  | 'undecided'
   | 'stopped'
+  | 'endpoints'
   | 'lagging'
   | 'dead letters'
   | 'expired leases';
@@ -34,7 +41,7 @@ export interface DestinationHealth {
   readonly reasons: readonly string[];
   /** The reasons as fixed values, in the same order. `check()` always sets it. */
   readonly conditions?: readonly DestinationCondition[];
-  /** The circuit breaker's error, or else the newest error of a retrying event or dead letter. */
+  /** The last error of a failing destination, or else the newest error of a retrying event or dead letter. */
   readonly lastError?: string | undefined;
   /** Age of the oldest event that is not delivered, in ms; undefined when there is none. */
   readonly oldestMs: number | undefined;
@@ -44,7 +51,6 @@ export interface DestinationHealth {
 
 export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = { stalledAfterMs: 60_000, laggingAfterMs: 300_000 };
 
-const FAILING_AFTER_ATTEMPTS = 3;
 /** Deliveries are recorded once a second, so a destination with more recent progress may still be delivering. */
 const PROGRESS_DELAY_MS = 2000;
 
@@ -58,29 +64,23 @@ export function judgeDestination(
   { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
   backlog: readonly DestinationBacklog[],
 ): Verdict {
-  const { destination, isPaused, progressMs = Number.POSITIVE_INFINITY, dueMs = 0 } = signs;
+  const { destination, isPaused } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
   const lastError = signs.error ?? signs.eventError;
   const error = lastError ?? 'reason unknown';
-  // Probes reschedule events, so none stays due for long during an outage.
-  const idleMs = Math.min(Math.max(dueMs, signs.failures > 0 ? (oldestMs ?? 0) : 0), progressMs);
+  const idleMs = idleMsOf(signs, oldestMs);
   const isStalled = !isPaused && idleMs > stalledAfterMs;
   const found = new Map<DestinationCondition, string>();
   if (isPaused) found.set('paused', 'paused by an operator');
-  if (signs.failures > 0) found.set('unreachable', `cannot be reached: ${error}`);
+  if (isUnreachable(signs)) found.set('unreachable', `cannot be reached: ${error}`);
   else {
-    if (signs.failedAttempts >= FAILING_AFTER_ATTEMPTS && progressMs > PROGRESS_DELAY_MS) {
-      found.set('failing', `all recent attempts failed: ${error}`);
-    }
-    if (isStalled) {
-      found.set(
-        'stopped',
-        `nothing delivered for ${inWords(idleMs)} although events are due: check that a dispatcher is running`,
-      );
-    }
+    if (isFailing(signs)) found.set('failing', `all recent attempts failed: ${error}`);
+    else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
+    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
   }
+  if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
   if ((oldestMs ?? 0) > laggingAfterMs)
     found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
@@ -97,6 +97,29 @@ export function judgeDestination(
   };
 }
 
+/** A released dispatcher opens the circuit breaker without evidence. After `maxOutageMs`, it stays closed in an outage. */
+function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
+  if (failures > 0) return isDown || failingMs === undefined;
+  return isDown && failingMs !== undefined && oldestMs !== undefined;
+}
+
+function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {
+  return failedAttempts >= FAILING_AFTER && progressMs > PROGRESS_DELAY_MS;
+}
+
+function isUndecided({ failingMs, failedCount, isDown, oldestMs }: VitalSigns): boolean {
+  return !isDown && failingMs !== undefined && failedCount >= FAILING_AFTER && oldestMs !== undefined;
+}
+
+/** For how long events that should have been delivered have waited without any delivery. */
+function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
+  const { dueMs = 0, untriedDueMs = 0, progressMs = Number.POSITIVE_INFINITY } = signs;
+  // Probes reschedule events, so none stays due for long during an outage.
+  if (isUnreachable(signs)) return Math.min(Math.max(dueMs, oldestMs), progressMs);
+  // Failed events stay due while they wait for a probe. They may be bad events, so only the others count.
+  return Math.min(signs.failures > 0 ? untriedDueMs : dueMs, progressMs);
+}
+
 /** The reasons, followed by the last error unless one of them quotes it. */
 export function explainHealth({ reasons, lastError }: Pick<DestinationHealth, 'reasons' | 'lastError'>): string {
   const isNew = lastError !== undefined && !reasons.some((reason) => reason.endsWith(`: ${lastError}`));
@@ -107,9 +130,4 @@ export function worstOf(judged: readonly { readonly status: HealthStatus }[]): H
   const has = (status: HealthStatus): boolean => judged.some((one) => one.status === status);
   if (has('down')) return 'down';
   return has('degraded') ? 'degraded' : 'up';
-}
-
-function inWords(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  return seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 }

@@ -135,9 +135,18 @@ function inWords(rows: readonly DestinationStatus[]): string {
     ['delivered', ({ delivered }) => delivered],
     ['last delivery', ({ progressedAt }) => when(progressedAt) ?? '-'],
   ]);
-  const remarks = rows.flatMap(({ destination, pause, lastError }) => [
-    ...(pause ? [`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`] : []),
-    ...(lastError === undefined ? [] : [`Last error of ${destination}: ${lastError}`]),
-  ]);
+  const remarks = rows.flatMap(remarksOn);
   return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(visible).join('\n')}`;
+}
+
+/** What the table has no room for. */
+function remarksOn({ destination, pause, conditions, reasons, lastError }: DestinationStatus): string[] {
+  const undecided = reasons[conditions.indexOf('undecided')];
+  const endpoints = reasons[conditions.indexOf('endpoints')];
+  const remarks: string[] = [];
+  if (pause) remarks.push(`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`);
+  if (undecided) remarks.push(`${destination}: ${undecided}`);
+  if (endpoints) remarks.push(`${destination}: ${endpoints}. Run "outbox endpoints" to list them.`);
+  if (lastError !== undefined && !undecided) remarks.push(`Last error of ${destination}: ${lastError}`);
+  return remarks;
 }

@@ -10,6 +10,8 @@ export interface DestinationFigures {
   readonly name: string;
   readonly status: DestinationStatus;
   readonly reasons: readonly string[];
+  /** The reason that names its failing endpoints and hosts, if it has any. */
+  readonly endpointsReason: string | undefined;
   readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
   readonly pending: number;
@@ -60,6 +62,7 @@ export class DashboardFigures {
       name,
       status: statusOf(health),
       reasons: health?.reasons ?? [],
+      endpointsReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'endpoints'),
       lastError: health?.lastError,
       oldestUndeliveredMs: backlog?.oldestUndeliveredMs,
       pending,

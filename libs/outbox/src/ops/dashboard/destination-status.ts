@@ -1,7 +1,7 @@
 import type { DestinationHealth } from '../health-verdict.js';
 
 /** A pause comes first because it explains the others. */
-const LABELS = ['paused', 'unreachable', 'failing', 'stopped', 'lagging'] as const;
+const LABELS = ['paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;
 
 export type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
 

@@ -12,8 +12,9 @@ interface Details {
 
 /**
  * Health indicator for `@nestjs/terminus`. It is `down` if due events are not being delivered, the WAL relay has no
- * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, or a failing
- * or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up` with the same details.
+ * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, failing
+ * endpoints, or a failing, undecided or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up`
+ * with the same details.
  */
 @Injectable()
 export class OutboxHealthIndicator {

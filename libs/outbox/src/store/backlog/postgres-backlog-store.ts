@@ -22,6 +22,11 @@ interface VitalSignsRow {
   readonly destination: string;
   readonly failures: number;
   readonly last_error: string | null;
+  readonly failing_ms: number | null;
+  readonly failed_count: number;
+  readonly is_down: boolean;
+  readonly endpoint_count: number;
+  readonly endpoint_names: string;
   readonly event_error: string | null;
   readonly failed_attempts: number;
   readonly expired_leases: number;
@@ -29,6 +34,7 @@ interface VitalSignsRow {
   readonly progress_ms: number | null;
   readonly oldest_ms: number | null;
   readonly due_ms: number | null;
+  readonly untried_due_ms: number | null;
   readonly reads_wal: boolean;
   readonly dead: number;
 }
@@ -55,6 +61,10 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       destination: row.destination,
       failures: row.failures,
       error: row.last_error ?? undefined,
+      failingMs: row.failing_ms ?? undefined,
+      failedCount: row.failed_count,
+      isDown: row.is_down,
+      failingEndpoints: { count: row.endpoint_count, names: JSON.parse(row.endpoint_names) },
       eventError: row.event_error ?? undefined,
       failedAttempts: row.failed_attempts,
       expiredLeases: row.expired_leases,
@@ -62,6 +72,7 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       progressMs: row.progress_ms ?? undefined,
       oldestMs: row.oldest_ms ?? undefined,
       dueMs: row.due_ms ?? undefined,
+      untriedDueMs: row.untried_due_ms ?? undefined,
       isReadFromWal: row.reads_wal,
       dead: row.dead,
     }));

@@ -97,6 +97,8 @@ function delivery(names: OutboxNames): string {
     'waitsBehind', (select h.event_id from ${names.delivery} h
       where ${isIdle} and h.id = ${headOf(names, 'd.ordering_key', 'd.destination')} and h.id < d.id),
     'heldBecause', (select case when s.paused_at is not null then concat('paused by ', s.paused_by, ': ', s.pause_reason)
+        when s.failures > 0 and s.failing_since is not null and not s.is_down
+          then concat_ws(': ', 'failing, which can be an outage or bad events', s.last_error)
         when s.failures > 0 then concat_ws(': ', 'unreachable', s.last_error) end
       from ${names.destination} s where ${isIdle} and s.destination = t.destination))`;
 }

@@ -21,6 +21,7 @@ export function headline(destinations, relay) {
     lagging: `${list(names)} ${names.length === 1 ? 'is' : 'are'} lagging`,
     paused: `${list(names)} ${names.length === 1 ? 'is' : 'are'} paused`,
     stopped: `Delivery to ${list(names)} has stopped`,
+    undecided: `${list(names)} ${names.length === 1 ? 'is' : 'are'} not accepting events`,
     unreachable: `${list(names)} cannot be reached`,
   }[status];
   const deadWords = dead === 0 ? 'no dead letters' : `${several(dead, 'dead letter')} to resolve`;
@@ -33,9 +34,11 @@ export function headline(destinations, relay) {
 
 /** Why a destination is in its state, and what to do. */
 export function because(destination) {
-  const { status, lastError } = destination;
-  const showsError = lastError !== undefined && status !== 'unreachable';
-  return `${cause(destination)}${showsError ? ` Last error: ${lastError}` : ''}`;
+  const { status, endpointsReason, lastError } = destination;
+  const text = cause(destination);
+  const showsEndpoints = endpointsReason !== undefined && !text.includes(endpointsReason);
+  const showsError = lastError !== undefined && status !== 'unreachable' && status !== 'undecided';
+  return `${text}${showsEndpoints ? ` ${endpointsReason}.` : ''}${showsError ? ` Last error: ${lastError}` : ''}`;
 }
 
 function cause(destination) {
@@ -45,9 +48,12 @@ function cause(destination) {
     case 'paused':
       return `Since ${moment(pause.at)} by ${pause.by}: ${pause.reason}`;
     case 'unreachable':
+      // After maxOutageMs the circuit breaker stays closed, and there are no probes.
+      if (failures === 0) return `${destination.reasons.join('; ')}; ${last}.`;
       return `${several(failures, 'probe')} in a row failed${resumeAt === undefined ? '' : `, next one at ${moment(resumeAt)}`}. ${error ?? ''}`;
     case 'failing':
       return `All recent attempts failed; ${last}.`;
+    case 'undecided':
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;
     case 'stopped':

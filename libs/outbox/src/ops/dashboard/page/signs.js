@@ -8,6 +8,7 @@ const SHAPES = {
   stopped: 'M7 7h10v10H7z',
   unreachable: 'M7 7l10 10M17 7L7 17',
   failing: 'M12 5v13M7 13l5 5 5-5',
+  undecided: 'M8.5 9a3.5 3.5 0 1 1 3.5 3.5V14M12 18.4v.2',
   degraded: 'M12 5v9M12 18.4v.2',
   unknown: 'M6 12h12',
 };
@@ -19,11 +20,21 @@ export const WORDS = {
   lagging: 'Lagging',
   paused: 'Paused',
   stopped: 'Stopped',
+  undecided: 'Undecided',
   unreachable: 'Unreachable',
 };
 
 /** In the order in which they need somebody. */
-export const WORST_FIRST = ['unreachable', 'failing', 'stopped', 'lagging', 'degraded', 'paused', 'healthy'];
+export const WORST_FIRST = [
+  'unreachable',
+  'failing',
+  'undecided',
+  'stopped',
+  'lagging',
+  'degraded',
+  'paused',
+  'healthy',
+];
 
 export function sign(status) {
   const shape = svg('svg', { class: 'sign', viewBox: '0 0 24 24', 'aria-hidden': 'true' });
