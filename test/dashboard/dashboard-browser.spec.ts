@@ -403,7 +403,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     expect([first.length, second.length]).toEqual([50, 50]);
     expect(Math.min(...second)).toBeGreaterThan(Math.max(...first));
     const lists = query.mock.results.filter((_, call) =>
-      String(query.mock.calls[call]?.[0]).includes('order by d.id limit $8'),
+      String(query.mock.calls[call]?.[0]).includes('order by d.id limit $10'),
     );
     const rows = await Promise.all(lists.map(async ({ value }) => ((await value) as unknown[]).length));
     query.mockRestore();
