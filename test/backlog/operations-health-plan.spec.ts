@@ -37,5 +37,12 @@ describe.each([5000, 3])(
       expect(reads.join()).toContain('outbox_delivery_by_receiver');
       expect(buffers).toBeLessThan(FEW_PAGES);
     });
+
+    it('is not compiled by JIT, even if the table of destinations has no statistics', async () => {
+      await queue.database.query(`insert into outbox_destination_receiver (destination, receiver, kind, name, failures)
+        select 'memory', 'host ' || n, 'host', n, 1 from generate_series(1, 2000) n; analyze outbox_destination_receiver`);
+      const [row] = await queue.database.query(`explain (format json) ${readVitalSignsSql(tableNames)}`, [['memory']]);
+      expect(JSON.stringify(row)).not.toContain('"JIT"');
+    });
   },
 );

@@ -30,8 +30,11 @@ export function readVitalSignsSql(names: OutboxNames): string {
     where d.destination = n.destination and ${IS_READY} and d.available_at <= now()
       and d.id = ${headOf(names, 'd.ordering_key', 'n.destination')}
     order by d.available_at, d.id limit 1)`;
+  // The array and the null limit make the planner expect one destination. It would assume hundreds for a table without
+  // statistics, and that cost would start JIT, which takes far longer than the statement.
   return `with named as (
-  select unnest($1::text[]) as destination union select destination from ${names.destination}
+  select unnest(array(select unnest($1::text[]) union select destination from ${names.destination})) as destination
+  limit (select null::bigint)
 )
 select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as reads_wal,
   coalesce(t.failures, 0) as failures, t.paused_at is not null as is_paused,
