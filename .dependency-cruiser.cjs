@@ -57,7 +57,7 @@ const STORE_SUBJECTS = {
   'store/backlog': ['queue'],
   'store/db': [],
   'store/dead-letters': ['audit', 'queue'],
-  'store/destinations': ['audit'],
+  'store/destinations': ['audit', 'queue'],
   'store/event-log': ['queue'],
   'store/inbox': ['audit', 'migrations', 'retention'],
   'store/inspection': ['migrations', 'partitions', 'relay'],

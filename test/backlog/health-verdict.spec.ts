@@ -60,7 +60,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
   });
 
   it('that a long outage is down, although probes keep rescheduling its events', async () => {
-    await attempt({ kind: 'retry', error: ERROR, mayBeOutage: true }, 8);
+    await attempt({ kind: 'unreachable', error: ERROR }, 8);
     await app.database.query("update outbox_delivery set created_at = now() - interval '2 minutes'");
     expect(await verdicts()).toMatchObject({
       page: { status: 'unreachable', retrying: 8 },

@@ -41,7 +41,14 @@ export async function startCrashScene(): Promise<CrashScene> {
   const receiver = await startRecordingServer();
   const transport = new HttpTransport({ url: receiver.url });
   // Long waits: nothing is tried again before passTime().
-  const patient = { transport, concurrency: 1, batchesInFlight: 1, retryBaseMs: DAY_MS, retryCapMs: DAY_MS };
+  const patient = {
+    transport,
+    concurrency: 1,
+    batchesInFlight: 1,
+    retryBaseMs: DAY_MS,
+    retryCapMs: DAY_MS,
+    maxOutageMs: 0,
+  };
   const queue = await startOutboxQueue({ outbox: { destinations: { [DESTINATION]: patient } } });
   const { database } = queue;
   const shipping = await startShipping({ database: database.url, applicationName: 'shipping', makeTables: true });

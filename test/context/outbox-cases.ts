@@ -9,6 +9,7 @@ import type { CallbackCase } from './context-probe.js';
 import { asEachTenant, emitAsEachTenant, requests, serveTenants, startInRequest } from './tenants.js';
 
 const HOOKS = ['onDelivered', 'onFailed', 'onDeadLettered', 'onCircuitOpened', 'onCircuitClosed'];
+const ENDPOINT_HOOKS = ['onEndpointCircuitOpened', 'onEndpointCircuitClosed'];
 const COMPUTED_OPTIONS = ['headers', 'delayMs', 'deliverAt', 'dedupeKey', 'dedupeWindowMs', 'cancelKey'];
 
 /** The steps of these cases use the tenant as their aggregate id. */
@@ -32,6 +33,24 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
       await serveTenants(
         { outbox: { hooks: Object.fromEntries(hooks), destinations: { memory: { transport: memory, backoff } } } },
         () => expect([...probe.called]).toHaveLength(HOOKS.length + 1),
+      );
+    },
+  },
+
+  {
+    title: 'the hooks of endpoints',
+    callbacks: ENDPOINT_HOOKS.map((hook) => `OutboxHooks.${hook}`),
+    async run(probe) {
+      const firstOutcomes: PublishOutcome[] = [{ kind: 'unreachable', error: 'down' }];
+      const transport = {
+        capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+        locate: async () => ({ label: 'one', host: 'host', maxCallsToHost: 1 }),
+        publish: async () => [firstOutcomes.shift() ?? { kind: 'delivered' as const }],
+      };
+      const hooks = ENDPOINT_HOOKS.map((hook) => [hook, probe.background(`OutboxHooks.${hook}`, () => undefined)]);
+      await serveTenants(
+        { outbox: { hooks: Object.fromEntries(hooks), destinations: { memory: { transport, pauseBaseMs: 10 } } } },
+        () => expect([...probe.called]).toHaveLength(ENDPOINT_HOOKS.length),
       );
     },
   },

@@ -45,11 +45,12 @@ function transportCase(
 }
 
 export const TRANSPORT_CASES: readonly CallbackCase[] = [
-  transportCase('Transport', ['attach', 'connect', 'acquireSlot', 'publish', 'close'], (watch) => ({
+  transportCase('Transport', ['attach', 'connect', 'acquireSlot', 'locate', 'publish', 'close'], (watch) => ({
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
     attach: watch('attach', () => undefined),
     connect: watch('connect', async () => undefined),
     acquireSlot: watch('acquireSlot', async () => () => undefined),
+    locate: watch('locate', async () => ({ label: 'one', host: 'host', maxCallsToHost: 32 })),
     publish: watch('publish', async () => [{ kind: 'delivered' as const }]),
     close: watch('close', async () => undefined),
   })),
@@ -60,19 +61,24 @@ export const TRANSPORT_CASES: readonly CallbackCase[] = [
     (watch) => new MemoryTransport({ respond: watch('respond', () => ({ kind: 'delivered' as const })) }),
   ),
 
-  transportCase('HttpTransportOptions', ['url', 'headers', 'secret', 'encode', 'classify', 'lookup'], async (watch) => {
-    const receiver = await startRecordingServer();
-    onTestFinished(() => receiver.close());
-    return new HttpTransport({
-      url: watch('url', () => receiver.url.replace('127.0.0.1', 'localhost')),
-      headers: watch('headers', () => ({})),
-      secret: watch('secret', () => SECRET),
-      encode: watch('encode', () => MESSAGE),
-      classify: watch('classify', () => undefined),
-      lookup: watch('lookup', (_name, _options, respond) => respond(null, [{ address: '127.0.0.1', family: 4 }])),
-      ssrfGuard: false,
-    });
-  }),
+  transportCase(
+    'HttpTransportOptions',
+    ['url', 'endpoint', 'headers', 'secret', 'encode', 'classify', 'lookup'],
+    async (watch) => {
+      const receiver = await startRecordingServer();
+      onTestFinished(() => receiver.close());
+      return new HttpTransport({
+        url: watch('url', () => receiver.url.replace('127.0.0.1', 'localhost')),
+        endpoint: watch('endpoint', () => 'one'),
+        headers: watch('headers', () => ({})),
+        secret: watch('secret', () => SECRET),
+        encode: watch('encode', () => MESSAGE),
+        classify: watch('classify', () => undefined),
+        lookup: watch('lookup', (_name, _options, respond) => respond(null, [{ address: '127.0.0.1', family: 4 }])),
+        ssrfGuard: false,
+      });
+    },
+  ),
 
   transportCase(
     'RedisStreamsTransportOptions',

@@ -63,6 +63,7 @@ describe('a transport that', () => {
       transport,
       publishTimeoutMs: TIMEOUT_MS,
       concurrency: 2,
+      maxOutageMs: 0,
       retryBaseMs: 3_600_000,
       retryCapMs: 3_600_000,
     });
@@ -102,6 +103,7 @@ describe('a transport that', () => {
       store: queue.openStore(),
       transport,
       publishTimeoutMs: TIMEOUT_MS,
+      maxAttempts: 12,
       retryBaseMs: 3_600_000,
       retryCapMs: 3_600_000,
     });

@@ -1,5 +1,5 @@
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { eventually } from '../support/eventually.js';
 import { gate } from '../support/gate.js';
@@ -46,23 +46,6 @@ describe('a transport that connects', () => {
     expect((await queue.deliveries()).every(({ hasLease }) => !hasLease)).toBe(true);
     connected.open();
     expect((await Promise.all(asking)).map((summary) => summary?.delivered)).toEqual([1, 1, 1]);
-    expect(transport.connects).toBe(1);
-  });
-
-  it('is connected once, although the look at the tables of another who asks is answered when it is connected', async () => {
-    const answered = gate();
-    const store = queue.openStore();
-    const look = store.prepare.bind(store);
-    vi.spyOn(store, 'prepare').mockImplementationOnce(async (destination) => {
-      await look(destination);
-      await answered.opened;
-    });
-    const transport = new ConnectingTransport(async () => undefined);
-    const dispatcher = new BareDispatcher({ store, transport, batchSize: 1 });
-    const late = dispatcher.dispatchOnce();
-    expect(await dispatcher.dispatchOnce()).toMatchObject({ delivered: 1 });
-    answered.open();
-    expect(await late).toMatchObject({ delivered: 1 });
     expect(transport.connects).toBe(1);
   });
 

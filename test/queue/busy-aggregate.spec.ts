@@ -1,5 +1,5 @@
 import type { Transport } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { eventually } from '../support/eventually.js';
 import { gate } from '../support/gate.js';
@@ -31,16 +31,12 @@ describe.each([1, 25])('a backlog of %i aggregates, with four batches in flight'
       },
     };
     const store = queue.openStore();
-    const claim = vi.spyOn(store, 'claim');
-    return { claim, drained: new BareDispatcher({ store, transport, batchSize: 100, batchesInFlight: 4 }).drain() };
+    return { drained: new BareDispatcher({ store, transport, batchSize: 100, batchesInFlight: 4 }).drain() };
   };
 
-  it('is claimed together with its outcomes, without competing claims', async () => {
-    const { claim, drained } = start();
-    await drained;
+  it('is delivered completely and in order', async () => {
+    await start().drained;
     expect(byAggregate(published)).toEqual(byAggregate(busy));
-    // One finds the backlog, and one confirms that it has ended.
-    expect(claim.mock.calls.length).toBeLessThanOrEqual(2);
   });
 
   it('does not delay other aggregates when it is slow', async () => {

@@ -10,7 +10,8 @@ import { explain } from '../support/query-plan.js';
 
 /** A claim of a hundred touches each row, its index entries and its event; a walk over a backlog touches thousands. */
 const FEW_PAGES = 2500;
-const VALUES = claimValues(claimRequest({ maxAttempts: 12, mayIsolate: true }), { isAlone: true });
+const valuesFor = (maxChains?: number) =>
+  claimValues(claimRequest({ maxAttempts: 12, maxChains, mayIsolate: true }), { isAlone: true });
 
 /** Events `o0` to `o<aggregates - 1>` in turn; `delivery` says what their deliveries are, as columns and values. */
 const fill = (events: number, delivery: string, aggregates = events): string => `
@@ -67,12 +68,18 @@ describe.each(SCENARIOS)('a claim beside $what, with 50 more waiting', ({ backlo
     ['with fresh statistics', 'vacuum (analyze)'],
   ])('reads through indexes and touches few pages, %s', async (_, before) => {
     await queue.database.query(before);
-    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), VALUES);
+    for (const kinds of ['all', 'narrow'] as const) {
+      const plan = await explain(
+        queue.database.url,
+        claimDeliveriesSql(tableNames, kinds),
+        valuesFor(kinds === 'narrow' ? 13 : undefined),
+      );
 
-    const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
-    expect(whole).not.toContain('Seq Scan outbox_event');
-    if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
-    expect(plan.buffers).toBeLessThan(FEW_PAGES);
+      const whole = plan.reads.filter((read) => read.startsWith('Seq Scan'));
+      expect(whole).not.toContain('Seq Scan outbox_event');
+      if (!isQueueTiny) expect(whole).not.toContain('Seq Scan outbox_delivery');
+      expect(plan.buffers).toBeLessThan(FEW_PAGES);
+    }
   });
 });
 
@@ -87,7 +94,7 @@ describe('a claim from a log in daily partitions', () => {
   afterAll(() => queue.close());
 
   it('looks for its events in the partition of their day only, by its primary key', async () => {
-    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), VALUES, SESSION_SETTINGS);
+    const plan = await explain(queue.database.url, claimDeliveriesSql(tableNames), valuesFor(), SESSION_SETTINGS);
     const today = partitionOf(0);
     expect(plan.reads.filter((read) => read.includes(' outbox_event'))).toEqual([`Index Scan ${today} ${today}_pkey`]);
   });

@@ -19,20 +19,22 @@ export function checkOutageCharges(
   { rescheduled, dead }: Pick<Finalization, 'rescheduled' | 'dead'>,
   complain: Effect['complain'],
 ): void {
-  const { outageFailures } = ledger.claim(claim.token);
+  const { outageFailures, acceptances } = ledger.claim(claim.token);
   for (const outcome of [...rescheduled, ...dead]) {
     const entry = ledger.entry(outcome.id);
     const failure = outageFailures.get(entry.id);
+    const { acceptancesAtFailure = Number.POSITIVE_INFINITY } = entry;
+    // A timeout is such a failure too, which only the dispatcher knows of.
+    if ('receiver' in outcome && outcome.receiver !== undefined) entry.acceptancesAtFailure = acceptances;
     if (failure === undefined) continue;
     const isFree = 'refundAttempt' in outcome && outcome.refundAttempt;
     ledger.counts[isFree ? 'freeFailures' : 'chargedFailures'] += 1;
     // A step of the database's clock can put an acceptance after a failure that followed it.
-    const hasAcceptedSince = ledger.acceptances > (entry.acceptancesAtFailure ?? Number.POSITIVE_INFINITY);
+    const hasAcceptedSince = ledger.acceptances > acceptancesAtFailure;
     const isExplained = hasAcceptedSince || faults.clockSteps.length > 0;
     const isLone = entry.wasAlone && destination.maxAttempts !== undefined;
     const mayBeCharged = destination.maxOutageMs < LONG_OUTAGE_MS || (!failure.isCertain && (isExplained || isLone));
     if (!isFree && !mayBeCharged) complain(`delivery ${entry.id} spent an attempt in an outage`);
-    entry.acceptancesAtFailure = failure.acceptances;
   }
 }
 

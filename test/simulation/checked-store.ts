@@ -157,6 +157,7 @@ export class CheckedStore implements DispatchStore, ReceiverStore {
         published: new Set<string>(),
         acknowledged: new Set<string>(),
         outageFailures: new Map(),
+        acceptances: this.ledger.acceptances,
       };
       this.ledger.claims.set(Number(answer.claim.token), record);
     }

@@ -27,7 +27,7 @@ export interface LedgerEntry {
   isHopeless: boolean;
   /** The database told its dispatcher at its last failure that no other delivery was waiting. */
   wasAlone: boolean;
-  /** The ledger's count of acceptances when its last failure that an outage can cause was written. */
+  /** The ledger's count of acceptances at the claim of its last failure that an outage can cause. */
   acceptancesAtFailure: number | undefined;
 }
 
@@ -38,8 +38,10 @@ export interface ClaimRecord {
   readonly published: Set<string>;
   /** Deliveries whose success was told to the dispatcher. */
   readonly acknowledged: Set<string>;
-  /** Failures that an outage can cause: whether each was certain, and the count of acceptances when its call began. */
-  readonly outageFailures: Map<string, { readonly isCertain: boolean; readonly acceptances: number }>;
+  /** The failures that an outage can cause, as the destination reported them. */
+  readonly outageFailures: Map<string, { readonly isCertain: boolean }>;
+  /** The ledger's count of acceptances when it took effect. */
+  readonly acceptances: number;
 }
 
 export interface BreakerRecord {

@@ -110,11 +110,10 @@ export class SimulatedTransport implements Transport {
       ledger.counts.crashes += 1;
       return never();
     }
-    const { acceptances } = ledger;
     const outcome = await destination.send(process, entry, signal);
     if (outcome.kind === 'unreachable' || (outcome.kind === 'retry' && outcome.mayBeOutage)) {
       call.outageFailures.push(() =>
-        record.outageFailures.set(entry.id, { isCertain: outcome.kind === 'unreachable', acceptances }),
+        record.outageFailures.set(entry.id, { isCertain: outcome.kind === 'unreachable' }),
       );
     }
     if (outcome.kind === 'delivered') record.acknowledged.add(entry.id);

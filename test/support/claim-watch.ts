@@ -11,6 +11,8 @@ export interface ClaimWatch {
   readonly claims: number;
   /** How many of these looks name a table, quoted and with its schema. */
   claimsNaming(table: string): number;
+  /** How often they have polled for destinations with queued events. */
+  readonly polls: number;
   /** Resolves when they have looked more often than `known`. */
   moreThan(known: number): Promise<void>;
   /** Resolves when everything that was claimed is finalized. */
@@ -49,6 +51,9 @@ export function watchClaims(): ClaimWatch {
   return {
     get claims() {
       return claims().length;
+    },
+    get polls() {
+      return execute.mock.calls.filter(([steps]) => steps[0]?.statement.name === 'outbox-find-busy').length;
     },
     claimsNaming: (table) => claims().filter(({ text }) => text?.includes(table)).length,
     moreThan: (known) =>

@@ -81,13 +81,9 @@ it('a single event outlasts a token outage with maxAttempts 1, and no secret is 
   }
 });
 
-it('a function that fails for one event costs an attempt only after a later request has succeeded', async () => {
-  const bad = outgoingEvent();
-  const transport = open({ secret: (event) => (event === bad ? JSON.parse('{') : secrets.a) });
-  await Promise.all([publishOne(transport), publishOne(transport, bad)]);
-  const kinds: string[] = [];
-  for (const event of [bad, outgoingEvent(), bad, bad]) kinds.push((await publishOne(transport, event)).kind);
-  expect(kinds).toEqual(['unreachable', 'delivered', 'retry', 'unreachable']);
+it('a function that fails may be an outage or the fault of its event', async () => {
+  const transport = open({ secret: () => JSON.parse('{') });
+  expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable', mayBeEvent: true });
 });
 
 it('keeps the original error for hooks, outside the serialized outcome', async () => {

@@ -111,20 +111,16 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     await expectSocketsClosed();
     const after = process.memoryUsage();
 
-    expect(outcome).toEqual({
-      kind: 'retry',
-      error: `${url} responded 200, but the response was incomplete: the body is longer than maxResponseBytes.`,
-      mayBeOutage: false,
-    });
+    expect(outcome).toEqual({ kind: 'delivered' });
     // What the server got rid of is what the kernel buffers of both sides hold, not what was read for 20 seconds.
     expect(writtenBytes).toBeLessThan(16 * 1024 * 1024);
     expect(after.arrayBuffers - before.arrayBuffers).toBeLessThan(4 * 1024 * 1024);
   });
 
-  it('a complete body of exactly maxResponseBytes is delivered, one byte more is not', async () => {
+  it('a 2xx response is delivered whether or not its body fits maxResponseBytes', async () => {
     respond = (_, response) => response.end('12345');
     expect(await publishOne(createTransport({ maxResponseBytes: 5 }))).toEqual({ kind: 'delivered' });
-    expect(await publishOne(createTransport({ maxResponseBytes: 4 }))).toMatchObject({ kind: 'retry' });
+    expect(await publishOne(createTransport({ maxResponseBytes: 4 }))).toEqual({ kind: 'delivered' });
     respond = (_, response) => response.end();
     expect(await publishOne(createTransport({ maxResponseBytes: 0 }))).toEqual({ kind: 'delivered' });
   });
@@ -156,7 +152,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
   });
 
   it('a refusal counts once its status is there, even if its body never ends', async () => {
-    respond = trickle(410);
+    respond = trickle(400);
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     respond = trickle(500);
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry', error: `${url} responded 500.` });

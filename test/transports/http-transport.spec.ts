@@ -79,7 +79,7 @@ describe('HttpTransport', () => {
     });
 
     it('outcomes have the length and the order of the batch', async () => {
-      const statusByType: Record<string, number> = { first: 410, second: 204, third: 500 };
+      const statusByType: Record<string, number> = { first: 400, second: 204, third: 500 };
       server.answerWith(({ body }) => ({ status: statusByType[JSON.parse(String(body)).type] ?? 500 }));
       const batch = ['first', 'second', 'third'].map((type) => outgoingEvent({ type }));
       const outcomes = await createTransport().publish(batch, new AbortController().signal);
@@ -107,7 +107,7 @@ describe('HttpTransport', () => {
       });
     });
 
-    it.each([400, 409, 410, 413, 422, 451])('%i is dead', async (status) => {
+    it.each([400, 409, 413, 422, 451])('%i is dead', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'dead',
@@ -143,20 +143,24 @@ describe('HttpTransport', () => {
     });
 
     it('classify leaves a response to the default with undefined', async () => {
-      answer(410);
+      answer(400);
       expect(await publishOne(createTransport({ classify: () => undefined }))).toMatchObject({ kind: 'dead' });
     });
   });
 
   describe('Retry-After', () => {
-    it.each([408, 425, 429, 500, 502, 503, 504])('%i with seconds defers by exactly that much', async (status) => {
-      answer(status, { 'retry-after': '2' });
-      expect(await publishOne(createTransport())).toEqual({
-        kind: 'defer',
-        reason: `${server.url} responded ${status} with Retry-After.`,
-        delayMs: 2000,
-      });
-    });
+    it.each([408, 410, 425, 429, 500, 502, 503, 504])(
+      '%i with seconds defers the endpoint by exactly that much',
+      async (status) => {
+        answer(status, { 'retry-after': '2' });
+        expect(await publishOne(createTransport())).toEqual({
+          kind: 'defer',
+          reason: `${server.url} responded ${status} with Retry-After.`,
+          delayMs: 2000,
+          scope: 'endpoint',
+        });
+      },
+    );
 
     it('an HTTP date defers until then', async () => {
       answer(503, { 'retry-after': new Date(Date.now() + 90_000).toUTCString() });
@@ -206,7 +210,7 @@ describe('HttpTransport', () => {
       expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
     });
 
-    it.each([400, 410, 301])('%i stays dead whatever Retry-After says', async (status) => {
+    it.each([400, 301])('%i stays dead whatever Retry-After says', async (status) => {
       answer(status, { 'retry-after': '2' });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     });

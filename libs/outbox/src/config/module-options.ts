@@ -76,7 +76,7 @@ export interface DestinationOptions {
   readonly batchesInFlight?: number;
   /**
    * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256, default
-   * 16. With several endpoints, the default is 512 calls unless `batchSize` or `batchesInFlight` is set.
+   * 16. With several endpoints, the default is 256.
    */
   readonly concurrency?: number;
   /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
@@ -99,7 +99,9 @@ export interface DestinationOptions {
   readonly retryCapMs?: number;
   /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the built-in backoff. */
   readonly backoff?: (failure: FailureReport) => number | undefined;
-  /** A deferred event becomes a dead letter this long after it was queued or redriven; default 7 days. */
+  /**
+   * An event that is deferred on its own becomes a dead letter this long after it was queued or redriven; default 7 days.
+   */
   readonly maxDeferAgeMs?: number;
   /**
    * How long events wait for a receiver that accepts nothing. After that, each failure spends an attempt; 0 to ten years,

@@ -37,9 +37,9 @@ export function resolveDestination(
   const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
     wholeNumber(`${whereOf(key)}.${key}`, options[key], fallback, min, max);
   const hasEndpoints = options.transport.locate !== undefined;
-  const isSized = (options.concurrency ?? options.batchSize ?? options.batchesInFlight) !== undefined;
   const batchSize = number('batchSize', 100, 1, 1000);
   const concurrency = number('concurrency', 16, 1, 256);
+  const isLimited = options.concurrency !== undefined || batchSize < concurrency;
   const maxDeferAgeMs = number('maxDeferAgeMs', 7 * DAY_MS, 1, 3650 * DAY_MS);
   const resolved: ResolvedDestination = {
     name,
@@ -48,7 +48,7 @@ export function resolveDestination(
     batchBytes: number('batchBytes', 16 * MIB, 1024, 1024 * MIB),
     batchesInFlight: number('batchesInFlight', 2, 1, 16),
     concurrency,
-    callsPerBatch: hasEndpoints && !isSized ? CALLS_PER_BATCH_OF_ENDPOINTS : Math.min(concurrency, batchSize),
+    callsPerBatch: hasEndpoints && !isLimited ? CALLS_PER_BATCH_OF_ENDPOINTS : Math.min(concurrency, batchSize),
     rateLimit: resolveRateLimit(`${whereOf('rateLimit')}.rateLimit`, options.rateLimit),
     backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),

@@ -17,7 +17,7 @@ const LONGEST_SWEEP_MS = 1000;
 const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
-export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers'>;
+export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
 
 export interface PlannedClaim {
   readonly request: WindowRequest;

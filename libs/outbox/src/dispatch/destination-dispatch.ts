@@ -1,6 +1,7 @@
 import { capabilitiesOf } from '../config/index.js';
 import { monotonicMs, runIsolated } from '../runtime/index.js';
 import { ClaimPlanner } from './claim-planner.js';
+import type { DispatchLog } from './dispatch-log.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { DispatchRun } from './dispatch-run.js';
 import type { DispatchSummary } from './dispatch-summary.js';
@@ -33,13 +34,18 @@ export class DestinationDispatch {
     return this.parts.destination.name;
   }
 
+  get log(): DispatchLog {
+    return this.parts.log;
+  }
+
   get hasEndpoints(): boolean {
     return this.parts.endpoints !== undefined;
   }
 
   /** Whether a poll has something to find out even if nothing is queued. */
   get needsPoll(): boolean {
-    return !this.parts.connection.isConnected || this.parts.breakers.isDestinationReportedDown;
+    const { connection, breakers, log } = this.parts;
+    return !connection.isConnected || breakers.isDestinationReportedDown || log.isDatabaseDown;
   }
 
   /** Milliseconds until the next retry; undefined if unknown. */

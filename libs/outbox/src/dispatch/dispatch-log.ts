@@ -7,7 +7,8 @@ import type { ReceiverFailure } from './receivers/outage-rule.js';
 
 /** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
 export class DispatchLog {
-  private isDatabaseDown = false;
+  /** As far as the last answer or failure shows. */
+  isDatabaseDown = false;
   private isPausedByOperator = false;
   private answeredAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;

@@ -137,14 +137,17 @@ export class DispatcherEngine {
 
   /** One statement finds the destinations with queued deliveries, so idle ones cost nothing. */
   private async poll(): Promise<void> {
+    const [first] = this.dispatches;
+    if (first === undefined) return;
     this.isPolling = true;
     this.pruneReceivers();
-    // After a failure every loop claims, which logs the outage.
-    const busy = await this.store.findBusy([...this.loops.keys()]).catch(() => undefined);
+    // An outage of the database is logged once, under the first destination.
+    const busy = await first.log
+      .withAvailability('claim', () => this.store.findBusy([...this.loops.keys()]))
+      .catch(() => undefined);
     this.isPolling = false;
-    for (const { name, needsPoll } of this.dispatches) {
-      if (needsPoll || busy === undefined || busy.has(name)) this.loops.get(name)?.poll();
-    }
+    if (busy === undefined) return;
+    for (const { name, needsPoll } of this.dispatches) if (needsPoll || busy.has(name)) this.loops.get(name)?.poll();
   }
 
   /** Nothing depends on it, so a failure is left to the next time. */

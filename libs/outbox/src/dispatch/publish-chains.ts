@@ -33,13 +33,15 @@ export async function publishChains(
   const [first] = sendables;
   const entry =
     parts.endpoints && first && mayStart(parts, claim, draining)
-      ? await parts.endpoints.enter(first.event, mode === 'once' ? 'wait' : 'postpone', claim.lease.signal)
+      ? await parts.endpoints.enter(first, mode === 'once' ? 'wait' : 'postpone', claim.lease.signal)
       : undefined;
   const admission = entry?.kind === 'admitted' ? entry : undefined;
   try {
-    const answers = entry?.kind === 'postponed' ? [] : await call(parts, claim, sendables, draining);
+    const isSent = entry === undefined || entry.kind === 'admitted';
+    const unsent = entry?.kind === 'unlocated' ? [{ outcome: entry.outcome, isUnclassified: false }] : [];
+    const answers = isSent ? await call(parts, claim, sendables, draining) : unsent;
     const results = takeResults(chains, sendables, answers);
-    if (entry !== undefined) noteEndpoint(results, entry);
+    if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];
     const hasCompany = admission?.hasCompany() ?? false;
     return { results, next: await parts.outages.judge({ claim: claim.lease.claim, visits, results, hasCompany }) };

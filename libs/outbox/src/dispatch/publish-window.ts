@@ -71,7 +71,7 @@ export class PublishWindow {
     const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
     const startsLater = !(this.takesBatches && capabilitiesOf(this.destination).keepsOrderPerKey);
     const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
-    const room = { maxChains, maxFollowers };
+    const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
     reserved.add(room);
     return room;
   }

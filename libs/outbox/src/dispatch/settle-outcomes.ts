@@ -5,7 +5,7 @@ import { fullJitterMs, halfJitterMs, type Random, runIsolated } from '../runtime
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { CallOutcome } from './publish-call.js';
 import type { Postponement } from './receivers/endpoint-gate.js';
-import { waitedMs } from './receivers/outage-rule.js';
+import { deferralMs, waitedMs } from './receivers/outage-rule.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
@@ -96,14 +96,6 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
   return { delivered, rescheduled, dead, released };
 }
 
-/**
- * A delay that a transport made up, for example of a header, must be a time that PostgreSQL can add, and none at all
- * would go round without end.
- */
-export function deferralMs(delayMs: number, { retryBaseMs, maxDeferAgeMs }: ResolvedDestination): number {
-  return delayMs > 0 ? Math.min(delayMs, maxDeferAgeMs) : retryBaseMs;
-}
-
 function settle(result: Published, rules: SettlementRules): Settlement {
   const { delivery, outcome, verdict, postponement } = result;
   const { destination, random } = rules;
@@ -114,21 +106,29 @@ function settle(result: Published, rules: SettlementRules): Settlement {
     case 'held':
       if (postponement === undefined) return { kind: 'released' };
       return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
-    case 'defer':
-      if (waitedMs(delivery) >= destination.maxDeferAgeMs) {
-        return { kind: 'dead', error: `deferred for longer than ${destination.maxDeferAgeMs} ms: ${outcome.reason}` };
-      }
-      return { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs: deferralMs(outcome.delayMs, destination) };
+    case 'defer': {
+      const delayMs = deferralMs(outcome.delayMs, destination);
+      const wait: Settlement = { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs };
+      // A pause of the whole receiver is an outage, so the outage rule limits it instead of the event's age.
+      if (verdict !== undefined)
+        return verdict.freeDelayMs === undefined ? charge(result, outcome.reason, rules) : wait;
+      if (waitedMs(delivery) < destination.maxDeferAgeMs) return wait;
+      return { kind: 'dead', error: `deferred for longer than ${destination.maxDeferAgeMs} ms: ${outcome.reason}` };
+    }
     case 'retry':
     case 'unreachable': {
       const isDestinationDown = outcome.kind === 'unreachable' && result.endpoint === undefined;
       const error = isDestinationDown ? `destination unreachable: ${outcome.error}` : outcome.error;
-      if (verdict?.freeDelayMs !== undefined) return { kind: 'wait', error, delayMs: verdict.freeDelayMs };
-      const attempts = attemptsSpent(delivery);
-      if (attempts < destination.maxAttempts) return backOff(result, error, rules);
-      return { kind: 'dead', error: `retries exhausted after ${attempts}: ${error}` };
+      const delayMs = verdict?.freeDelayMs;
+      return delayMs === undefined ? charge(result, error, rules) : { kind: 'wait', error, delayMs };
     }
   }
+}
+
+function charge(result: Published, error: string, rules: SettlementRules): Settlement {
+  const attempts = attemptsSpent(result.delivery);
+  if (attempts < rules.destination.maxAttempts) return backOff(result, error, rules);
+  return { kind: 'dead', error: `retries exhausted after ${attempts}: ${error}` };
 }
 
 /** An unusable `backoff` function gets the default delay, and its problem is stored with the error. */

@@ -52,7 +52,7 @@ export class RetryLaterError extends InboxUnavailableError {
  * the listener's destination opens, and closes again when a probe succeeds. An HTTP route asks its sender to pause the
  * whole endpoint. In any other handler it defers the event.
  *
- * What to do: restore the service. The events wait without a time limit.
+ * What to do: restore the service. The events spend no attempts for `maxOutageMs`.
  */
 export class DestinationUnavailableError extends InboxUnavailableError {
   /** Distinguishes it from an outage of the inbox's database. */

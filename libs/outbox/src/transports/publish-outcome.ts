@@ -28,7 +28,7 @@ export interface Defer {
   readonly delayMs: number;
   /**
    * Set it if the receiver wants no event at all during `delayMs`, as with `Retry-After`. For a transport without endpoints,
-   * both values mean the destination. Default: only this event waits.
+   * both values mean the destination. The wait then counts as an outage. Default: only this event waits.
    */
   readonly scope?: 'endpoint' | 'host';
 }

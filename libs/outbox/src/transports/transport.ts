@@ -76,7 +76,8 @@ export interface Transport {
   acquireSlot?(destination: string, signal: AbortSignal): Promise<(() => void) | undefined>;
   /**
    * Returns the endpoint of an event, before each publish of a transport without `batch`; optional. The publish may not
-   * follow. If it resolves to undefined, rejects or takes longer than `publishTimeoutMs`, the event is published without one.
+   * follow. If it resolves to undefined or rejects, the event is published without one. After `publishTimeoutMs` it is
+   * deferred.
    */
   readonly locate?: ((event: OutgoingEvent) => Promise<Endpoint | undefined>) | undefined;
   /** Called before the first publish, and again if it fails. */

@@ -5,8 +5,7 @@ import type { TripRequest } from '../../store/destinations/index.js';
 import type { Endpoint } from '../../transports/index.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { rateOf } from '../rate-limit.js';
-import { deferralMs } from '../settle-outcomes.js';
-import type { ReceiverFailure } from './outage-rule.js';
+import { deferralMs, type ReceiverFailure } from './outage-rule.js';
 import type { Visit } from './visit.js';
 
 const MOST_REPORTED = 10_000;
@@ -99,12 +98,12 @@ export class Breakers {
     { certainty, requestedMs }: ReceiverFailure,
   ): Pick<TripRequest, 'baseMs' | 'capMs' | 'jitter' | 'isRequested'> {
     const { destination, random } = this.parts;
+    // A probe of the destination bypasses the rate limit, so the pause must keep it. The jitter can halve a pause.
+    const spacingMs = receiver.kind === 'destination' ? (rateOf(destination)?.spacingMs ?? 0) : 0;
     if (requestedMs !== undefined) {
-      const pauseMs = deferralMs(requestedMs, destination);
+      const pauseMs = Math.max(spacingMs, deferralMs(requestedMs, destination));
       return { baseMs: pauseMs, capMs: pauseMs, jitter: 1, isRequested: true };
     }
-    // A probe of the destination bypasses the rate limit, and the jitter can halve a pause.
-    const spacingMs = receiver.kind === 'destination' ? (rateOf(destination)?.spacingMs ?? 0) : 0;
     const baseMs = Math.max(destination.pauseBaseMs, 2 * spacingMs);
     const capMs = Math.max(destination.pauseCapMs, baseMs);
     // If bad events may be the cause, good ones wait for the next probe, so the pause stays short.

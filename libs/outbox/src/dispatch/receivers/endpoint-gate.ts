@@ -1,7 +1,8 @@
 import { storableText } from '../../errors/index.js';
-import { runIsolated, within } from '../../runtime/index.js';
+import { halfJitterMs, runIsolated, within } from '../../runtime/index.js';
 import type { Receiver, ReceiverState } from '../../store/destinations/index.js';
-import type { Endpoint, OutgoingEvent } from '../../transports/index.js';
+import type { ClaimedDelivery, Resume } from '../../store/queue/index.js';
+import { type Endpoint, held, type OutgoingEvent, type PublishOutcome } from '../../transports/index.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { Breakers } from './breakers.js';
 import { EndpointSlots } from './endpoint-slots.js';
@@ -29,6 +30,12 @@ export interface Postponement {
   readonly isBusy: boolean;
 }
 
+/** The endpoint was not found in time. Its lookup concerns no other event, so only this one waits. */
+export interface Unlocated {
+  readonly kind: 'unlocated';
+  readonly outcome: PublishOutcome;
+}
+
 type States = ReadonlyMap<string, ReceiverState>;
 
 /**
@@ -40,6 +47,8 @@ export class EndpointGate {
   private readonly slots: EndpointSlots;
   /** By key: receivers that are known to have postponed deliveries. */
   private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
+  /** The keys of receivers that an event has left, as when its URL changed. What is postponed for them may have left too. */
+  private readonly left = new Set<string>();
   /** The read that has not started yet. Events that arrive together share one statement. */
   private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
   private lastRead: Promise<unknown> = Promise.resolve();
@@ -55,7 +64,7 @@ export class EndpointGate {
     for (const { endpoint, receiver } of this.awaited.values()) {
       if (this.slots.room(endpoint, receiver.kind) > 0) return true;
     }
-    return false;
+    return this.left.size > 0;
   }
 
   /**
@@ -64,13 +73,22 @@ export class EndpointGate {
    * @param whenBusy `wait` suits a caller that makes no further claim.
    */
   async enter(
-    event: OutgoingEvent,
+    { event, delivery }: { readonly event: OutgoingEvent; readonly delivery: ClaimedDelivery },
     whenBusy: 'wait' | 'postpone',
     signal: AbortSignal,
-  ): Promise<Admission | Postponement | undefined> {
-    const endpoint = await this.locate(event, signal);
+  ): Promise<Admission | Postponement | Unlocated | undefined> {
+    const { publishTimeoutMs, pauseCapMs } = this.parts.destination;
+    const late = `the endpoint of the event was not determined within ${publishTimeoutMs} ms`;
+    const endpoint = await within(publishTimeoutMs, late, this.locate(event), signal).catch(() => 'late' as const);
+    if (endpoint === 'late') {
+      const delayMs = halfJitterMs(pauseCapMs, this.parts.random);
+      return { kind: 'unlocated', outcome: signal.aborted ? held : { kind: 'defer', reason: late, delayMs } };
+    }
+    const receivers = endpoint === undefined ? [] : receiversOf(endpoint);
+    if (delivery.receiver !== undefined && !receivers.some(({ key }) => key === delivery.receiver)) {
+      this.left.add(delivery.receiver);
+    }
     if (endpoint === undefined) return undefined;
-    const receivers = receiversOf(endpoint);
     for (;;) {
       const states = await this.read(receivers);
       const paused = receivers.find(({ key }) => (states.get(key)?.probeInMs ?? 0) > 0);
@@ -87,13 +105,15 @@ export class EndpointGate {
     if (postponement.isBusy) this.awaited.set(postponement.receiver.key, postponement);
   }
 
-  /** By receiver key, how many postponed deliveries can start now. */
-  takeResumes(): ReadonlyMap<string, number> {
-    const resumes = new Map<string, number>();
+  /** The postponed deliveries that can start now, or that may belong to another receiver by now. */
+  takeResumes(): Resume[] {
+    const { batchSize } = this.parts.destination;
+    const resumes = [...this.left].map((receiver) => ({ receiver, count: batchSize, ignoresBreaker: true }));
+    this.left.clear();
     for (const [key, { endpoint, receiver }] of this.awaited) {
       const room = this.slots.room(endpoint, receiver.kind);
       if (room === 0) continue;
-      resumes.set(key, room);
+      resumes.push({ receiver: key, count: room, ignoresBreaker: false });
       this.awaited.delete(key);
     }
     return resumes;
@@ -126,11 +146,9 @@ export class EndpointGate {
     return { kind: 'admitted', endpoint, visits, hasCompany: () => this.slots.callsTo(endpoint) > 1, leave };
   }
 
-  private async locate(event: OutgoingEvent, signal: AbortSignal): Promise<Endpoint | undefined> {
-    const { transport, publishTimeoutMs } = this.parts.destination;
+  private async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
     try {
-      const locating = runIsolated(async () => transport.locate?.(event));
-      const found = await within(publishTimeoutMs, 'no endpoint in time', locating, signal);
+      const found = await runIsolated(() => this.parts.destination.transport.locate?.(event));
       if (found === undefined) return undefined;
       const storable = (text: string): string => storableText(text.slice(0, MAX_LABEL_LENGTH));
       const maxCallsToHost = found.maxCallsToHost >= 1 ? Math.floor(found.maxCallsToHost) : 1;
@@ -140,10 +158,12 @@ export class EndpointGate {
     }
   }
 
-  private takeProbe({ key }: Receiver): Promise<boolean> {
+  /** The probe of a host can go to a silent endpoint, so the next one does not wait for its end. */
+  private takeProbe({ key, kind }: Receiver): Promise<boolean> {
     const { destination, receivers, log } = this.parts;
+    const leaseMs = kind === 'host' ? destination.pauseBaseMs : destination.leaseMs;
     return log
-      .withAvailability('breaker', () => receivers.takeProbe(destination.name, key, destination.leaseMs))
+      .withAvailability('breaker', () => receivers.takeProbe(destination.name, key, leaseMs))
       .catch(() => false);
   }
 

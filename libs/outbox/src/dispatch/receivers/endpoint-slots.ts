@@ -2,9 +2,13 @@ import type { Receiver } from '../../store/destinations/index.js';
 import type { Endpoint } from '../../transports/index.js';
 import { receiversOf } from './visit.js';
 
+/** The part of each limit that only the first call of an endpoint may use. */
+const RESERVED_SHARE = 1 / 4;
+
 /**
- * Shares the concurrent calls of one process among endpoints. An endpoint gets another call only while it has fewer than are
- * still free, both on its host and in total. However many endpoints are slow, they leave as much free as each of them holds.
+ * Shares the concurrent calls of one process among endpoints, within a total and a limit per host. An endpoint without a call
+ * gets any free slot. It gets further ones only while it has fewer than twice the free slots outside the reserve. One endpoint
+ * thus holds at most half of a limit, and slow ones leave the reserve to the others.
  */
 export class EndpointSlots {
   private readonly byEndpoint = new Map<string, number>();
@@ -20,8 +24,17 @@ export class EndpointSlots {
 
   /** How many more calls can start to the endpoint, or to any endpoints of its host. */
   room(endpoint: Endpoint, kind: Receiver['kind']): number {
-    const free = Math.min(this.maxCalls - this.calls, endpoint.maxCallsToHost - (this.byHost.get(endpoint.host) ?? 0));
-    return Math.max(0, kind === 'host' ? free : Math.ceil((free - this.callsTo(endpoint)) / 2));
+    const limits = [
+      { most: this.maxCalls, used: this.calls },
+      { most: endpoint.maxCallsToHost, used: this.byHost.get(endpoint.host) ?? 0 },
+    ];
+    const free = Math.max(0, Math.min(...limits.map(({ most, used }) => most - used)));
+    if (kind === 'host') return free;
+    const spare = Math.min(...limits.map(({ most, used }) => most - used - Math.ceil(most * RESERVED_SHARE)));
+    const held = this.callsTo(endpoint);
+    // Each further call adds one to `held` and takes one from `spare`.
+    const further = Math.ceil((2 * spare - held) / 3);
+    return Math.max(further, held === 0 ? Math.min(1, free) : 0);
   }
 
   /** The receiver whose calls leave no room for one more to this endpoint, if any. */

@@ -7,7 +7,6 @@ import type { DispatchParts } from '../dispatch-parts.js';
 import type { Published } from '../settle-outcomes.js';
 import type { Breakers } from './breakers.js';
 import {
-  hasFailedTooLong,
   opensBreaker,
   type ReceiverFailure,
   receiverFailureOf,
@@ -48,7 +47,7 @@ export class OutageJudge {
 
   /** Sets `verdict` on each result that a receiver can have caused. Returns what a change of the destination's breaker means. */
   async judge(call: Call): Promise<NextClaim | undefined> {
-    const isAccepted = call.results.some(({ outcome }) => outcome.kind === 'delivered');
+    const isAccepted = call.results.some(isDelivered);
     let next: NextClaim | undefined;
     for (const visit of call.visits) {
       const isDestination = visit.receiver.kind === 'destination';
@@ -71,23 +70,22 @@ export class OutageJudge {
     const { destination, random } = this.parts;
     const { failure } = failed.find((one) => one.failure.certainty !== 'unclear') ?? failed[0];
     const evidence = await this.gatherEvidence(call, visit, failed, failure);
-    const free = failed.filter(
-      (one) => evidence === undefined || !spendsAttempt(one.failure, one.result.delivery, evidence, destination),
-    );
     let next: NextClaim | undefined;
     let delayMs = halfJitterMs(destination.pauseBaseMs, random);
-    if (evidence !== undefined && hasFailedTooLong(evidence, destination)) {
-      if (evidence.isOpen) await this.breakers.stopWaiting(visit);
-      next = evidence.isOpen ? RESUME : undefined;
-    } else if (visit.isProbe || (evidence && free.length > 0 && opensBreaker(failure, evidence, destination))) {
+    if (evidence === undefined ? visit.isProbe : opensBreaker(failure, evidence, destination)) {
       delayMs = await this.breakers.open(visit, failure);
       next = { kind: 'pause', ms: delayMs };
+    } else if (evidence?.isOpen) {
+      await this.breakers.stopWaiting(visit);
+      next = RESUME;
     }
     if (evidence !== undefined && failure.certainty === 'unclear') {
       delayMs = Math.max(delayMs, halfJitterMs(unclearDelayMs(evidence, destination), random));
     }
     for (const one of failed) {
-      const freeDelayMs = free.includes(one) ? delayMs : undefined;
+      const isCharged =
+        evidence !== undefined && spendsAttempt(one.failure, one.result.delivery, evidence, destination);
+      const freeDelayMs = isCharged ? undefined : delayMs;
       one.result.verdict = { receiver: visit.receiver.key, failedAtMs: evidence?.nowMs, freeDelayMs };
     }
     return next;
@@ -108,7 +106,7 @@ export class OutageJudge {
   }
 
   private noteFailure(
-    { claim, hasCompany }: Call,
+    { claim, hasCompany, results }: Call,
     { receiver, isProbe }: Visit,
     failed: readonly [Failed, ...Failed[]],
     { certainty, error }: ReceiverFailure,
@@ -119,7 +117,8 @@ export class OutageJudge {
     const note = {
       destination: destination.name,
       receiver,
-      count: failed.length,
+      // Failures beside an acceptance are not failures in a row.
+      count: results.some(isDelivered) ? 1 : failed.length,
       only: failed.length > 1 || hasCompany ? undefined : { id, orderingKey },
       queuedAtMs: (claim.atMs ?? 0) - Math.max(...failed.map(({ result }) => waitedMs(result.delivery))),
       isDown: certainty !== 'unclear',
@@ -149,6 +148,10 @@ export class OutageJudge {
     await (hasResponded ? this.breakers.close(visit) : this.breakers.giveProbeBack(visit));
     return RESUME;
   }
+}
+
+function isDelivered({ outcome }: Published): boolean {
+  return outcome.kind === 'delivered';
 }
 
 /** The failures whose scope is this receiver. Without an endpoint, every scope is the destination. */

@@ -8,6 +8,8 @@ import type { PublishOutcome } from '../../transports/index.js';
 
 /** This many failures with no acceptance in between open a circuit breaker. */
 const FAILURES_TO_OPEN = 5;
+/** The same shortly after a successful probe, so that the dispatcher gets past a run of bad events in large steps. */
+const FAILURES_TO_REOPEN = 100;
 
 /** A failure that the receiver, and not the event, can have caused. */
 export interface ReceiverFailure {
@@ -45,33 +47,45 @@ export function spendsAttempt(
   evidence: Evidence,
   limits: Limits,
 ): boolean {
-  const { failedAtMs } = delivery;
-  const hasWaitedTooLong = failedAtMs !== undefined && waitedMs(delivery) >= limits.maxOutageMs;
-  if (hasWaitedTooLong || hasFailedTooLong(evidence, limits)) return true;
-  if (certainty === 'down') return false;
-  if (certainty === 'unclear' && evidence.isAlone && limits.hasExplicitMaxAttempts) return true;
-  if (evidence.isOpen || failedAtMs === undefined || evidence.acceptedAtMs === null) return false;
-  return evidence.acceptedAtMs > failedAtMs;
+  if (hasFailedTooLong(evidence, limits) || isLone(certainty, evidence, limits)) return true;
+  const { failedAtMs = Number.POSITIVE_INFINITY } = delivery;
+  const hasAcceptedSince = evidence.acceptedAtMs !== null && evidence.acceptedAtMs > failedAtMs;
+  if (evidence.isOpen || !hasAcceptedSince) return false;
+  // An event that is always called an outage, while others are accepted, must end too.
+  return certainty !== 'down' || waitedMs(delivery) >= limits.maxOutageMs;
 }
 
 /** From then on the circuit breaker stays closed, so that the waiting events can spend their attempts. */
-export function hasFailedTooLong({ nowMs, failingSinceMs }: Evidence, { maxOutageMs }: Limits): boolean {
+function hasFailedTooLong({ nowMs, failingSinceMs }: Evidence, { maxOutageMs }: Limits): boolean {
   return nowMs - failingSinceMs >= maxOutageMs;
 }
 
-/**
- * Whether a failure that spent no attempt opens the circuit breaker. After a successful probe, unclear failures leave it
- * closed for a while, so that the dispatcher gets past a run of bad events at full speed.
- */
-export function opensBreaker({ certainty }: ReceiverFailure, evidence: Evidence, { pauseCapMs }: Limits): boolean {
+/** Whether the failure opens the circuit breaker, or keeps it open after a probe. */
+export function opensBreaker(failure: ReceiverFailure, evidence: Evidence, limits: Limits): boolean {
+  if (failure.requestedMs !== undefined) return true;
+  if (hasFailedTooLong(evidence, limits)) return false;
+  if (failure.certainty !== 'unclear' || evidence.isOpen) return true;
   const { nowMs, recoveredAtMs, failedCount } = evidence;
-  const hasJustRecovered = recoveredAtMs !== null && nowMs - recoveredAtMs < pauseCapMs;
-  return certainty !== 'unclear' || (failedCount >= FAILURES_TO_OPEN && !hasJustRecovered);
+  const hasJustRecovered = recoveredAtMs !== null && nowMs - recoveredAtMs < limits.pauseCapMs;
+  const threshold = hasJustRecovered ? FAILURES_TO_REOPEN : FAILURES_TO_OPEN;
+  return failedCount >= threshold && !isLone(failure.certainty, evidence, limits);
+}
+
+function isLone(certainty: ReceiverFailure['certainty'], { isAlone }: Evidence, limits: Limits): boolean {
+  return certainty === 'unclear' && isAlone && limits.hasExplicitMaxAttempts;
 }
 
 /** How long an event waits after an unclear failure that spent no attempt: as long as the receiver has been failing. */
 export function unclearDelayMs({ nowMs, failingSinceMs }: Evidence, { pauseBaseMs, pauseCapMs }: Limits): number {
   return Math.min(pauseCapMs, Math.max(pauseBaseMs, nowMs - failingSinceMs));
+}
+
+/**
+ * A delay that a transport made up, for example of a header, must be a time that PostgreSQL can add, and none at all
+ * would go round without end.
+ */
+export function deferralMs(delayMs: number, { retryBaseMs, maxDeferAgeMs }: ResolvedDestination): number {
+  return delayMs > 0 ? Math.min(delayMs, maxDeferAgeMs) : retryBaseMs;
 }
 
 /** The time from the queueing or the last redrive to the claim. */

@@ -20,6 +20,8 @@ export const NOTE_FAILURE = namedParameters({
 });
 
 const IS_FAILING = "t.failed_at >= coalesce(t.accepted_at, '-infinity')";
+/** Events that fail one after the other within this time are not alone, even if the first has become a dead letter. */
+const SUCCESSION = "interval '5 minutes'";
 const MOST_FAILURES_COUNTED = 1_000_000_000;
 const PRUNED_PER_PASS = 1000;
 
@@ -47,12 +49,12 @@ export function noteFailureSql(names: OutboxNames, table: ReceiverTable = 'desti
       : [IS_UNORDERED, IS_READY]
           .map((kind) => pending(`${kind} and ${isOtherAggregate}`, 'd.available_at, d.id'))
           .join(' or ');
-  const assignments = `failing_since = case
-    when t.failing_since is null or (t.failed_at < ${timeOfMs(p.queuedAtMs)} and not ${awaits()}) then now()
-    else t.failing_since end,
+  const startsAnew = (gap: string): string =>
+    `(t.failing_since is null or (t.failed_at + ${gap} < ${timeOfMs(p.queuedAtMs)} and not ${awaits()}))`;
+  const assignments = `failing_since = case when ${startsAnew("interval '0'")} then now() else t.failing_since end,
   failed_at = now(),
-  failed_count = least(t.failed_count, ${MOST_FAILURES_COUNTED}) + ${p.count},
-  only_failed_id = case when t.failing_since is null or t.only_failed_id = ${p.onlyId} then ${p.onlyId} end,
+  failed_count = ${p.count} + case when ${startsAnew(SUCCESSION)} then 0 else least(t.failed_count, ${MOST_FAILURES_COUNTED}) end,
+  only_failed_id = case when ${startsAnew(SUCCESSION)} or t.only_failed_id = ${p.onlyId} then ${p.onlyId} end,
   accepted_at = case when t.accepted_at > now() then now() else t.accepted_at end,
   is_down = ${p.isDown} or (t.is_down and t.failures > 0 and not ${p.isProbe}),
   last_error = ${p.error}`;

@@ -7,7 +7,7 @@ import { LEASE_END, p } from './claim-parameters.js';
 import {
   dueOrdered,
   dueUnordered,
-  FOLLOWER_ROOM,
+  followerRoom,
   followers,
   HEADS,
   IS_SPENT,
@@ -49,8 +49,8 @@ seen as materialized (${seen(names, kinds)}),
 
 -- 3. Which of it forms chains and fits?
 heads as materialized (${HEADS}),
-follower_room as materialized (${FOLLOWER_ROOM}),
-followers as (${followers(names)}),
+follower_room as materialized (${followerRoom(kinds)}),
+followers as (${followers(names, kinds)}),
 sized as (${sized(kinds)}),
 taken as materialized (${TAKEN}),
 
@@ -61,7 +61,7 @@ claimed as materialized (${leaseOrReap(names)})
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
-  ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms,
+  ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
   case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, kinds)} end as facts
 from (select) as always
 left join claimed c on true
@@ -87,7 +87,7 @@ function leaseOrReap(names: OutboxNames): string {
     is_isolated = ${IS_SUSPECT}
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
-    d.is_isolated, d.failed_at, d.redriven_at`;
+    d.is_isolated, d.failed_at, d.redriven_at, d.receiver`;
 }
 
 /** For each kind of which something was left, how far the claim came; the earlier of the two. */

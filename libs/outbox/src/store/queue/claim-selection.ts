@@ -6,8 +6,11 @@ import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './ordered
 
 // The steps of a claim that choose its deliveries. The conditions are for the alias `d`.
 
-/** With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an ordered delivery is due. */
-export type Kinds = 'all' | 'unordered';
+/**
+ * With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an ordered delivery is due. With
+ * `narrow`, it looks for the followers of every head, and not only of those that are known to have some.
+ */
+export type Kinds = 'all' | 'narrow' | 'unordered';
 
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
 
@@ -22,8 +25,11 @@ export const IS_SUSPECT = `(${p.isolatesSuspects} and d.lease_until is not null 
 /** The most deliveries of one kind that a claim looks at. */
 export const MOST_SEEN = `least(${p.batchSize}, ${p.maxChains})`;
 
-/** Of a row of `heads`: whether to look for followers. */
-const LEADS_CHAIN = '(has_waiters or behind > 0) and not is_suspect and not is_spent';
+/** Of a row of `heads`: whether to look for its followers. */
+function leadsChain(kinds: Kinds): string {
+  const mayHaveFollowers = kinds === 'narrow' ? 'ordering_key is not null' : '(has_waiters or behind > 0)';
+  return `${mayHaveFollowers} and not is_suspect and not is_spent`;
+}
 
 /** The clauses from `from` to `order by` for the due deliveries that meet a condition, oldest first. */
 export function oldestDue(names: OutboxNames, condition: string): string {
@@ -77,12 +83,14 @@ export const HEADS = `select * from seen
   order by available_at, id limit ${p.maxChains}`;
 
 /** How many followers fit, and how many chains share them. */
-export const FOLLOWER_ROOM = `select least(${p.batchSize} - count(ordering_key), ${p.maxFollowers}) as followers,
-    count(*) filter (where ${LEADS_CHAIN}) as chains
+export function followerRoom(kinds: Kinds): string {
+  return `select least(${p.batchSize} - count(ordering_key), ${p.maxFollowers}) as followers,
+    count(*) filter (where ${leadsChain(kinds)}) as chains
   from heads`;
+}
 
 /** Locks the deliveries behind each head, up to the first that cannot be taken. */
-export function followers(names: OutboxNames): string {
+export function followers(names: OutboxNames, kinds: Kinds): string {
   const isLocked = `(select true from ${names.delivery} d
       where d.id = next.id and d.status = ${PENDING} and ${IS_FREE} and (d.available_at <= now() or not d.holds_key)
         and not ${IS_SUSPECT} and not ${IS_SPENT}
@@ -95,7 +103,7 @@ export function followers(names: OutboxNames): string {
       order by k.ordering_key, k.id
       limit (select greatest(h.behind, (followers + chains - 1) / chains) from follower_room)) next
   ) f
-  where ${LEADS_CHAIN} and f.is_unbroken
+  where ${leadsChain(kinds)} and f.is_unbroken
   order by f.id limit (select followers from follower_room)`;
 }
 

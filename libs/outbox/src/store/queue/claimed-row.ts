@@ -27,7 +27,8 @@ export const CLAIM_COLUMNS = {
   isIsolated: 18,
   failedAtMs: 19,
   redriveAgeMs: 20,
-  facts: 21,
+  receiver: 21,
+  facts: 22,
 } as const;
 
 const NO_HEADERS = '{}';
@@ -67,6 +68,7 @@ export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     isIsolated: row[CLAIM_COLUMNS.isIsolated] === 't',
     failedAtMs: optionalNumber(row, 'failedAtMs'),
     redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
+    receiver: row[CLAIM_COLUMNS.receiver] || undefined,
     ...(envelope === undefined && { eventId: text(row, 'eventId') }),
     envelope,
     problem,

@@ -33,6 +33,8 @@ export interface ClaimedDelivery {
   readonly redriveAgeMs?: number | undefined;
   /** When it last failed in a way that an outage can cause, in ms since 1970 by the database's clock. */
   readonly failedAtMs?: number | undefined;
+  /** The key of the endpoint or host at which it last failed, or for which it was postponed. */
+  readonly receiver?: string | undefined;
   /** Set if the envelope is not. */
   readonly eventId?: string | undefined;
   /** The size of the payload. */

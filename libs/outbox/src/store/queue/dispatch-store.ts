@@ -4,12 +4,22 @@ import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } fr
 export interface WindowRequest extends ClaimRequest {
   readonly maxChains?: number | undefined;
   readonly maxFollowers?: number | undefined;
+  /** Whether the claim may prefer long chains to many, because a whole chain is published in one call. */
+  readonly mayNarrow?: boolean;
   /** Whether one delivery that may have stopped a process can be taken. Undefined turns isolation off. */
   readonly mayIsolate?: boolean | undefined;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
   readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;
-  /** By receiver key, how many postponed deliveries to make due first. An open circuit breaker allows none. */
-  readonly resumes?: ReadonlyMap<string, number> | undefined;
+  /** Postponed deliveries to make due first. */
+  readonly resumes?: readonly Resume[] | undefined;
+}
+
+/** The oldest deliveries that are postponed for one receiver. */
+export interface Resume {
+  readonly receiver: string;
+  readonly count: number;
+  /** Otherwise an open circuit breaker allows none. */
+  readonly ignoresBreaker: boolean;
 }
 
 /** Outcomes of some deliveries of one claim. The others stay leased. */

@@ -12,6 +12,7 @@ import { FINALIZE_DELIVERED, finalizeDeliveredSql } from './finalize-delivered.s
 import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
 import { findBusySql } from './find-busy.sql.js';
 import { FIND_UNTRIED, findUntriedSql } from './find-untried.sql.js';
+import { NarrowClaims } from './narrow-claims.js';
 import { prepareDestinationSql } from './prepare-destination.sql.js';
 import { REFUND_FOLLOWERS, refundFollowersSql } from './refund-followers.sql.js';
 import { RENEW_LEASES, renewLeasesSql } from './renew-leases.sql.js';
@@ -31,6 +32,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
   const statement = (name: string, text: string): Statement => ({ name: `outbox-${name}`, text });
   return {
     claim: statement('claim', claimDeliveriesSql(names)),
+    claimNarrow: statement('claim-narrow', claimDeliveriesSql(names, 'narrow')),
     claimUnordered: statement('claim-unordered', claimDeliveriesSql(names, 'unordered')),
     renew: statement('renew', renewLeasesSql(names)),
     shareLanes: statement('share-lanes', shareLanesSql(names)),
@@ -52,6 +54,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly obstacles = new Map<string, ClaimFacts>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
+  private readonly narrowing = new Map<string, NarrowClaims>();
 
   constructor(
     private readonly client: SqlClient & SqlSteps,
@@ -159,12 +162,8 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     if (needsLanes) {
       steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     }
-    if (resumes?.size) {
-      const values = RESUME_CHOSEN.values({
-        destination,
-        receivers: [...resumes.keys()],
-        counts: [...resumes.values()],
-      });
+    if (resumes?.length) {
+      const values = RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
       steps.push({ statement: this.sql.resumeChosen, values });
     }
     if (blocked) {
@@ -173,17 +172,32 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
       const values = SET_ASIDE.values({ destination, fromUs, mostExamined, blockedKeys: bigints(keys) });
       steps.push({ statement: this.sql.setAside, values });
     }
-    steps.push({
-      statement: this.withOrder.has(destination) ? this.sql.claim : this.sql.claimUnordered,
-      values: claimValues(request, { isAlone: writes.length === 0 }),
-    });
-    const results = await this.client.execute(steps);
+    const claim = this.claimStep(request, { isAlone: writes.length === 0 });
+    const results = await this.client.execute([...steps, claim]);
     const rows = results.at(-1)?.rows ?? [];
     const facts = factsOf(rows);
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
     const madeProgress = !blocked || results.at(-2)?.count !== 0;
-    return { results: results.slice(needsLanes ? 1 : 0), answer: toAnswer(destination, rows, facts, { madeProgress }) };
+    const answer = toAnswer(destination, rows, facts, { madeProgress });
+    if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
+    else this.narrowingOf(destination).noteOrdinary(request, facts);
+    return { results: results.slice(needsLanes ? 1 : 0), answer };
+  }
+
+  private claimStep(request: WindowRequest, commit: { readonly isAlone: boolean }): Step {
+    const maxChains = this.narrowingOf(request.destination).chainsFor(request);
+    if (maxChains !== undefined) {
+      return { statement: this.sql.claimNarrow, values: claimValues({ ...request, maxChains }, commit) };
+    }
+    const statement = this.withOrder.has(request.destination) ? this.sql.claim : this.sql.claimUnordered;
+    return { statement, values: claimValues(request, commit) };
+  }
+
+  private narrowingOf(destination: string): NarrowClaims {
+    const narrowing = this.narrowing.get(destination) ?? new NarrowClaims();
+    this.narrowing.set(destination, narrowing);
+    return narrowing;
   }
 
   private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes, encode: (text: string) => string): Step[] {

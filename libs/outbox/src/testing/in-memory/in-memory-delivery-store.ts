@@ -132,6 +132,7 @@ function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {
     expiries,
     isIsolated,
     failedAtMs: delivery.failedAt,
+    receiver: undefined,
     redriveAgeMs: delivery.redrivenAt === undefined ? undefined : now - delivery.redrivenAt,
     envelope,
     problem: undefined,

@@ -2,6 +2,8 @@ import type { AcceptanceNote, Evidence, FailureNote } from '../../store/destinat
 import { InMemoryBreakerStore } from './in-memory-breaker-store.js';
 import type { InMemoryDestination } from './in-memory-queue.js';
 
+const SUCCESSION_MS = 300_000;
+
 /** The evidence about destinations, with the answers of the PostgreSQL store. It has no endpoints. */
 export class InMemoryReceiverStore extends InMemoryBreakerStore {
   async noteFailure(note: FailureNote): Promise<Evidence | undefined> {
@@ -10,11 +12,13 @@ export class InMemoryReceiverStore extends InMemoryBreakerStore {
     const now = this.queue.clock();
     const { only } = note;
     const pending = this.queue.deliveriesOf(note.destination).filter(({ status }) => status === 'pending');
-    const hasLapsed = (known.failedAt ?? now) < note.queuedAtMs && !pending.some((one) => one.awaitsReceiver);
-    known.onlyFailedId = known.failingSince === undefined || known.onlyFailedId === only?.id ? only?.id : undefined;
-    known.failingSince = hasLapsed ? now : (known.failingSince ?? now);
+    const startsAnew = (gapMs: number): boolean =>
+      known.failingSince === undefined ||
+      ((known.failedAt ?? now) + gapMs < note.queuedAtMs && !pending.some((one) => one.awaitsReceiver));
+    known.onlyFailedId = startsAnew(SUCCESSION_MS) || known.onlyFailedId === only?.id ? only?.id : undefined;
+    known.failedCount = note.count + (startsAnew(SUCCESSION_MS) ? 0 : (known.failedCount ?? 0));
+    known.failingSince = startsAnew(0) ? now : (known.failingSince ?? now);
     known.failedAt = now;
-    known.failedCount = (known.failedCount ?? 0) + note.count;
     known.isDown = note.isDown || (known.isDown === true && known.failures > 0 && !note.isProbe);
     if (known.acceptedAt !== undefined) known.acceptedAt = Math.min(known.acceptedAt, now);
     const hasOther = pending.some(

@@ -5,12 +5,14 @@ import type { ResolvedHttpOptions } from './http-transport-options.js';
 import { parseTarget, TargetRefusedError } from './target.js';
 
 const DIGEST_LENGTH = 12;
+/** The host of a labelled event whose URL is invalid or cannot be loaded. Its outcome still gets the label. */
+const NO_HOST = '(none)';
 
 export type Target = URL | TargetRefusedError;
 
 /** Resolves the `url` function once per attempt: for the dispatcher's question about the endpoint, and for the request. */
 export class Endpoints {
-  private readonly located = new WeakMap<EventEnvelope, Promise<{ target: Target; label: string | undefined }>>();
+  private readonly located = new WeakMap<EventEnvelope, Promise<Target>>();
 
   constructor(
     private readonly url: (event: OutgoingEvent) => string | Promise<string>,
@@ -19,11 +21,14 @@ export class Endpoints {
 
   /** @throws what a function from the options throws. */
   async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
-    const locating = this.resolve(event);
-    this.located.set(event.envelope, locating);
-    const { target, label } = await locating;
-    if (target instanceof TargetRefusedError) return undefined;
-    return { label: label ?? defaultLabel(target), host: target.origin, maxCallsToHost: this.options.connections };
+    const labelling = this.labelOf(event);
+    const resolving = labelling.then(() => this.resolve(event));
+    this.located.set(event.envelope, resolving);
+    const target = await resolving.catch(() => undefined); // The publish reports the error.
+    const label = await labelling;
+    const maxCallsToHost = this.options.connections;
+    if (target instanceof URL) return { label: label ?? defaultLabel(target), host: target.origin, maxCallsToHost };
+    return label === undefined ? undefined : { label, host: NO_HOST, maxCallsToHost };
   }
 
   /** Whether the dispatcher asked for the endpoint of this attempt. A transport that wraps this one may not pass that on. */
@@ -32,19 +37,21 @@ export class Endpoints {
   }
 
   /** @throws what a function from the options throws. */
-  async targetOf(event: OutgoingEvent): Promise<Target> {
-    const locating = this.located.get(event.envelope) ?? this.resolve(event);
+  targetOf(event: OutgoingEvent): Promise<Target> {
+    const resolving = this.located.get(event.envelope) ?? this.resolve(event);
     this.located.delete(event.envelope);
-    return (await locating).target;
+    return resolving;
   }
 
-  private async resolve(event: OutgoingEvent): Promise<{ target: Target; label: string | undefined }> {
-    const text = await this.url(event);
-    const label = String((await this.options.endpoint?.(event)) ?? '') || undefined;
+  private async labelOf(event: OutgoingEvent): Promise<string | undefined> {
+    return String((await this.options.endpoint?.(event)) ?? '') || undefined;
+  }
+
+  private async resolve(event: OutgoingEvent): Promise<Target> {
     try {
-      return { target: parseTarget(text, this.options.addressPolicy), label };
+      return parseTarget(await this.url(event), this.options.addressPolicy);
     } catch (error) {
-      if (error instanceof TargetRefusedError) return { target: error, label };
+      if (error instanceof TargetRefusedError) return error;
       throw error;
     }
   }
