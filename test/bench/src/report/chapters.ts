@@ -27,7 +27,7 @@ In the ordering rows, a key is an aggregate, and "half in one" means that half o
   {
     title: 'Latency, slow receivers and blocked aggregates',
     text: 'See [Dispatching](guides/dispatching.md) for the behavior that these benchmarks measure.',
-    ids: ['publish-latency', 'slow-receiver-latency', 'slow-receiver-backlog', 'held-back'],
+    ids: ['publish-latency', 'slow-receiver-latency', 'slow-receiver-backlog', 'held-back', 'endpoints'],
   },
   {
     title: 'Large tables and long runs',

@@ -1,5 +1,6 @@
 import { emitOverhead } from './emit-overhead.js';
 import { endToEnd } from './end-to-end.js';
+import { endpoints } from './endpoints.js';
 import { eventSearch } from './event-search.js';
 import { heldBack } from './held-back.js';
 import { rawLoop } from './p1-raw-loop.js';
@@ -35,6 +36,7 @@ export const targets: readonly Target[] = [
   slowReceiverLatency,
   slowReceiverBacklog,
   heldBack,
+  endpoints,
   flat,
   latency,
   emit,
