@@ -88,7 +88,7 @@ describe('three dispatchers and a destination that cannot be reached', () => {
       Array.from({ length: EVENTS }, () => noted(randomUUID())),
     );
     await other.waitForCount(EVENTS, 10_000);
-    expect(await failures(app)).toBe(1);
+    await eventually(async () => expect(await failures(app)).toBe(1));
   });
 
   it('deliver everything once it is back, in order, without a dead letter', async () => {

@@ -89,19 +89,26 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
   });
 
   it.each([
-    [500, 1, 0],
-    [404, 1, 50],
-    [500, 10, 100],
-  ])(
-    'that rejects only some events makes dead letters of them: status %i for %i, %i others',
-    async (status, bad, good) => {
-      rejectBad(status);
-      const ids = await emit('bad', bad);
-      await emit('good', good);
-      await start();
-      await untilLeft(ids, { status: 1 });
-    },
-  );
+    [500, 0],
+    [404, 50],
+  ])('that rejects one event with %i makes a dead letter of it, beside %i others', async (status, good) => {
+    rejectBad(status);
+    const ids = await emit('bad', 1);
+    await emit('good', good);
+    await start();
+    await untilLeft(ids, { status: 1 });
+  });
+
+  it('that rejects several events makes dead letters of them while it accepts others', async () => {
+    rejectBad(500);
+    const ids = await emit('bad', 10);
+    await start({}, { pauseCapMs: 100 });
+    await eventually(async () => {
+      await emit('good', 1);
+      const bad = (await queue.deliveries()).filter(({ eventId }) => ids.includes(eventId));
+      expect(bad).toMatchObject(ids.map(() => ({ status: 1, attempts: 3 })));
+    }, PATIENT);
+  });
 
   it('gets good events that wait behind a long run of bad ones', async () => {
     rejectBad(500);

@@ -28,6 +28,14 @@ describe('a rate limit', () => {
     expect(row?.most).toBeLessThanOrEqual(50);
   });
 
+  it('applies at once when it is raised', async () => {
+    await queue.emitUnordered(5);
+    const withLimit = (rateLimit: { limit: number; intervalMs: number }) =>
+      new BareDispatcher({ store: queue.openStore(), transport: new MemoryTransport(), rateLimit });
+    expect(await withLimit({ limit: 1, intervalMs: 3_600_000 }).dispatchOnce()).toMatchObject({ delivered: 1 });
+    expect(await withLimit({ limit: 100, intervalMs: 1000 }).drain()).toMatchObject({ delivered: 4 });
+  });
+
   it('is not reported as a stopped dispatcher', async () => {
     await queue.emitUnordered(2);
     await queue.database.query("update outbox_delivery set available_at = now() - interval '2 minutes'");

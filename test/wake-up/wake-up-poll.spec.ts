@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DispatcherOptions } from 'nestjs-transactional-outbox';
@@ -8,7 +9,7 @@ import { DispatchSchedule } from '../../libs/outbox/src/dispatch/dispatch-schedu
 import { type ClaimWatch, watchClaims } from '../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
-import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
+import { noted, OrderNoted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { SeededRandom } from '../support/seeded-random.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';
 
@@ -128,11 +129,35 @@ describe('a dispatcher at its defaults', () => {
   const waitsBetweenLooks = async (count: number): Promise<number[]> => {
     const at: number[] = [];
     while (at.length <= count) {
-      await watch.moreThan(watch.claims);
+      const { polls } = watch;
+      await eventually(() => expect(watch.polls).toBeGreaterThan(polls));
       at.push(performance.now());
     }
     return at.slice(1).map((time, index) => time - (at[index] ?? 0));
   };
+
+  it('sends as many statements for 100 idle destinations as for one, and finds an event in any of them', async () => {
+    const transport = new MemoryTransport();
+    const names = Array.from({ length: 100 }, (_, index) => `idle-${index}`);
+    const outbox = {
+      destinations: Object.fromEntries(names.map((name) => [name, { transport }])),
+      routes: [{ events: [OrderNoted], to: ['idle-57'] }],
+    };
+    app = await startOutboxApp({
+      database,
+      outbox: { ...outbox, dispatcher: { schedule: 'loop', wakeUp: false, pollIntervalMs: 20 } },
+    });
+    await eventually(async () => {
+      const { claims, polls } = watch;
+      await eventually(() => expect(watch.polls).toBeGreaterThan(polls + 5));
+      expect(claims).toBeGreaterThanOrEqual(names.length);
+      expect(watch.claims).toBe(claims);
+    });
+    const emitter = await startOutboxApp({ database, outbox: { ...outbox, dispatcher: { enabled: false } } });
+    await emitter.outbox.transaction(() => emitter.outbox.emit(noted(randomUUID())));
+    await transport.waitForCount(1, 10_000);
+    await emitter.close();
+  });
 
   it('polls every second while it cannot listen, and rests when it can', async () => {
     proxy.refuse(LISTENING);

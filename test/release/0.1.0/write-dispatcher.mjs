@@ -1,5 +1,5 @@
 // Wrote dispatcher.mjs.gz: the release's test/processes/dispatcher.ts with the release's library, without dependencies.
-// It runs in a built checkout of the release.
+// It runs in a built checkout of the release, and also wrote ../1187aa8/dispatcher.mjs.gz.
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
