@@ -152,6 +152,22 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(await app.module.get(DeadLetterService).count({ endpoint: 'acme' })).toBe(change === 'is deleted' ? 300 : 0);
   });
 
+  it('let a drain end if their events alternate between two hosts that are down', async () => {
+    const [sender, ...hosts] = [await openSender(), await startReceiver(), await startReceiver()];
+    await Promise.all(hosts.map((host) => host.close()));
+    let calls = 0;
+    const url = () => {
+      calls += 1;
+      return hosts[Math.round(Math.random())]?.url ?? '';
+    };
+    const app = await sender.start({ url }, LONG);
+    await sender.emit('acme', 300);
+    await app.dispatcher.drain();
+    await sender.passTime('11 minutes');
+    await app.dispatcher.drain();
+    expect(calls).toBeLessThan(1000);
+  });
+
   it('keep their label if the URL is invalid', async () => {
     const sender = await openSender();
     const app = await sender.start({ url: () => 'example.com/hook', endpoint: customerOf });

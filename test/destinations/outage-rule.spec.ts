@@ -129,6 +129,7 @@ describe('the outage rule', { timeout: 90_000 }, () => {
     await sender.passTime('50 seconds');
     const restarted = await sender.start({ url: receiver.url });
     await restarted.dispatcher.drain();
+    expect(await healthOf(restarted)).toMatchObject({ status: 'degraded', conditions: ['unreachable'] });
     expect(receiver.requests).toHaveLength(sent);
     await sender.passTime('10 seconds');
     expect(await restarted.dispatcher.drain()).toMatchObject({ delivered: 500 });

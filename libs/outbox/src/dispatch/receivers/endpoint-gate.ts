@@ -10,7 +10,7 @@ import { receiversOf, type Visit } from './visit.js';
 
 const MAX_LABEL_LENGTH = 200;
 
-/** Leave to call an endpoint. */
+/** Permission to call an endpoint. */
 export interface Admission {
   readonly kind: 'admitted';
   readonly endpoint: Endpoint;
@@ -84,20 +84,13 @@ export class EndpointGate {
       const delayMs = halfJitterMs(pauseCapMs, this.parts.random);
       return { kind: 'unlocated', outcome: signal.aborted ? held : { kind: 'defer', reason: late, delayMs } };
     }
+    const entry = endpoint && (await this.pass(endpoint, whenBusy));
     const receivers = endpoint === undefined ? [] : receiversOf(endpoint);
-    if (delivery.receiver !== undefined && !receivers.some(({ key }) => key === delivery.receiver)) {
-      this.left.add(delivery.receiver);
-    }
-    if (endpoint === undefined) return undefined;
-    for (;;) {
-      const states = await this.read(receivers);
-      const paused = receivers.find(({ key }) => (states.get(key)?.probeInMs ?? 0) > 0);
-      if (paused !== undefined) return { kind: 'postponed', endpoint, receiver: paused, isBusy: false };
-      const busy = this.slots.busyReceiver(endpoint);
-      if (busy === undefined) return this.admit(endpoint, receivers, states);
-      if (whenBusy === 'postpone') return { kind: 'postponed', endpoint, receiver: busy, isBusy: true };
-      await this.slots.nextRelease();
-    }
+    const hasMoved = delivery.receiver !== undefined && !receivers.some(({ key }) => key === delivery.receiver);
+    // Events that move between receivers which are all down would resume each other without end.
+    const isStillDown = entry?.kind === 'postponed' && !entry.isBusy;
+    if (hasMoved && !isStillDown) this.left.add(delivery.receiver);
+    return entry;
   }
 
   /** A postponement has been written. */
@@ -117,6 +110,19 @@ export class EndpointGate {
       this.awaited.delete(key);
     }
     return resumes;
+  }
+
+  private async pass(endpoint: Endpoint, whenBusy: 'wait' | 'postpone'): Promise<Admission | Postponement> {
+    const receivers = receiversOf(endpoint);
+    for (;;) {
+      const states = await this.read(receivers);
+      const paused = receivers.find(({ key }) => (states.get(key)?.probeInMs ?? 0) > 0);
+      if (paused !== undefined) return { kind: 'postponed', endpoint, receiver: paused, isBusy: false };
+      const busy = this.slots.busyReceiver(endpoint);
+      if (busy === undefined) return this.admit(endpoint, receivers, states);
+      if (whenBusy === 'postpone') return { kind: 'postponed', endpoint, receiver: busy, isBusy: true };
+      await this.slots.nextRelease();
+    }
   }
 
   private async admit(
