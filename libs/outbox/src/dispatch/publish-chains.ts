@@ -16,6 +16,7 @@ const EXPIRIES_IN_ISOLATION = 3;
 interface Sendable {
   readonly delivery: ClaimedDelivery;
   readonly ageMs: number;
+  readonly hasFailed: boolean;
   readonly event: OutgoingEvent;
 }
 
@@ -58,8 +59,9 @@ function nextSendables(parts: RunParts, claim: HeldClaim, chains: readonly Chain
   for (const chain of chains) {
     for (const delivery of chain) {
       const { envelope, attempts: attempt, redrives, ageMs } = delivery;
+      const hasFailed = delivery.failedAtMs !== undefined;
       if (envelope !== undefined)
-        sendables.push({ delivery, ageMs, event: { envelope, destination, attempt, redrives } });
+        sendables.push({ delivery, ageMs, hasFailed, event: { envelope, destination, attempt, redrives } });
       if (envelope === undefined || !takesChains) break;
     }
   }

@@ -9,6 +9,8 @@ import { creationOf } from './trace-headers.js';
 export interface Publishing {
   /** Milliseconds since the delivery was written, by the database's clock. */
   readonly ageMs: number;
+  /** It has failed before, perhaps without spending an attempt. */
+  readonly hasFailed?: boolean;
   readonly event: {
     readonly envelope: Pick<EventEnvelope, 'id' | 'type' | 'headers'>;
     readonly attempt: number;
@@ -20,10 +22,10 @@ export interface Publishing {
  * A prompt first attempt belongs to the trace in which its event was emitted. Any other one begins a trace of its own,
  * with a link to that one. A client span, because the message carries the context of the emit, not of the publish.
  */
-export function startPublishSpan({ ageMs, event }: Publishing, operation: Attributes): Span {
+export function startPublishSpan({ ageMs, hasFailed, event }: Publishing, operation: Attributes): Span {
   const { id, type, headers } = event.envelope;
   const creation = creationOf(headers);
-  const isPrompt = event.attempt === 1 && event.redrives === 0 && ageMs <= PROMPT_MS;
+  const isPrompt = event.attempt === 1 && !hasFailed && event.redrives === 0 && ageMs <= PROMPT_MS;
   const parent = creation !== undefined && isPrompt ? trace.setSpanContext(ROOT_CONTEXT, creation) : ROOT_CONTEXT;
   return libraryTracer().startSpan(
     `publish ${operation[ATTRIBUTES.destination]}`,
