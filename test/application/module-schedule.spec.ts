@@ -69,7 +69,7 @@ describe('the schedule of the dispatcher', () => {
 
   it('an application that removes it from the registry stops the polling, and still shuts down', async () => {
     const module = await start({ schedule: 'loop', pollIntervalMs: 20 }, [ScheduleModule.forRoot()]);
-    await watch.moreThan(2);
+    await expect.poll(() => watch.polls, { timeout: 10_000 }).toBeGreaterThan(2);
     module.get(SchedulerRegistry).deleteInterval('outbox-dispatcher');
     await watch.quiet();
     await emitElsewhere();

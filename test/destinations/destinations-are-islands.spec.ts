@@ -74,7 +74,7 @@ describe('a destination that works', () => {
 
   it('gets everything beside one that floods each answer', async () => {
     const flood = Buffer.alloc(4_000_000);
-    bad.answerWith(() => ({ status: 200, body: flood }));
+    bad.answerWith(() => ({ status: 503, body: flood }));
     const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url, maxResponseBytes: 1024 }) });
     expect(await undelivered(started)).toBe(EVENTS);
   });

@@ -47,7 +47,7 @@ CREATE INDEX outbox_delivery_dead ON outbox_delivery USING btree (destination, i
 CREATE INDEX outbox_delivery_ready ON outbox_delivery USING btree (destination, available_at, id) WHERE status = 0 AND ordering_key IS NOT NULL AND NOT is_waiting;
 CREATE INDEX outbox_delivery_key ON outbox_delivery USING btree (destination, ordering_key, id) WHERE lane IS NOT NULL AND (status = 0 OR holds_key);
 CREATE INDEX outbox_delivery_by_receiver ON outbox_delivery USING btree (destination, is_postponed, receiver, id) WHERE status = 0 AND receiver IS NOT NULL;
-CREATE INDEX outbox_delivery_waiting ON outbox_delivery USING btree (ordering_key, destination) WHERE status = 0 AND is_waiting;
+CREATE INDEX outbox_delivery_waiting ON outbox_delivery USING btree (destination, ordering_key) WHERE status = 0 AND is_waiting;
 
 create table outbox_delivery_archive (
   id bigint not null,

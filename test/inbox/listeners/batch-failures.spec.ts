@@ -29,7 +29,7 @@ const startLedger = ledgerStarter(start);
 const NAMES = entriesOf('abc', 3);
 /** `b2` fails, and `b3` waits behind it. */
 const UNAFFECTED = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2', 'c3'];
-const LATE_RETRY = { backoff: () => 60_000 };
+const LATE_RETRY = { backoff: () => 60_000, maxOutageMs: 0 };
 
 function doneAtFirstAttempt(names: string[]): Record<string, string> {
   return Object.fromEntries(names.map((name) => [name, 'done 1']));
