@@ -133,7 +133,8 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
   });
 
   it.each([
-    [-299, 201],
+    // The header has whole seconds, which makes it up to one second older.
+    [-297, 201],
     [299, 201],
     [-302, 401],
     [302, 401],
