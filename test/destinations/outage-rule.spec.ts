@@ -174,6 +174,20 @@ describe('the outage rule', { timeout: 90_000 }, () => {
     await sender.untilLeft(ids, { status: 0, attempts: 0 });
   });
 
+  it('keeps the pause of Retry-After when a running call fails after maxOutageMs', async () => {
+    const sender = await openSender();
+    const isOpen = async () =>
+      (await sender.queue.database.query('select from outbox_destination where failures > 0')).length === 1;
+    const receiver = await startReceiver(async (_, index) => {
+      if (index === 0) await eventually(async () => expect(await isOpen()).toBe(true));
+      return index === 1 ? { status: 429, headers: { 'retry-after': '600' } } : { status: 503 };
+    });
+    await sender.emit('o', 2);
+    const app = await sender.start({ url: receiver.url }, { maxOutageMs: 0, backoff: () => 60_000 });
+    expect(await app.dispatcher.drain()).toMatchObject({ retried: 2 });
+    expect(await isOpen()).toBe(true);
+  });
+
   it('stops sending a backlog to a receiver that fails again after a successful probe', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     await sender.queue.emitUnordered(1000);

@@ -75,7 +75,8 @@ export class OutageJudge {
     if (evidence === undefined ? visit.isProbe : opensBreaker(failure, evidence, destination)) {
       delayMs = await this.breakers.open(visit, failure);
       next = { kind: 'pause', ms: delayMs };
-    } else if (evidence?.isOpen) {
+    } else if (visit.isProbe && evidence?.isOpen) {
+      // Only a probe ends the wait. A call that was already running could otherwise end a pause of `Retry-After`.
       await this.breakers.stopWaiting(visit);
       next = RESUME;
     }
