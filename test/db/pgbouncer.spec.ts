@@ -124,14 +124,6 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     expect(locks).toEqual([]);
   });
 
-  it('the documented setting is needed: without it the dispatcher cannot connect, and says why', async () => {
-    await pool('pool_mode = transaction');
-    const app = await start({});
-    await app.dispatcher.dispatchOnce();
-    expect(said).toHaveLength(1);
-    expect(said[0]).toContain('unsupported startup parameter: statement_timeout');
-  });
-
   it('in session mode wake-ups come, and nothing is said', async () => {
     await pool(`pool_mode = session\n${DOCUMENTED?.replace(/^pool_mode.*$/m, '')}`);
     const emitter = await start({ dispatcher: { enabled: false } });

@@ -159,10 +159,7 @@ describe('the statement of emit()', () => {
 
   describe.skipIf(mayLackPgBouncer)('behind PgBouncer in transaction mode', () => {
     it('is not prepared, and every event is stored', async () => {
-      bouncer = await startPgBouncer(
-        database.url,
-        'pool_mode = transaction\ndefault_pool_size = 3\nignore_startup_parameters = statement_timeout',
-      );
+      bouncer = await startPgBouncer(database.url, 'pool_mode = transaction\ndefault_pool_size = 3');
       const emitters = await Promise.all([1, 2, 3].map(() => start({}, bouncer?.through(database.url))));
       for (let round = 0; round < 10; round += 1) await Promise.all(emitters.map((app) => emitTimes(app, 2)));
       expect(await stored()).toBe(60);

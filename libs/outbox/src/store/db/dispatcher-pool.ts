@@ -3,14 +3,23 @@ import { ConfigurationError } from '../../errors/index.js';
 import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
-import { AS_TEXT, PLANNER_OFF, runSteps, type StepAnswer, type StepClient, type StepQuery } from './run-steps.js';
+import {
+  AS_TEXT,
+  inBoundedTransaction,
+  PLANNER_OFF,
+  runSteps,
+  STATEMENT_TIMEOUT_MS,
+  type StepAnswer,
+  type StepClient,
+  type StepQuery,
+} from './run-steps.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client.js';
 
 /** The parts of node-postgres that are used here. */
 interface PooledClient extends PostgresConnection, StepClient {
   query(
-    config: string | StepQuery | Parameters<PgPool['query']>[0],
-  ): Promise<StepAnswer & { readonly rows: readonly SqlRow[] }>;
+    config: string | StepQuery | { text: string; values: unknown[]; types: object },
+  ): Promise<StepAnswer & FieldsAndRows>;
   release(destroy?: boolean): void;
   end(): Promise<void>;
   on(event: 'error', listener: () => void): unknown;
@@ -20,7 +29,6 @@ interface PgPool {
   readonly options: PgPoolOptions;
   readonly Client: new () => object;
   connect(): Promise<PooledClient>;
-  query(config: { text: string; values: unknown[]; types: object }): Promise<FieldsAndRows>;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'connect', listener: (client: PooledClient) => void): unknown;
   end(): Promise<void>;
@@ -46,9 +54,6 @@ interface DispatcherPoolOptions {
   readonly onIdleError: (error: Error) => void;
 }
 
-/** No statement of the dispatcher takes longer than this unless something is wrong; then the connection is given up. */
-const STATEMENT_TIMEOUT_MS = 30_000;
-
 /**
  * Every statement of the dispatcher finds its rows by an index, whatever the statistics say: they are of a queue that
  * was empty a moment ago, or full. So plans are made once per connection, and joins or scans of whole tables are not
@@ -61,7 +66,8 @@ set default_transaction_isolation = 'read committed'`;
  * A backend that received only a part of a statement holds locks without being idle. Keepalives end it if the peer is
  * gone; `transaction_timeout` (PostgreSQL 17) also ends it if the peer is only frozen.
  */
-const SESSION_DEADLINES = `set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives_count = 5;
+const SESSION_DEADLINES = `set statement_timeout = ${STATEMENT_TIMEOUT_MS};
+set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives_count = 5;
 set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
 select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
 
@@ -69,11 +75,14 @@ select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false
 export const SHORT_LOCK_TIMEOUT_MS = 500;
 
 const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = ${SHORT_LOCK_TIMEOUT_MS};
-set local idle_in_transaction_session_timeout = 10000`;
+set local statement_timeout = ${STATEMENT_TIMEOUT_MS}; set local idle_in_transaction_session_timeout = 10000`;
 
 /**
  * A small pool of the dispatcher's own, so that a busy application cannot keep events from leaving, nor the dispatcher
  * the application from its connections. Built from the options that TypeORM gave to its own pool, with its own pg.
+ *
+ * It adds no startup parameter, because poolers reject them. A direct connection gets its settings once, for the
+ * session. On any other connection each transaction sets them locally, so that no other client inherits them.
  */
 export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly pool: PgPool;
@@ -103,7 +112,6 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       max: size,
       min: 0,
       application_name: `${source.application_name ?? 'app'}:outbox`,
-      statement_timeout: STATEMENT_TIMEOUT_MS,
       query_timeout: STATEMENT_TIMEOUT_MS + 5000,
       connectionTimeoutMillis: STATEMENT_TIMEOUT_MS,
       // In a pipeline, libpq rejects a query with several commands.
@@ -124,7 +132,12 @@ export class DispatcherPool implements SqlClient, SqlSteps {
   }
 
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
-    return this.queryOn(this.pool, text, values);
+    return this.withClient(async (client) => {
+      const send = (): Promise<FieldsAndRows> => this.queryOn(client, text, values);
+      if (this.direct.has(client)) return send();
+      const answers = await inBoundedTransaction(client, [send], { leaseMs: this.options.leaseMs });
+      return { rows: answers.flatMap(({ rows }) => rows) };
+    });
   }
 
   async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {
@@ -158,7 +171,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     }, signal);
   }
 
-  private queryOn(client: Pick<PgPool, 'query'>, text: string, values: readonly unknown[]): Promise<FieldsAndRows> {
+  private queryOn(client: PooledClient, text: string, values: readonly unknown[]): Promise<FieldsAndRows> {
     if (!this.isNative) return client.query({ text, values: [...values], types: DEFAULT_TYPES });
     return client.query({ text, values: [...values], types: AS_TEXT }).then(parseTextRows);
   }

@@ -24,6 +24,9 @@ export interface StepAnswer {
 /** The process or the network can stop before COMMIT, even in a pipeline. The server then frees the locks after this time. */
 const LONGEST_IDLE_MS = 10_000;
 
+/** No statement of the dispatcher takes longer than this unless something is wrong; the server then cancels it. */
+export const STATEMENT_TIMEOUT_MS = 30_000;
+
 /** The estimates for a large backlog exceed the JIT threshold, and compiling a claim takes seconds. */
 export const PLANNER_OFF = ['enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'jit'];
 const LOCAL_SETTINGS = PLANNER_OFF.map((name) => `; set local ${name} = off`).join('');
@@ -42,49 +45,57 @@ export const AS_TEXT = { getTypeParser: () => asText };
 export async function runSteps(
   client: StepClient,
   steps: readonly Step[],
-  { isPrepared, leaseMs = LONGEST_IDLE_MS }: { readonly isPrepared: boolean; readonly leaseMs?: number },
+  { isPrepared, leaseMs }: { readonly isPrepared: boolean; readonly leaseMs?: number },
 ): Promise<readonly StepResult[]> {
   const queries = steps.map(({ statement, values }): StepQuery => {
     const name = isPrepared ? statement.name : undefined;
     return { name, text: statement.text, values: [...values], rowMode: 'array', types: AS_TEXT };
   });
-  return (await answersTo(client, queries, Math.min(leaseMs, LONGEST_IDLE_MS), isPrepared ? '' : LOCAL_SETTINGS)).map(
-    ({ rows, rowCount }) => ({
-      rows: rows as readonly TextRow[], // by its mode and types above
-      count: rowCount ?? 0,
-    }),
-  );
+  const sends = queries.map((query) => () => client.query(query));
+  const answers =
+    isPrepared && sends.length === 1
+      ? await inTurn(sends)
+      : await inBoundedTransaction(client, sends, { leaseMs, settings: isPrepared ? '' : LOCAL_SETTINGS });
+  return answers.map(({ rows, rowCount }) => ({
+    rows: rows as readonly TextRow[], // by its mode and types above
+    count: rowCount ?? 0,
+  }));
 }
 
-async function answersTo(
+/**
+ * Runs statements in one transaction that carries its own time limits, so it needs and leaves nothing in the session.
+ *
+ * @param sends each sends one statement on `client`.
+ * @param settings further `set local` commands, each preceded by a semicolon.
+ */
+export async function inBoundedTransaction<Answer>(
   client: StepClient,
-  queries: readonly StepQuery[],
-  idleMs: number,
-  settings: string,
-): Promise<readonly StepAnswer[]> {
-  if (queries.length === 1 && settings === '') return inTurn(client, queries);
-  const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}${settings}`;
+  sends: readonly (() => Promise<Answer>)[],
+  { leaseMs = LONGEST_IDLE_MS, settings = '' }: { readonly leaseMs?: number; readonly settings?: string },
+): Promise<readonly Answer[]> {
+  const begin = `begin isolation level read committed; set local statement_timeout = ${STATEMENT_TIMEOUT_MS};
+set local idle_in_transaction_session_timeout = ${Math.min(leaseMs, LONGEST_IDLE_MS)}${settings}`;
   if (client.pipeline !== true) {
     await client.query(begin);
-    const answers = await inTurn(client, queries);
+    const answers = await inTurn(sends);
     await client.query('commit');
     return answers;
   }
-  const answers = await allOf([begin, ...queries, 'commit'].map((query) => client.query(query)));
-  return answers.slice(1, -1);
+  const begun = client.query(begin);
+  const answers = sends.map((send) => send());
+  await allOf([begun, ...answers, client.query('commit')]);
+  return Promise.all(answers);
 }
 
-async function inTurn(client: StepClient, queries: readonly StepQuery[]): Promise<readonly StepAnswer[]> {
-  const answers: StepAnswer[] = [];
-  for (const query of queries) answers.push(await client.query(query));
+async function inTurn<Answer>(sends: readonly (() => Promise<Answer>)[]): Promise<readonly Answer[]> {
+  const answers: Answer[] = [];
+  for (const send of sends) answers.push(await send());
   return answers;
 }
 
 /** Waits for every answer, also behind the first failure: all have been sent. */
-async function allOf(answers: readonly Promise<StepAnswer>[]): Promise<readonly StepAnswer[]> {
-  const settled = await Promise.allSettled(answers);
-  return settled.map((answer) => {
+async function allOf(answers: readonly Promise<unknown>[]): Promise<void> {
+  for (const answer of await Promise.allSettled(answers)) {
     if (answer.status === 'rejected') throw answer.reason;
-    return answer.value;
-  });
+  }
 }
