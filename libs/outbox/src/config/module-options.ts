@@ -25,7 +25,7 @@ export type Relay = 'poll' | 'wal' | 'wal-only';
 export interface WalOptions {
   /**
    * URL of a direct PostgreSQL connection, because replication cannot use a pooler. Default: the DataSource's
-   * connection.
+   * connection. The DataSource supplies the password and the TLS settings that the URL omits.
    */
   readonly connection?: string;
   /**

@@ -1,3 +1,4 @@
+import { MAY_REPLICATE } from '../db/may-replicate.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -8,7 +9,7 @@ export function readRelaySurroundingsSql(names: OutboxNames): string {
   const log = `to_regclass('${names.event.replaceAll("'", "''")}')`;
   return `select current_setting('wal_level') as wal_level, current_setting('max_replication_slots')::int as max_slots,
   (select count(*) from pg_replication_slots)::int as slots,
-  (select rolreplication or rolsuper from pg_roles where rolname = current_user) as may_replicate,
+  (select ${MAY_REPLICATE} from pg_roles r where r.rolname = current_user) as may_replicate,
   (select nullif(setting::bigint, -1) * 1048576 from pg_settings where name = 'max_slot_wal_keep_size')::float8 as kept_bytes,
   (select nullif(setting::bigint, 0) * case unit when 'min' then 60 when 'ms' then 0.001 else 1 end
     from pg_settings where name = 'idle_replication_slot_timeout')::float8 as idle_timeout_s,

@@ -1,3 +1,5 @@
+import { MAY_REPLICATE } from '../db/may-replicate.js';
+
 // What PostgreSQL says of logical replication, to everybody who may connect. Locks nothing. Columns which only newer
 // versions than 14 have are read through `to_jsonb`, where one that is not there is null.
 
@@ -16,7 +18,7 @@ export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level'
 /**
  * The slot $1. Zero rows: there is none. `kept_bytes` of WAL are on the disk for it, and `behind_bytes` were written since what its reader
  * confirmed last; null for a slot that has lost its place, the second one also for a physical slot.
- * On a standby, "now" is what it has replayed.
+ * On a standby, "now" is what it has replayed. Without a slot no WAL function is called, because Aurora may reject it.
  */
 export const READ_REPLICATION_SLOT_SQL = `select s.slot_type, s.plugin, s.database,
   coalesce(s.database = current_database(), false) as is_of_this_database,
@@ -30,7 +32,8 @@ export const READ_REPLICATION_SLOT_SQL = `select s.slot_type, s.plugin, s.databa
   pg_wal_lsn_diff(present.lsn, s.confirmed_flush_lsn)::float8 as behind_bytes
 from pg_replication_slots s
 cross join lateral (
-  select case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end as lsn
+  select case when s.restart_lsn is null and s.confirmed_flush_lsn is null then null
+    when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end as lsn
 ) as present
 where s.slot_name = $1::text`;
 
@@ -77,12 +80,9 @@ group by r.oid, r.relkind, r.relowner`;
 
 /**
  * The role $1, or who asks when it is null, and the table $2 (quoted, qualified). Zero rows: there is no such role.
- * On Amazon RDS nobody has the attribute REPLICATION, and members of `rds_replication` may do the same.
  */
 export const READ_REPLICATION_ROLE_SQL = `select r.rolname as name, r.rolcanlogin as may_log_in,
-  r.rolsuper or r.rolreplication or exists (
-    select from pg_roles g where g.rolname = 'rds_replication' and pg_has_role(r.oid, g.oid, 'member')
-  ) as may_replicate,
+  ${MAY_REPLICATE} as may_replicate,
   coalesce(has_schema_privilege(r.oid, c.relnamespace, 'usage') and has_table_privilege(r.oid, c.oid, 'select'), false) as may_read
 from pg_roles r
 left join pg_class c on c.oid = to_regclass($2::text)

@@ -9,7 +9,10 @@ export interface RelayState {
   readonly relay: Relay;
   /** The name of the replication slot and the publication; undefined if no slot is in use. */
   readonly slot: string | undefined;
-  /** `lost` means that the slot can no longer be read. The `lost` field has the reason. */
+  /**
+   * `lost` means that the slot can no longer be read. The `lost` field has the reason. A standby cannot see the
+   * slot, and reports `active` while a reader holds the lease.
+   */
   readonly slotState: 'none' | 'idle' | 'active' | 'lost';
   /** Why the slot is lost; undefined unless it is. */
   readonly lost: string | undefined;
@@ -40,30 +43,34 @@ export function toRelayState(row: SqlRow): RelayState {
   return {
     relay: relayOfMode(Number(row.mode)),
     slot: row.slot === null ? undefined : String(row.slot),
-    ...slotStateOf(row),
+    ...slotStateOf(row, { hasReader: isHeld && !isSeized }),
     isRestored: row.slot !== null && row.is_same_server !== true,
     reader: isHeld && !isSeized ? String(row.owner) : undefined,
     isEnding: isHeld && isSeized,
     position: row.position === null ? undefined : parseLsn(String(row.position)),
     readUntil: row.horizon_at instanceof Date ? row.horizon_at : undefined,
     retainedBytes: numberIn(row.retained_bytes),
-    unreadBytes: row.slot === null ? undefined : numberIn(row.unread_bytes),
+    unreadBytes: numberIn(row.unread_bytes),
     senderPid: numberIn(row.active_pid),
     switchedAt: row.switched_at instanceof Date ? row.switched_at : undefined,
     error: row.last_error === null ? undefined : String(row.last_error),
   };
 }
 
-function slotStateOf(row: SqlRow): Pick<RelayState, 'slotState' | 'lost'> {
+function slotStateOf(
+  row: SqlRow,
+  { hasReader }: { readonly hasReader: boolean },
+): Pick<RelayState, 'slotState' | 'lost'> {
   if (row.slot === null) return { slotState: 'none', lost: undefined };
   const lost = lostBecause(row);
   if (lost !== undefined) return { slotState: 'lost', lost };
-  return { slotState: row.is_active === true ? 'active' : 'idle', lost };
+  const isActive = row.is_standby === true ? hasReader : row.is_active === true;
+  return { slotState: isActive ? 'active' : 'idle', lost };
 }
 
 function lostBecause(row: SqlRow): string | undefined {
   if (row.is_same_server !== true) return 'the tables and the slot are on different servers';
-  if (row.has_slot !== true) return 'the server has no slot by that name';
+  if (row.has_slot !== true && row.is_standby !== true) return 'the server has no slot by that name';
   if (row.wal_status === 'lost') return 'the server has removed the WAL that it needs';
   // The server gives the WAL back only up to what the tables have noted; so they were taken back, and the queue with them.
   if (row.is_ahead === true) return 'it is ahead of the tables, as after a failover to a standby that lagged';

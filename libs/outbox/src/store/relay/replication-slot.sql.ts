@@ -1,9 +1,10 @@
+import { MAY_REPLICATE } from '../db/may-replicate.js';
 import { slotNameOf } from './relay-ddl.js';
 
 /** Whether this server and role can have the WAL read; one row. */
 export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,
   current_setting('max_replication_slots')::int as max_slots, (select count(*) from pg_replication_slots)::int as slots,
-  (select rolreplication or rolsuper from pg_roles where rolname = current_user) as may_replicate,
+  (select ${MAY_REPLICATE} from pg_roles r where r.rolname = current_user) as may_replicate,
   has_database_privilege(current_database(), 'CREATE') as may_publish,
   current_setting('server_version_num')::int >= 170000 as copies_slots`;
 

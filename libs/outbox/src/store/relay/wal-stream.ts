@@ -5,6 +5,7 @@ import { DEFAULT_TYPES } from '../../transaction/index.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import { onClientError } from './client-errors.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';
+import { type ClientOptions, walConnectionOf } from './wal-connection.js';
 
 /** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
 export type WalChange =
@@ -30,10 +31,6 @@ export interface WalStreamOptions {
   readonly timeoutMs: number;
 }
 
-interface PoolWithOptions {
-  readonly options: Readonly<Record<string, unknown>>;
-}
-
 type Packet = typeof import('pg-logical-replication');
 type Service = InstanceType<Packet['LogicalReplicationService']>;
 
@@ -42,6 +39,7 @@ const PING_EVERY_MS = 5000;
 const PINGS_PER_TIMEOUT = 6;
 const CLOSE_WITHIN_MS = 2000;
 const PROTOCOL_VIOLATION = '08P01';
+const FEATURE_NOT_SUPPORTED = '0A000';
 const UNDEFINED_OBJECT = '42704';
 
 /** One connection to a replication slot: opened once, lost or closed once, then of no use. */
@@ -73,9 +71,25 @@ export class WalStream {
    * @throws the server's error, for a slot that is in use or cannot be read any more.
    */
   static async open(dataSource: DataSource, options: WalStreamOptions, listener: WalListener): Promise<WalStream> {
+    const { preferred, fallback } = walConnectionOf(dataSource, options.connection);
+    try {
+      return await WalStream.connect(preferred, options, listener);
+    } catch (error) {
+      if (fallback === undefined || !isLoginFailure(error)) throw error;
+      return WalStream.connect(fallback, options, listener).catch((second: unknown) => {
+        throw isLoginFailure(second) ? error : second;
+      });
+    }
+  }
+
+  private static async connect(
+    login: ClientOptions,
+    options: WalStreamOptions,
+    listener: WalListener,
+  ): Promise<WalStream> {
     const { LogicalReplicationService, PgoutputPlugin } = await importClient();
     const { timeoutMs } = options;
-    const connection = { ...connectionOf(dataSource, options.connection), connectionTimeoutMillis: timeoutMs };
+    const connection = { ...login, connectionTimeoutMillis: timeoutMs };
     const service = new LogicalReplicationService(connection, {
       // Confirmed is what is in the queue, and nothing else; the package would confirm what it has received.
       acknowledge: { auto: false, timeoutSeconds: 0 },
@@ -192,8 +206,9 @@ function explained(failure: unknown, slot: string): unknown {
   switch (sqlStateOf(failure)) {
     // A pooler does not know the parameter by which a connection says that it wants the WAL.
     case PROTOCOL_VIOLATION:
+    case FEATURE_NOT_SUPPORTED:
       return new ConfigurationError(
-        `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
+        `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer or RDS Proxy. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
         failure,
       );
     // PostgreSQL 18 goes on without a publication. There may also be no such slot.
@@ -219,19 +234,7 @@ async function importClient(): Promise<Packet> {
   }
 }
 
-function connectionOf(dataSource: DataSource, connection: string | undefined): Record<string, unknown> {
-  const { options } = (dataSource.driver as unknown as { master: PoolWithOptions }).master;
-  const name = { application_name: `${String(options.application_name ?? 'app')}:outbox-wal` };
-  if (connection !== undefined) return { connectionString: connection, keepAlive: true, ...name };
-  // pg-pool makes password and ssl non-enumerable, so the spread leaves them out.
-  return {
-    ...options,
-    password: options.password,
-    ssl: options.ssl,
-    statement_timeout: 0,
-    query_timeout: 0,
-    pipeline: false,
-    keepAlive: true,
-    ...name,
-  };
+/** True for a failure of TLS or authentication. Any other error of the server shows that both succeeded. */
+function isLoginFailure(failure: unknown): boolean {
+  return !(failure instanceof ConfigurationError) && (sqlStateOf(failure) ?? '28').startsWith('28');
 }

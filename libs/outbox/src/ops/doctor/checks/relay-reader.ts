@@ -7,16 +7,7 @@ export const relayReaderCheck: Check = {
   isAtStart: false,
   async look({ outbox }) {
     if (outbox === undefined) return undefined;
-    const {
-      relay,
-      slot,
-      slotState,
-      lost,
-      reader,
-      error,
-      retainedBytes = 0,
-      unreadBytes = 0,
-    } = await outbox.relay.read();
+    const { relay, slot, slotState, lost, reader, error, retainedBytes = 0, unreadBytes } = await outbox.relay.read();
     const options = outbox.options;
     if (slot === undefined && relay === 'poll') {
       return options !== undefined && options.relay !== 'poll'
@@ -35,8 +26,9 @@ export const relayReaderCheck: Check = {
       );
     }
     if (reader === undefined) {
+      const unread = unreadBytes === undefined ? '' : `; ${bytesInWords(unreadBytes)} are unread`;
       return problem(
-        `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}; ${bytesInWords(unreadBytes)} are unread`,
+        `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}${unread}`,
         `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
       );
     }
