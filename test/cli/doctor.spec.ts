@@ -51,7 +51,13 @@ describe('the doctor', () => {
       const examined = examinedAt(
         dataSource,
         { names: tableNames, options: resolved },
-        given.inbox && { component, failed: { ...failed, list: async () => [] }, indexes: [], ...given.inbox },
+        given.inbox && {
+          component,
+          failed: { ...failed, list: async () => [] },
+          indexes: [],
+          relations: [],
+          ...given.inbox,
+        },
       );
       const outbox = examined.outbox && { ...examined.outbox, retainForMs };
       const { applicationPoolSize = examined.applicationPoolSize } = given;

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Answer } from './answer.js';
 import { moment, strayCharacterWarnings, wholeNumber } from './arguments.js';
 import { toJson } from './print/json.js';
-import { type ConnectionOptions, Session } from './session.js';
+import { type Access, type ConnectionOptions, Session } from './session.js';
 import type { Terminal } from './terminal.js';
 
 interface AnswerOptions {
@@ -40,21 +40,22 @@ export function addCommand<Options>(
   work: Work<Options>,
 ): Command {
   const { terminal } = shelf;
-  return addLocalCommand<Options & ConnectionOptions>(
+  const command: Command = addLocalCommand<Options & ConnectionOptions>(
     shelf,
     parent,
     syntax,
     description,
     async (options, _terminal, args) => {
       for (const warning of strayCharacterWarnings(options)) terminal.say(warning);
-      const session = await Session.begin(options, terminal);
+      const session = await Session.begin(options, terminal, accessOf(command));
       try {
         return await work({ session, options, args, terminal });
       } finally {
         await session.end();
       }
     },
-  )
+  );
+  return command
     .option(
       '--config <file>',
       'configuration or TypeORM data source (default: outbox.config.js, .mjs or .cjs in this directory)',
@@ -62,6 +63,12 @@ export function addCommand<Options>(
     .option('--dotenv <file>', 'environment variables (default: .env, if nothing else selects a database)')
     .option('--url <url>', 'database URL; overrides the configuration (default: DATABASE_URL)')
     .option('--schema <name>', 'schema of the tables; overrides the configuration');
+}
+
+/** Every command that writes has `--dry-run`, from `withChange`. */
+function accessOf(command: Command): Access {
+  const canWrite = command.options.some(({ long }) => long === '--dry-run');
+  return canWrite && command.getOptionValue('dryRun') !== true ? 'write' : 'read';
 }
 
 /** Adds a command that answers without a database. */

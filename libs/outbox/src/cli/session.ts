@@ -22,6 +22,9 @@ export interface ConnectionOptions {
   readonly schema?: string;
 }
 
+/** Whether a command changes the database. */
+export type Access = 'read' | 'write';
+
 /** The configuration of one call, and the connection that it opens when it is first needed. */
 export class Session {
   private opened: DataSource | undefined;
@@ -31,11 +34,12 @@ export class Session {
     readonly config: OutboxConfig | undefined,
     private readonly given: ConnectionOptions,
     private readonly terminal: Terminal,
+    private readonly access: Access,
   ) {}
 
   /** @throws UsageError for a configuration file that is not there or wrong. */
-  static async begin(given: ConnectionOptions, terminal: Terminal): Promise<Session> {
-    return new Session(await loadConfig(given, terminal.workingDirectory), given, terminal);
+  static async begin(given: ConnectionOptions, terminal: Terminal, access: Access): Promise<Session> {
+    return new Session(await loadConfig(given, terminal.workingDirectory), given, terminal, access);
   }
 
   /** @throws UsageError when nobody says where the database is. */
@@ -54,9 +58,15 @@ export class Session {
     );
   }
 
-  /** @throws Failure when the database does not answer. */
+  /** @throws Failure when the database does not answer, or is a standby and the command writes. */
   async dataSource(): Promise<DataSource> {
-    this.opened ??= await connect(this.connectionOptions);
+    if (this.opened !== undefined) return this.opened;
+    this.opened = await connect(this.connectionOptions);
+    if (this.access === 'write' && (await new DatabaseInspection(this.opened).isStandby())) {
+      throw new Failure(
+        'this command writes, but it is connected to a standby, which is read-only. Connect to the primary, or preview the change with --dry-run. Nothing was changed.',
+      );
+    }
     return this.opened;
   }
 

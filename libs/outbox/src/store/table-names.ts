@@ -102,6 +102,11 @@ export function sqliteInboxNames(processed: string): InboxNames {
   };
 }
 
+/** Every table, view and sequence that has a name here. */
+export function relationsOf({ schema: _schema, ...names }: OutboxNames | InboxNames): string[] {
+  return Object.values(names).filter((name) => typeof name === 'string');
+}
+
 const VERSION_TABLE = 'outbox_schema_version';
 
 /** Double quotes make any text an identifier; a quote inside is doubled (PostgreSQL, "Lexical Structure"). */

@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
+import { apiRolesCheck } from './checks/api-roles.js';
 import { defaultSchemaCheck } from './checks/default-schema.js';
 import { START_UP_CHECKS } from './checks/index.js';
 import { examine } from './examine.js';
@@ -28,9 +29,9 @@ export async function checkAtStart(
   logFindings(findings);
 }
 
-/** The startup check of an inbox. It only warns. */
+/** The startup checks of an inbox. They only warn. */
 export async function checkInboxAtStart(examined: Examined): Promise<void> {
-  logFindings(await examine(examined, [defaultSchemaCheck]));
+  logFindings(await examine(examined, [defaultSchemaCheck, apiRolesCheck]));
 }
 
 function logFindings(findings: readonly Finding[]): void {

@@ -25,7 +25,15 @@ export async function diagnose(examined: Examined): Promise<readonly Finding[]> 
     ...(outbox && (await isThere(outbox.component)) && { outbox }),
     ...(inbox && (await isThere(inbox.component)) && { inbox }),
   };
-  return [...(await examine(examined, SCHEMA_CHECKS)), ...(await examine(present, TABLE_CHECKS))];
+  const skipped = (await examined.database.isStandby()) ? TABLE_CHECKS.filter(({ needsPrimary }) => needsPrimary) : [];
+  const checks = TABLE_CHECKS.filter((check) => !skipped.includes(check));
+  return [...(await examine(examined, SCHEMA_CHECKS)), ...(await examine(present, checks)), ...notChecked(skipped)];
+}
+
+function notChecked(skipped: readonly Check[]): readonly Finding[] {
+  if (skipped.length === 0) return [];
+  const found = `the server is a standby, so these checks were skipped: ${skipped.map(({ name }) => name).join(', ')}`;
+  return [{ check: 'skipped checks', ...warning(found, 'Run `outbox doctor` on the primary to include them.') }];
 }
 
 async function lookWith({ look }: Check, examined: Examined): Promise<Verdict | undefined> {

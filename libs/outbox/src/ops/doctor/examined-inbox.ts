@@ -1,4 +1,5 @@
 import type { ResolvedInboxOptions } from '../../inbox/index.js';
+import { relationsOf } from '../../store/db/index.js';
 import type { InboxDatabase } from '../../store/inbox/index.js';
 import { resolveInboxNames } from '../../store/migrations/index.js';
 import type { ExaminedInbox } from './examined.js';
@@ -13,6 +14,7 @@ export function examinedInbox(
     component,
     failed,
     indexes,
+    relations: relationsOf(names),
     dedupeWindowMs,
     longestRedeliveryMs,
     usesDefaultSchema: tables.schema === undefined,

@@ -33,6 +33,8 @@ export interface ExaminedInbox {
   readonly component: SchemaComponent;
   /** Quoted and qualified. */
   readonly indexes: readonly string[];
+  /** Its tables, quoted and qualified. */
+  readonly relations: readonly string[];
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema?: boolean;
   readonly failed: FailedMessageStore;

@@ -19,6 +19,8 @@ export interface Check {
   readonly name: string;
   /** Whether it is asked at every start: then it takes a millisecond, whatever the tables hold. */
   readonly isAtStart: boolean;
+  /** True if it reads settings, statistics or slots that a standby does not share with its primary. */
+  readonly needsPrimary?: boolean;
   /** Undefined when the question does not arise. */
   readonly look: (examined: Examined) => Verdict | undefined | Promise<Verdict | undefined>;
 }

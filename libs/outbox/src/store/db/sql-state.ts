@@ -16,6 +16,11 @@ export function isRejectedData(error: unknown): boolean {
   return /^(22|23|54|P0)/.test(sqlStateOf(error) ?? '');
 }
 
+/** True if a statement was rejected because the database is read-only, as a standby is. */
+export function isReadOnly(error: unknown): boolean {
+  return sqlStateOf(error) === '25006';
+}
+
 /** True for a statement that was canceled, by `statement_timeout` or on request. */
 export function isCanceled(error: unknown): boolean {
   return sqlStateOf(error) === '57014';

@@ -12,6 +12,7 @@ import { readAgesSql } from './read-ages.sql.js';
 import { readClockSql } from './read-clock.sql.js';
 import { readConnectionsSql } from './read-connections.sql.js';
 import { readDurabilitySql } from './read-durability.sql.js';
+import { READ_DEFAULT_GRANTS_SQL, READ_GRANTS_SQL } from './read-grants.sql.js';
 import { readIndexesSql } from './read-indexes.sql.js';
 import { readRelaySurroundingsSql } from './read-relay-surroundings.sql.js';
 import { READ_SESSION_SQL } from './read-session.sql.js';
@@ -21,6 +22,13 @@ export interface IndexState {
   readonly name: string;
   readonly isPresent: boolean;
   readonly isUsable: boolean;
+}
+
+/** `role` can use `relation` because of a grant to `grantee`. Relation and grantee are quoted for SQL. */
+export interface Grant {
+  readonly relation: string;
+  readonly role: string;
+  readonly grantee: string;
 }
 
 /** What reading the WAL depends on. */
@@ -72,6 +80,24 @@ export class DatabaseInspection {
     const { options } = this.dataSource;
     if (options.type !== 'postgres') return null;
     return options.schema || (await this.one<{ schema: string | null }>(READ_SESSION_SQL)).schema;
+  }
+
+  /** False on SQLite. */
+  async isStandby(): Promise<boolean> {
+    if (this.dataSource.options.type !== 'postgres') return false;
+    return (await this.one<{ is_standby: boolean }>(READ_SESSION_SQL)).is_standby;
+  }
+
+  /** Includes partitions and sequences; empty on SQLite. @param relations quoted and qualified. */
+  async grants(relations: readonly string[], roles: readonly string[]): Promise<readonly Grant[]> {
+    if (this.dataSource.options.type !== 'postgres') return [];
+    return this.all(READ_GRANTS_SQL, [relations, roles]);
+  }
+
+  /** The statements that keep new tables beside `relations` from being granted to `roles`. */
+  async defaultGrantRevocations(relations: readonly string[], roles: readonly string[]): Promise<readonly string[]> {
+    const rows = await this.all<{ statement: string }>(READ_DEFAULT_GRANTS_SQL, [relations, roles]);
+    return rows.map(({ statement }) => statement);
   }
 
   /** `used` counts those of all databases. */

@@ -4,6 +4,7 @@ import { type Check, ok, warning } from '../finding.js';
 export const durabilityCheck: Check = {
   name: 'durability',
   isAtStart: false,
+  needsPrimary: true,
   async look({ database }) {
     const settings = await database.durability();
     const off = Object.entries(settings).filter(([, value]) => value === 'off');

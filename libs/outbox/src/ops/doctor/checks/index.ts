@@ -1,4 +1,5 @@
 import type { Check } from '../finding.js';
+import { apiRolesCheck } from './api-roles.js';
 import { clockCheck } from './clock.js';
 import { debeziumFailoverCheck } from './debezium-failover.js';
 import { debeziumGrowthCheck } from './debezium-growth.js';
@@ -33,6 +34,7 @@ export const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCh
 /** Of tables that are there, in the order in which they are worth reading. */
 export const TABLE_CHECKS: readonly Check[] = [
   defaultSchemaCheck,
+  apiRolesCheck,
   indexesCheck,
   leaseCheck,
   dedupeWindowCheck,

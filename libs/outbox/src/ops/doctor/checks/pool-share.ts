@@ -7,6 +7,7 @@ const MUCH = 0.8;
 export const poolShareCheck: Check = {
   name: 'connections',
   isAtStart: true,
+  needsPrimary: true,
   async look({ database, outbox, applicationPoolSize }) {
     const { allowed, used, listening } = await database.connections();
     const advice = 'Lower the pool size or "dispatcher.poolSize", raise "max_connections", or use a connection pooler.';

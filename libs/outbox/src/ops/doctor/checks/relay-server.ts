@@ -9,6 +9,7 @@ const GIB = 1_073_741_824;
 export const relayServerCheck: Check = {
   name: 'relay server',
   isAtStart: true,
+  needsPrimary: true,
   async look({ database, outbox }) {
     if (outbox === undefined) return undefined;
     const { slot } = await outbox.relay.read();

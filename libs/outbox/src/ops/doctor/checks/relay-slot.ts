@@ -4,6 +4,7 @@ import { type Check, ok, warning } from '../finding.js';
 export const relaySlotCheck: Check = {
   name: 'relay slot',
   isAtStart: false,
+  needsPrimary: true,
   async look({ database, outbox }) {
     if (outbox === undefined) return undefined;
     const { slot, isLeftOver } = await database.replication(outbox.names);

@@ -8,6 +8,7 @@ const LONG_TRANSACTION_MS = 3_600_000;
 export const vacuumCheck: Check = {
   name: 'vacuum',
   isAtStart: true,
+  needsPrimary: true,
   async look({ database, outbox }) {
     if (outbox === undefined) return undefined;
     const { isOn, deadRows, liveRows, oldestTransactionMs } = await database.vacuum(outbox.names);
