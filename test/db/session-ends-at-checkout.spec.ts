@@ -56,7 +56,7 @@ describe('a session that ends before its new owner can listen for errors', () =>
     expect(uncaught).toEqual([]);
   });
 
-  it('fails only the waiting step of the dispatcher’s pool', async () => {
+  it('is replaced for the waiting step of the dispatcher’s pool', async () => {
     const pool = new DispatcherPool(dataSource, { size: 1, preparesStatements: true, onIdleError: () => undefined });
 
     const step = { statement: { name: 'one', text: 'select 1' }, values: [] };
@@ -64,7 +64,7 @@ describe('a session that ends before its new owner can listen for errors', () =>
     proxy.endNextSession();
     const [first, waiting] = await Promise.allSettled([pool.query('select 1', []), pool.execute([step])]);
     expect(uncaught).toEqual([]);
-    expect([first.status, waiting.status]).toEqual(['fulfilled', 'rejected']);
+    expect([first.status, waiting.status]).toEqual(['fulfilled', 'fulfilled']);
     expect(await pool.execute([step])).toEqual([{ rows: [['1']], count: 1 }]);
     await pool.close();
   });
