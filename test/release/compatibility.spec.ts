@@ -5,9 +5,7 @@ import {
   DestinationService,
   InboxModule,
   InboxService,
-  inboxSchemaSql,
   OperationLogService,
-  outboxSchemaSql,
   ParkedMessageService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
@@ -33,12 +31,11 @@ it('every public name, member, CLI flag and dashboard route of 0.1.0 still exist
   expect(expected.filter((entry) => !current.has(entry))).toEqual([]);
 });
 
-it.each([
-  ['outbox', outboxSchemaSql()],
-  ['inbox', inboxSchemaSql()],
-])('the %s migrations of 0.1.0 are unchanged', (component, current) => {
+// test/migrations/released-catalog.spec.ts compares today's migrations with these scripts.
+it.each(['outbox', 'inbox'])('the recorded %s script begins with the migrations of 0.1.0', (component) => {
   const { length, sha256 } = JSON.parse(released('migrations.json'))[component];
-  expect(createHash('sha256').update(current.slice(0, length)).digest('hex')).toBe(sha256);
+  const script = released(`../1187aa8/${component}.sql`);
+  expect(createHash('sha256').update(script.slice(0, length)).digest('hex')).toBe(sha256);
 });
 
 describe('a database written by 0.1.0, after migration', () => {

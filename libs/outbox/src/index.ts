@@ -180,6 +180,7 @@ export {
   outboxSchemaSql,
   outboxWakeUpTriggerDownSql,
   outboxWakeUpTriggerSql,
+  type SchemaSqlOptions,
 } from './store/migrations/index.js';
 export type { LogPartition, PartitionContents } from './store/partitions/index.js';
 export type { DestinationTally, LostEvents, RelayState } from './store/relay/index.js';

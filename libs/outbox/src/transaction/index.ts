@@ -1,10 +1,11 @@
 export { outsideTransaction, TransactionLocal } from './ambient-context.js';
 export { isLostToOutage } from './connection-state.js';
+export { NO_LIMIT } from './connection-watchdog.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
 export { connectNestjsCls } from './libraries/nestjs-cls.js';
 export { asNotStored } from './not-stored.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
-export { dataSourceOf, type PgResult } from './pg-client.js';
+export { clientOf, dataSourceOf, depthOf, type PgResult } from './pg-client.js';
 export { statementActivityOf } from './statement-activity.js';
 export { type TransactionTicket, ticketOf } from './transaction-bound-query.js';
 export { type BoundTicket, type CurrentManager, TransactionContext } from './transaction-context.js';

@@ -1,4 +1,10 @@
-import { latestVersion, migrate, readVersion, type SchemaComponent } from '../../store/migrations/index.js';
+import {
+  latestVersion,
+  migrate,
+  pendingSteps,
+  readVersion,
+  type SchemaComponent,
+} from '../../store/migrations/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { addCommand, type Call, type Shelf, withChange } from '../command.js';
@@ -25,9 +31,7 @@ async function work({ session, options, terminal }: Call<MigrateOptions>): Promi
   const pending: Pending[] = [];
   for (const component of await session.components(options.inbox === true)) {
     const { version } = await readVersion(dataSource, component);
-    const steps = component.steps
-      .filter((step) => step.version > version)
-      .map(({ version: to, name }) => `${to} ${name}`);
+    const steps = (await pendingSteps(dataSource, component)).map(({ version: to, name }) => `${to} ${name}`);
     pending.push({ component, version, steps });
   }
   const behind = pending.filter(({ steps }) => steps.length > 0);
@@ -38,7 +42,7 @@ async function work({ session, options, terminal }: Call<MigrateOptions>): Promi
       `Apply to the ${component.name} tables in schema ${component.schema}: ${steps.join(', ')}.`,
   );
   return approved({ says: says.join('\n'), data }, options, terminal, async () => {
-    for (const { component } of behind) await migrate(dataSource, component);
+    for (const { component } of behind) await migrate(dataSource, component, (line) => terminal.say(line));
     return { data, text: behind.map(done).join('\n') };
   });
 }
@@ -48,5 +52,6 @@ function described({ component, version, steps }: Pending): object {
 }
 
 function done({ component, version }: Pending): string {
+  if (version === latestVersion(component)) return `The indexes of the ${component.name} tables were completed.`;
   return `The ${component.name} tables were migrated from version ${version} to ${latestVersion(component)}.`;
 }

@@ -1,39 +1,119 @@
+import type { QueryRunner } from 'typeorm';
+import { logLine } from '../../runtime/index.js';
+import { buildConcurrently, unfinishedAmong } from './build-index.js';
+import { lockTablesSql } from './lock-tables.js';
+import { betweenTransactions, callerTransactionOf, markNewTables, retryTransaction } from './migration-transaction.js';
+import { type MigrationLog, MigrationWait, warnInNestLog } from './migration-wait.js';
 import { type SchemaComponent, type SchemaStep, stepDown, stepUp } from './schema-component.js';
-import { literal } from './schema-dialect.js';
+import { type Queryable, versionIn } from './schema-version.js';
+import { type IndexBuild, indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
-/** A TypeORM DataSource, EntityManager or QueryRunner. */
-export interface Queryable {
-  query(text: string, parameters?: unknown[]): Promise<unknown>;
+/** An index on a table up to this size is built in milliseconds, under the lock that its step holds anyway. */
+const SMALL_TABLE_BYTES = 1_048_576;
+
+/** `lockTablesSql` makes one attempt; `retryTransaction` repeats it. */
+const ONE_ATTEMPT = '0';
+
+interface StepRun {
+  readonly runner: QueryRunner;
+  readonly component: SchemaComponent;
+  readonly step: SchemaStep;
+  readonly log: MigrationLog;
 }
 
-const NO_TABLES: SchemaVersion = { version: 0, compatibleFrom: 0 };
-
-/** Applies one step unless it is there already; must run inside a transaction. */
-export async function applyStep(queryable: Queryable, component: SchemaComponent, step: SchemaStep): Promise<void> {
-  for (const statement of component.dialect.lock(component)) await queryable.query(statement);
-  if ((await versionIn(queryable, component)).version >= step.version) return;
-  for (const statement of stepUp(component, step)) await queryable.query(statement);
+/**
+ * Applies one step unless it is there already, and finishes its indexes. Several processes may do it at once.
+ *
+ * On PostgreSQL, a step on existing tables commits by itself, so that its locks do not last as long as the caller's other
+ * migrations. It stays in the caller's transaction if that creates the tables, or has work that must not be committed.
+ */
+export async function applyStep(
+  runner: QueryRunner,
+  component: SchemaComponent,
+  step: SchemaStep,
+  log = warnInNestLog,
+): Promise<void> {
+  if (component.dialect.name === 'sqlite') return applySqliteStep(runner, component, step);
+  const run = { runner, component, step, log };
+  const caller = await callerTransactionOf(runner);
+  if (caller === 'none') return applyOnItsOwn(run);
+  const { version } = await versionIn(runner, component);
+  if (version === 0) await markNewTables(runner);
+  if (version === 0 || caller === 'new-tables') return applyInCallerTransaction(run);
+  if (caller === 'empty') return betweenTransactions(runner, () => applyOnItsOwn(run));
+  if (version < step.version) {
+    const advice = 'Run `outbox migrate` first, or use the transaction mode "each".';
+    log(
+      logLine('migration holds its locks until the surrounding transaction ends', { migration: titleOf(run), advice }),
+    );
+  }
+  return applyInCallerTransaction(run);
 }
 
-/** Takes one step back; must run inside a transaction. */
-export async function revertStep(queryable: Queryable, component: SchemaComponent, step: SchemaStep): Promise<void> {
-  for (const statement of stepDown(component, step)) await queryable.query(statement);
+/** SQLite has one writer at a time, so there is nothing to wait for. */
+export async function applySqliteStep(db: Queryable, component: SchemaComponent, step: SchemaStep): Promise<void> {
+  if ((await versionIn(db, component)).version < step.version) await execute(db, stepUp(component, step));
 }
 
-export interface SchemaVersion {
-  /** Zero when the tables are not there. */
-  readonly version: number;
-  /** The oldest version that a library may know and still work with these tables. */
-  readonly compatibleFrom: number;
+/** Takes a step back. Later steps go with it: they may be committed and yet missing from TypeORM's history. */
+export async function revertStep(runner: QueryRunner, component: SchemaComponent, step: SchemaStep): Promise<void> {
+  if (component.dialect.name === 'sqlite') return execute(runner, stepDown(component, step));
+  await inTurn({ runner, component, step, log: warnInNestLog }, async (current) => {
+    const steps = component.steps.filter(({ version }) => version >= step.version && version <= current).reverse();
+    const changes = steps.flatMap(({ down }) => down);
+    await execute(runner, lockTablesSql(namesUsedBy(component, changes), ONE_ATTEMPT));
+    for (const reverted of steps) await execute(runner, stepDown(component, reverted));
+  });
 }
 
-export async function versionIn(queryable: Queryable, component: SchemaComponent): Promise<SchemaVersion> {
-  const { dialect, key, versionTable } = component;
-  const present = (await queryable.query(dialect.versionTablePresence(component))) as unknown[];
-  if (present.length === 0) return NO_TABLES;
-  // As text, because the application may have replaced the parser for integers.
-  const [row] = (await queryable.query(
-    `select cast(version as text) as version, cast(compatible_from as text) as "compatibleFrom" from ${versionTable} where component = ${literal(key)}`,
-  )) as Record<keyof SchemaVersion, string>[];
-  return row === undefined ? NO_TABLES : { version: Number(row.version), compatibleFrom: Number(row.compatibleFrom) };
+/** If the process dies after the commit, the version is recorded and the next run builds the remaining indexes. */
+async function applyOnItsOwn(run: StepRun): Promise<void> {
+  const { runner, component, step, log } = run;
+  const builds = indexBuildsOf(component, step);
+  await inTurn(run, async (version) => {
+    if (version >= step.version) return;
+    await execute(runner, lockTablesSql(namesUsedBy(component, step.up), ONE_ATTEMPT));
+    await execute(runner, stepUp(component, step, statementsWithout(step, await onLargeTables(runner, builds))));
+  });
+  for (const build of await unfinishedAmong(runner, builds)) {
+    await buildConcurrently(runner, build, await MigrationWait.begin(runner, titleOf(run), log));
+  }
+}
+
+/** Also locks the tables of later steps: waiting for them while holding these locks would stop the application. */
+async function applyInCallerTransaction(run: StepRun): Promise<void> {
+  const { runner, component, step } = run;
+  const remaining = component.steps.filter(({ version }) => version >= step.version).flatMap(({ up }) => up);
+  const lock = lockTablesSql(namesUsedBy(component, remaining), ONE_ATTEMPT);
+  await inTurn(run, async (version) => {
+    if (version < step.version) return execute(runner, [...lock, ...stepUp(component, step)]);
+    for (const { index, statement } of await unfinishedAmong(runner, indexBuildsOf(component, step))) {
+      await execute(runner, [...lock, `drop index if exists ${index}`, statement]);
+    }
+  });
+}
+
+/** Runs `work` atomically with the current version, while no other process migrates. */
+async function inTurn(run: StepRun, work: (version: number) => Promise<void>): Promise<void> {
+  const { runner, component, log } = run;
+  await retryTransaction(runner, await MigrationWait.begin(runner, titleOf(run), log), async () => {
+    await execute(runner, component.dialect.lock(component));
+    await work((await versionIn(runner, component)).version);
+  });
+}
+
+async function onLargeTables(runner: QueryRunner, builds: readonly IndexBuild[]): Promise<IndexBuild[]> {
+  const rows: { name: string }[] = await runner.query(
+    'select name from unnest($1::text[]) as name where pg_relation_size(name::regclass) > $2',
+    [builds.map(({ table }) => table), SMALL_TABLE_BYTES],
+  );
+  return builds.filter(({ table }) => rows.some(({ name }) => name === table));
+}
+
+async function execute(db: Queryable, statements: readonly string[]): Promise<void> {
+  for (const statement of statements) await db.query(statement);
+}
+
+function titleOf({ component, step }: StepRun): string {
+  return `${component.name} ${step.version}`;
 }

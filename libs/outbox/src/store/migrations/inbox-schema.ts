@@ -3,7 +3,7 @@ import { ConfigurationError } from '../../errors/index.js';
 import { type InboxNames, inboxNames, sqliteInboxNames } from '../table-names.js';
 import { inboxComponent, sqliteInboxComponent } from './inbox-component.js';
 import type { SchemaComponent } from './schema-component.js';
-import { componentSql } from './schema-sql.js';
+import { componentSql, type SchemaSqlOptions } from './schema-sql.js';
 import { componentMigrations, type MigrationClass } from './typeorm-migrations.js';
 
 /** Room for what is appended to the table's name to name its indexes. */
@@ -34,8 +34,8 @@ export function inboxMigrations(options: InboxMigrationOptions = {}): MigrationC
 }
 
 /** Returns the inbox schema as one SQL script, for other migration tools. */
-export function inboxSchemaSql(options: InboxMigrationOptions = {}): string {
-  return componentSql(componentOf(options));
+export function inboxSchemaSql(options: InboxMigrationOptions & SchemaSqlOptions = {}): string {
+  return componentSql(componentOf(options), options);
 }
 
 /** @throws ConfigurationError for a schema on SQLite, and for names that the database could not take. */

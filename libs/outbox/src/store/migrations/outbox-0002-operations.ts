@@ -40,7 +40,7 @@ export function operations(names: OutboxNames): SchemaStep {
       `drop view ${names.status}`,
       firstStatusView(names),
       `drop table ${names.operation}`,
-      `drop index ${names.schema}.${names.index('delivery', 'archived')}`,
+      `drop index if exists ${names.schema}.${names.index('delivery', 'archived')}`,
       `alter table ${names.archive} drop column outcome`,
       `alter table ${names.delivery} drop column history`,
       `alter table ${names.destination}

@@ -20,7 +20,9 @@ export function relay(names: OutboxNames): SchemaStep {
       `alter table ${names.event} add column wal_xid xid8`,
       // No index knows the order of an xid8. The last pages are the ones that are asked for, so they are summed up at once.
       `create index ${names.index('event', 'wal_xid')} on ${names.event} using brin ((wal_xid::text::bigint)) with (autosummarize = on)`,
-      `create sequence ${names.relayMode} as smallint minvalue 1 maxvalue 3 start 1`,
+      `create sequence if not exists ${names.relayMode} as smallint minvalue 1 maxvalue 3 start 1`,
+      // A sequence that outlived its tables may still select a relay that no longer runs.
+      `alter sequence ${names.relayMode} restart`,
       // Whoever emits looks at it, with the rights that were granted before it was there; who may set it is another matter.
       `grant select on sequence ${names.relayMode} to public`,
       `create table ${names.relay} (

@@ -38,7 +38,7 @@ end`;
       // One predicate names the key and the other the lane, so that no statement can use the wrong index.
       `create index ${ready} on ${delivery} (destination, available_at, id) where status = 0 and ordering_key is not null and not is_waiting`,
       `create index ${key} on ${delivery} (destination, ordering_key, id) where lane is not null and (status = 0 or holds_key)`,
-      `create function ${resume} returns trigger language plpgsql set enable_seqscan = off set enable_sort = off set jit = off as ${literal(body)}`,
+      `create or replace function ${resume} returns trigger language plpgsql set enable_seqscan = off set enable_sort = off set jit = off as ${literal(body)}`,
       `create trigger resume_after_delete after delete on ${delivery} for each row
 when (old.has_waiters and (old.status = 0 or old.holds_key)) execute function ${resume}`,
       `create trigger resume_after_update after update of status, holds_key on ${delivery} for each row
@@ -47,7 +47,7 @@ execute function ${resume}`,
     ],
     down: [
       `drop function ${resume} cascade`,
-      `drop index ${schema}.${ready}, ${schema}.${key}`,
+      `drop index if exists ${schema}.${ready}, ${schema}.${key}`,
       `alter table ${delivery} drop column is_waiting, drop column has_waiters, drop column expiries, drop column is_isolated`,
     ],
   };

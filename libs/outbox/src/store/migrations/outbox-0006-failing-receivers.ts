@@ -59,7 +59,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
       `create index ${waiting} on ${delivery} (destination, ordering_key) where status = 0 and is_waiting`,
     ],
     down: [
-      `drop index ${schema}.${byReceiver}, ${schema}.${waiting}`,
+      `drop index if exists ${schema}.${byReceiver}, ${schema}.${waiting}`,
       `drop table ${receiver}`,
       `alter table ${destination} ${Object.keys(EVIDENCE_COLUMNS)
         .map((name) => `drop column ${name}`)

@@ -1,6 +1,10 @@
 import { literal, type SchemaDialect, type SchemaPlace } from './schema-dialect.js';
 
-/** One numbered change of the tables. Statements run in order, in one transaction. */
+/**
+ * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they
+ * name, so they must not read or rewrite its rows. The exception is `create index` on an existing table, which may be
+ * built after the commit (step-plan.ts); `down` must allow for its absence.
+ */
 export interface SchemaStep {
   readonly version: number;
   /** The oldest version that a library may know and still work with tables of this one; in a rolling deployment both run. */
@@ -33,11 +37,11 @@ export function latestVersion(component: SchemaComponent): number {
 }
 
 /** Statements of one step with its bookkeeping, safe when several processes start at once. */
-export function stepUp(component: SchemaComponent, step: SchemaStep): readonly string[] {
+export function stepUp(component: SchemaComponent, step: SchemaStep, statements = step.up): readonly string[] {
   const { dialect, key, versionTable } = component;
   return [
     ...dialect.createVersionTable(component),
-    ...step.up,
+    ...statements,
     `insert into ${versionTable} (component, version, compatible_from) values (${literal(key)}, ${step.version}, ${step.compatibleFrom})
 on conflict (component) do update
 set version = excluded.version, compatible_from = excluded.compatible_from, migrated_at = ${dialect.now}`,
@@ -50,7 +54,6 @@ export function stepDown(component: SchemaComponent, step: SchemaStep): readonly
   const earlier = component.steps.find(({ version }) => version === step.version - 1);
   const key = literal(component.key);
   return [
-    ...dialect.lock(component),
     ...step.down,
     earlier === undefined
       ? `delete from ${versionTable} where component = ${key}`

@@ -7,8 +7,7 @@ export interface SchemaPlace {
 
 /** What differs between databases around the steps of a component; the steps themselves bring their own SQL. */
 export interface SchemaDialect {
-  /** Deadlines for a migration in a transaction that the library opened. */
-  readonly boundWaits: readonly string[];
+  readonly name: 'postgres' | 'sqlite';
   /** Before a step: what makes processes that migrate at the same time go one after the other. */
   readonly lock: (place: SchemaPlace) => readonly string[];
   readonly createVersionTable: (place: SchemaPlace) => readonly string[];
@@ -19,12 +18,7 @@ export interface SchemaDialect {
 }
 
 export const postgresDialect: SchemaDialect = {
-  /** Long enough to wait for another process that builds an index. The session's own settings take precedence. */
-  boundWaits: [
-    `select set_config(name, value, true)
-from (values ('lock_timeout', '5min'), ('idle_in_transaction_session_timeout', '1min')) as defaults(name, value)
-where current_setting(name) = '0'`,
-  ],
+  name: 'postgres',
   /** Held to the end of the transaction. */
   lock: ({ versionTable }) => [`select pg_advisory_xact_lock(hashtextextended(${literal(versionTable)}, 0))`],
   createVersionTable: ({ schema, versionTable }) => [
@@ -60,7 +54,7 @@ end`)}`,
 
 /** SQLite lets one transaction write at a time, so that there is nothing to lock; it has no schemas to create. */
 export const sqliteDialect: SchemaDialect = {
-  boundWaits: [],
+  name: 'sqlite',
   lock: () => [],
   createVersionTable: ({ versionTable }) => [
     `create table if not exists ${versionTable} (

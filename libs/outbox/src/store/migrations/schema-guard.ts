@@ -3,9 +3,13 @@ import type { DataSource } from 'typeorm';
 import type { MigrateMode } from '../../config/index.js';
 import { DatabaseUnreachableError, SchemaVersionError } from '../../errors/index.js';
 import { logLine } from '../../runtime/index.js';
-import { runOwnTransaction, withConnection } from '../../transaction/index.js';
-import { applyStep, type SchemaVersion, versionIn } from './apply-step.js';
-import { hasDefaultNames, latestVersion, type SchemaComponent } from './schema-component.js';
+import { NO_LIMIT, runOwnTransaction, withConnection } from '../../transaction/index.js';
+import { applySqliteStep, applyStep } from './apply-step.js';
+import { unfinishedAmong } from './build-index.js';
+import type { MigrationLog } from './migration-wait.js';
+import { hasDefaultNames, latestVersion, type SchemaComponent, type SchemaStep } from './schema-component.js';
+import { type SchemaVersion, versionIn } from './schema-version.js';
+import { indexBuildsOf } from './step-plan.js';
 
 /**
  * Makes sure, while the application starts, that the tables are those that this version of the library needs.
@@ -23,7 +27,6 @@ export async function ensureSchema(
   if (mode === 'off') return;
   const needed = latestVersion(component);
   const found = await reachable(() => readVersion(dataSource, component));
-  if (found.version === needed) return;
   if (found.version > needed) {
     if (found.compatibleFrom > needed) throw newerThanLibrary(component, found.version, needed);
     new Logger('OutboxSchema').log(
@@ -35,18 +38,33 @@ export async function ensureSchema(
     );
     return;
   }
-  if (mode === 'verify') throw olderThanLibrary(component, found.version, needed);
-  await migrate(dataSource, component);
+  if (mode === 'auto') return migrate(dataSource, component);
+  if (found.version < needed) throw olderThanLibrary(component, found.version, needed);
 }
 
 /** Brings the tables to the newest version, one transaction a step. Several processes may do it at once. */
-export async function migrate(dataSource: DataSource, component: SchemaComponent): Promise<void> {
-  for (const step of component.steps) {
-    await runOwnTransaction(dataSource, undefined, async (manager) => {
-      for (const statement of component.dialect.boundWaits) await manager.query(statement);
-      await applyStep(manager, component, step);
-    });
+export async function migrate(dataSource: DataSource, component: SchemaComponent, log?: MigrationLog): Promise<void> {
+  for (const step of await pendingSteps(dataSource, component)) {
+    if (component.dialect.name === 'sqlite') {
+      await runOwnTransaction(dataSource, undefined, (manager) => applySqliteStep(manager, component, step));
+    } else {
+      await withConnection(dataSource, (runner) => applyStep(runner, component, step, log), NO_LIMIT);
+    }
   }
+}
+
+/** The steps that are not applied, or whose indexes are not finished. None if the tables are newer than this library. */
+export function pendingSteps(dataSource: DataSource, component: SchemaComponent): Promise<SchemaStep[]> {
+  return withConnection(dataSource, async (runner) => {
+    const { version } = await versionIn(runner, component);
+    if (version > latestVersion(component)) return [];
+    const pending: SchemaStep[] = [];
+    for (const step of component.steps) {
+      const builds = component.dialect.name === 'sqlite' ? [] : indexBuildsOf(component, step);
+      if (step.version > version || (await unfinishedAmong(runner, builds)).length > 0) pending.push(step);
+    }
+    return pending;
+  });
 }
 
 /** Zero when the tables are not there. Changes nothing. */

@@ -1,0 +1,46 @@
+import { Logger } from '@nestjs/common';
+import { SchemaVersionError } from '../../errors/index.js';
+import { logLine, monotonicMs, pause, systemRandom } from '../../runtime/index.js';
+import { WAIT_LIMIT_MS } from './lock-tables.js';
+import type { Queryable } from './schema-version.js';
+
+const REPORT_EVERY_MS = 10_000;
+
+/** Receives a line for the operator. */
+export type MigrationLog = (line: string) => void;
+
+export const warnInNestLog: MigrationLog = (line) => new Logger('OutboxSchema').warn(line);
+
+/** Bounds the time that one part of a migration waits for other sessions, and reports them. */
+export class MigrationWait {
+  private readonly startedAt = monotonicMs();
+  private reportAt = 0;
+
+  private constructor(
+    private readonly migration: string,
+    private readonly limitMs: number,
+    private readonly log: MigrationLog,
+  ) {}
+
+  static async begin(queryable: Queryable, migration: string, log: MigrationLog): Promise<MigrationWait> {
+    const [row] = (await queryable.query(`select ${WAIT_LIMIT_MS}::text as ms`)) as { ms: string }[];
+    return new MigrationWait(migration, Number(row?.ms), log);
+  }
+
+  /** Pauses for up to `ms` before the next attempt. @throws SchemaVersionError when the time is over. */
+  async beforeRetry(reason: string, ms: number, cause?: unknown): Promise<void> {
+    const { migration } = this;
+    const waitedMs = monotonicMs() - this.startedAt;
+    if (waitedMs >= this.limitMs) {
+      throw new SchemaVersionError(
+        `migration ${migration} stopped after waiting ${Math.round(waitedMs / 1000)} s: ${reason}. Running applications are not affected. Run the migration again when those sessions have finished, or raise lock_timeout to wait longer.`,
+        cause,
+      );
+    }
+    if (waitedMs >= this.reportAt) {
+      this.log(logLine('migration is waiting', { migration, reason }));
+      this.reportAt = waitedMs + REPORT_EVERY_MS;
+    }
+    await pause(ms * (0.5 + systemRandom() / 2));
+  }
+}
