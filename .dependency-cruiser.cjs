@@ -49,17 +49,18 @@ const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
 
 /** The subjects of the store that a folder may import, in addition to `db`. `ops` and `cli` may import all of them. */
 const STORE_SUBJECTS = {
-  emit: ['event-log'],
-  inbox: ['audit', 'inbox', 'migrations'],
+  emit: ['erasure', 'event-log'],
+  inbox: ['audit', 'erasure', 'inbox', 'migrations'],
   dispatch: ['audit', 'destinations', 'event-log', 'queue', 'scheduled', 'wake-up'],
   relay: ['audit', 'event-log', 'relay'],
   'store/audit': [],
   'store/backlog': ['queue'],
   'store/db': [],
   'store/dead-letters': ['audit', 'queue'],
-  'store/destinations': ['audit', 'queue'],
+  'store/destinations': ['audit', 'erasure', 'queue'],
+  'store/erasure': ['audit', 'event-log'],
   'store/event-log': ['queue'],
-  'store/inbox': ['audit', 'migrations', 'retention'],
+  'store/inbox': ['audit', 'erasure', 'migrations', 'retention'],
   'store/inspection': ['migrations', 'partitions', 'relay'],
   'store/migrations': ['wake-up'],
   'store/partitions': ['migrations'],

@@ -102,7 +102,7 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await expectEachAppliedOnceInOrder();
   });
 
-  it('a record has the key, value and headers that the guide lists, and a rollback publishes nothing', async () => {
+  it('a record has the key, value and headers that the guide lists, and neither a rollback nor an erasure publishes one', async () => {
     const key = randomUUID();
     const { outbox } = unrouted;
     const failing = outbox.transaction(() => outbox.emit(step(key, 9)).then(() => Promise.reject(new Error('no'))));
@@ -134,6 +134,11 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
         eventHeaders: '{"tenant": "a"}',
       },
     ]);
+
+    // An erasure publishes no record and no tombstone, and the connector continues.
+    await outbox.erase({ aggregateType: 'order', aggregateId: key });
+    await outbox.transaction(() => outbox.emit(step(key, 2)));
+    await expect.poll(() => records, PATIENT).toMatchObject([{ id }, { aggregateSequence: '2' }]);
   });
 
   it('a connector that is killed under load loses nothing', async () => {

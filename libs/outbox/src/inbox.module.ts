@@ -29,6 +29,7 @@ import {
   InboxService,
   InboxShutdown,
   InProcessHandlers,
+  inboxErasure,
   MAX_BODY_BYTES,
   ParkedMessageService,
   RequestReceiver,
@@ -98,14 +99,20 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       provide: service,
       useFactory: (
         source: DataSource,
-        { store }: InboxDatabase,
+        { store, erasure }: InboxDatabase,
         options: ResolvedInboxOptions,
         telemetry: InboxTelemetry,
         modules: ModulesContainer,
       ) => {
         connectNestjsCls(modules);
         const context = new TransactionContext(source, label, options.currentManager, options.databaseTimeoutMs);
-        return new InboxService(context, store, options, telemetry);
+        return new InboxService(
+          context,
+          store,
+          options,
+          telemetry,
+          inboxErasure(erasure, () => queuesOf(modules)),
+        );
       },
       inject: [DATA_SOURCE, DATABASE, OPTIONS, InboxTelemetry, ModulesContainer],
     },

@@ -73,8 +73,10 @@ export {
   OutboxEvent,
   type OutboxEventOptions,
   type ReceivedEvent,
+  Sensitive,
   type Upcast,
 } from './event/index.js';
+export type { InboxErasureResult } from './inbox/index.js';
 export {
   type AroundHandler,
   type BackgroundOptions,
@@ -162,8 +164,10 @@ export type {
   DeadLetterFilter,
 } from './store/dead-letters/index.js';
 export type { DestinationState, FailingEndpoint } from './store/destinations/index.js';
+export type { ErasedEvents, ErasureRequest } from './store/erasure/index.js';
 export type {
   ConsumerBacklog,
+  ErasedMessages,
   ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,

@@ -36,6 +36,7 @@ import { WalEventRelay } from './relay/index.js';
 import { logLine, ShutdownOrder, Signal } from './runtime/index.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
+import { PostgresEventErasure } from './store/erasure/index.js';
 import { type EventRelay, PostgresEventStore } from './store/event-log/index.js';
 import { OutboxTelemetry } from './telemetry/index.js';
 import { connectNestjsCls, TransactionContext } from './transaction/index.js';
@@ -175,6 +176,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         new OutboxService(
           context,
           new PostgresEventStore(names, relay, options),
+          new PostgresEventErasure(names),
           options,
           emitted,
           detector,

@@ -3,6 +3,7 @@ import type { Shelf } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addDoctor } from './commands/doctor.js';
 import { addEndpoints } from './commands/endpoints.js';
+import { addErase } from './commands/erase.js';
 import { addEvents } from './commands/events.js';
 import { addFailures } from './commands/failures.js';
 import { addInbox } from './commands/inbox.js';
@@ -64,6 +65,7 @@ const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
   addRelay,
   addOperations,
   addInbox,
+  addErase,
   addRetention,
   addMigrate,
   addSql,

@@ -1,9 +1,11 @@
 import { capabilitiesOf } from '../config/index.js';
+import { sensitiveValues } from '../event/index.js';
 import { runIsolated, waitFor } from '../runtime/index.js';
 import type { ClaimedDelivery } from '../store/queue/index.js';
 import { held, type OutgoingEvent } from '../transports/index.js';
 import type { NextClaim } from './claim-state.js';
 import type { Chain, HeldClaim } from './held-claim.js';
+import { maskOutcome } from './mask-outcome.js';
 import { type CallOutcome, callTransport } from './publish-call.js';
 import type { Admission, Postponement } from './receivers/endpoint-gate.js';
 import type { RunOptions, RunParts } from './run-parts.js';
@@ -40,7 +42,12 @@ export async function publishChains(
   try {
     const isSent = entry === undefined || entry.kind === 'admitted';
     const unsent = entry?.kind === 'unlocated' ? [{ outcome: entry.outcome, isUnclassified: false }] : [];
-    const answers = isSent ? await call(parts, claim, sendables, draining) : unsent;
+    // An error of the call may quote any of its events, and a listener may change the payload.
+    const values = sendables.flatMap(({ delivery: { envelope, sensitivePaths } }) =>
+      sensitivePaths === undefined ? [] : sensitiveValues(envelope?.payload, sensitivePaths),
+    );
+    const given = isSent ? await call(parts, claim, sendables, draining) : unsent;
+    const answers = values.length === 0 ? given : given.map((answer) => maskOutcome(answer, values));
     const results = takeResults(chains, sendables, answers);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];

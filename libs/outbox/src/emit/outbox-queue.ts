@@ -1,5 +1,6 @@
 import type { ResolvedOptions } from '../config/index.js';
-import { type EventQueue, newEventId, orderingKey, type QueuedEvent } from '../event/index.js';
+import { type EventQueue, newEventId, orderingKey, type QueuedEvent, withMarks } from '../event/index.js';
+import type { CheckedErasure } from '../store/erasure/index.js';
 import type { OutboxService } from './outbox.service.js';
 
 /** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */
@@ -14,14 +15,14 @@ export class OutboxQueue implements EventQueue {
     return this.options.destinations.get(destination)?.transport.attach !== undefined;
   }
 
-  async add({ destination, isOrdered, dedupe, ...event }: QueuedEvent): Promise<boolean> {
+  async add({ destination, isOrdered, dedupe, sensitivePaths = [], ...event }: QueuedEvent): Promise<boolean> {
     const id = newEventId();
     const [storedId] = await this.outbox.storePrepared(
       {
         ...event,
         id,
         payloadBytes: Buffer.byteLength(event.payload),
-        headers: '{}',
+        headers: withMarks('{}', sensitivePaths),
         version: 1,
         orderingKey: isOrdered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
         destinations: [destination],
@@ -29,5 +30,9 @@ export class OutboxQueue implements EventQueue {
       { dedupe },
     );
     return storedId === id;
+  }
+
+  async erase(request: CheckedErasure): Promise<number> {
+    return (await this.outbox.eraseEvents(request, 'received')).events;
   }
 }

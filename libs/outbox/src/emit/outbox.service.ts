@@ -4,6 +4,14 @@ import { InvalidEventError, NoActiveTransactionError } from '../errors/index.js'
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
 import {
+  type CheckedErasure,
+  checkErasure,
+  type ErasedEvents,
+  type ErasureRequest,
+  type EventErasure,
+  type EventOrigin,
+} from '../store/erasure/index.js';
+import {
   type CancelTarget,
   type EventStore,
   SCHEDULED_WAKE_UP,
@@ -35,6 +43,7 @@ export class OutboxService {
   constructor(
     private readonly context: Pick<TransactionContext, 'run' | 'withTicket' | 'withLastTicket' | 'enlist'>,
     private readonly store: EventStore,
+    private readonly erasure: EventErasure,
     private readonly options: ResolvedOptions,
     /** Told the name of each destination that has new events, after their COMMIT. */
     private readonly emitted: Signal<string>,
@@ -80,6 +89,26 @@ export class OutboxService {
         throw asNotStored(error, 'the cancellation');
       }),
     );
+  }
+
+  /**
+   * Deletes the events of an aggregate with their deliveries and error texts, and writes an audit entry. Undelivered
+   * events are never sent. Joins the current transaction or that of the manager, and opens one if there is none.
+   *
+   * @throws ConfigurationError for a bad request, before any SQL; the transaction errors of `emit()` for a bad manager.
+   */
+  erase(request: ErasureRequest): Promise<ErasedEvents>;
+  erase(manager: EntityManager, request: ErasureRequest): Promise<ErasedEvents>;
+  async erase(...args: [ErasureRequest] | [EntityManager, ErasureRequest]): Promise<ErasedEvents> {
+    const request = checkErasure(args.at(-1));
+    if (args.length === 1) return this.eraseEvents(request, 'emitted');
+    const manager: EntityManager = Object(args[0]);
+    return this.context.withTicket(manager, 'erase()', () => this.erasure.erase(manager, request, 'emitted'));
+  }
+
+  /** @internal */
+  eraseEvents(request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
+    return this.context.run((manager) => this.erasure.erase(manager, request, origin), { joinsPlainTransaction: true });
   }
 
   /**

@@ -9,7 +9,9 @@ import {
   newEventId,
   newEventIdAt,
   orderingKey,
+  sensitivePaths,
   toPayloadJson,
+  withMarks,
 } from '../event/index.js';
 import { wallClockMs } from '../runtime/index.js';
 import type { StorableEvent } from '../store/event-log/index.js';
@@ -46,7 +48,7 @@ export async function prepareEvent(
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
   const id = idFor(emit); // before the await, so that the ids of one call ascend
-  await validateAsReceived(event, payload.text, definition);
+  const received = await validateAsReceived(event, payload.text, definition);
   const headers = headersJson(event, emit, options, trace);
   const conditional = options.routes.conditionalRoutesOf(definition.type);
   return {
@@ -56,7 +58,7 @@ export async function prepareEvent(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
-    headers,
+    headers: withMarks(headers, sensitivePaths(event, received)),
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
     destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),

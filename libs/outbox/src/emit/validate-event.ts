@@ -32,12 +32,17 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
  * rejected, because the receiver may use another class or language.
  *
+ * @returns the handler's instance, if the event has nested values and can be read back.
  * @throws InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
-export async function validateAsReceived(event: object, json: string, definition: EventDefinition): Promise<void> {
-  if (!Object.values(event).some(isComposite)) return;
+export async function validateAsReceived(
+  event: object,
+  json: string,
+  definition: EventDefinition,
+): Promise<object | undefined> {
+  if (!Object.values(event).some(isComposite)) return undefined;
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
-  if (received === undefined) return;
+  if (received === undefined) return undefined;
   const differences: Differences = { changed: new Set(), hasNewInstances: false };
   compare(event, received, '', differences);
   const { changed, hasNewInstances } = differences;
@@ -49,7 +54,11 @@ export async function validateAsReceived(event: object, json: string, definition
       violations.filter(({ path }) => !overlaps(path, changed)),
     );
   }
-  const [path] = changed;
+  warnAboutChange(definition, changed);
+  return received;
+}
+
+function warnAboutChange(definition: EventDefinition, [path]: ReadonlySet<string>): void {
   if (path === undefined || REPORTED.has(definition)) return;
   REPORTED.add(definition);
   new Logger('Outbox').warn(

@@ -1,3 +1,5 @@
+import type { FieldPath } from './sensitive/sensitive.decorator.js';
+
 /** Under which each outbox provides its EventQueue. */
 export const EVENT_QUEUE = Symbol.for('nestjs-transactional-outbox:event-queue');
 
@@ -10,6 +12,8 @@ export interface QueuedEvent {
   readonly isOrdered: boolean;
   /** JSON text that PostgreSQL's `jsonb` can hold. */
   readonly payload: string;
+  /** Where `payload` has sensitive values. */
+  readonly sensitivePaths?: readonly FieldPath[];
   /** Another event with this digest is not stored within `windowMs`. */
   readonly dedupe: { readonly digest: Buffer; readonly windowMs: number };
 }
@@ -22,4 +26,6 @@ export interface EventQueue {
   delivers(destination: string): boolean;
   /** Resolves after the commit, with false for a duplicate. */
   add(event: QueuedEvent): Promise<boolean>;
+  /** Deletes the received events of an aggregate, in the current transaction if there is one. Returns their number. */
+  erase(request: Readonly<Record<'aggregateType' | 'aggregateId' | 'by' | 'reason', string>>): Promise<number>;
 }

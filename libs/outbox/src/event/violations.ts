@@ -1,4 +1,6 @@
 import { type ValidationError, validate } from 'class-validator';
+import { maskText, sensitiveValues } from './sensitive/mask.js';
+import { sensitivePaths } from './sensitive/sensitive-paths.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */
@@ -12,7 +14,12 @@ export async function findViolations(instance: object): Promise<Violation[]> {
     forbidUnknownValues: false,
     validationError: { target: false, value: false },
   });
-  return errors.flatMap((error) => violationsOf(error, ''));
+  if (errors.length === 0) return [];
+  // A custom message can quote the value.
+  const values = sensitiveValues(instance, sensitivePaths(instance));
+  return errors
+    .flatMap((error) => violationsOf(error, ''))
+    .map(({ path, message }) => ({ path, message: maskText(message, values) }));
 }
 
 function violationsOf({ property, constraints = {}, children = [] }: ValidationError, parent: string): Violation[] {

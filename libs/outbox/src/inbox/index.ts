@@ -20,6 +20,7 @@ export type { InboxServices } from './core/guarded-handler.js';
 export type { AroundHandler } from './core/handler-context.js';
 export { InboxService } from './core/inbox.service.js';
 export { InboxBacklogService } from './core/inbox-backlog.service.js';
+export { type InboxErasureResult, inboxErasure } from './core/inbox-erasure.js';
 export { type InboxHealth, InboxHealthService } from './core/inbox-health.service.js';
 export type { InboxMessage, InboxResult } from './core/inbox-message.js';
 export type { InboxHooks, InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './core/inbox-options.js';
@@ -36,6 +37,7 @@ export {
   InboxRetentionService,
 } from './core/retention/inbox-retention.service.js';
 export { InboxRetentionLoop } from './core/retention/inbox-retention-loop.js';
+export { fromStoredEvent } from './core/stored-event.js';
 export { Inbox, InboxConsumer, type InboxConsumerOptions } from './nest/consumer.decorator.js';
 export { InboxHandlers } from './nest/discovery/inbox-handlers.js';
 export { HandlerCaller } from './nest/handler-caller.js';

@@ -1,4 +1,5 @@
 import { wholeNumber } from '../config/index.js';
+import { maskStoredEvent } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
 import type { ChangedDeliveries, ManualChange } from '../store/audit/index.js';
 import type {
@@ -57,10 +58,11 @@ export class DeadLetterService {
     return this.store.oldestEmittedAt(filter);
   }
 
-  /** Returns a dead letter with its event and attempts, or undefined if it does not exist. */
+  /** Returns a dead letter with its event and attempts, or undefined if it does not exist. Sensitive fields are masked. */
   async show(id: string): Promise<DeadLetterDetails | undefined> {
     checkDeliveryIds([id]);
-    return this.store.show(id);
+    const letter = await this.store.show(id);
+    return letter && maskStoredEvent(letter);
   }
 
   /**

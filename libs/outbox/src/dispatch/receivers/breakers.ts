@@ -36,7 +36,14 @@ export class Breakers {
     const error = storableText(failure.error);
     const pauseMs = await log
       .withAvailability('breaker', () =>
-        receivers.trip({ destination: destination.name, receiver: receiver.key, isProbe, error, ...pause }),
+        receivers.trip({
+          destination: destination.name,
+          receiver: receiver.key,
+          isProbe,
+          error,
+          deliveryId: failure.deliveryId,
+          ...pause,
+        }),
       )
       .catch(() => pause.baseMs * pause.jitter);
     if (receiver.kind === 'destination') this.openings += 1;

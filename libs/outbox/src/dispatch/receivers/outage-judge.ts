@@ -110,7 +110,7 @@ export class OutageJudge {
     { claim, hasCompany, results }: Call,
     { receiver, isProbe }: Visit,
     failed: readonly [Failed, ...Failed[]],
-    { certainty, error }: ReceiverFailure,
+    { certainty, error, deliveryId }: ReceiverFailure,
   ): Promise<Evidence | undefined> {
     const { destination, receivers, log } = this.parts;
     if (receiver.kind === 'destination') this.hasUnansweredFailure = true;
@@ -125,6 +125,7 @@ export class OutageJudge {
       isDown: certainty !== 'unclear',
       isProbe,
       error: storableText(error),
+      deliveryId,
     };
     return log.withAvailability('breaker', () => receivers.noteFailure(note)).catch(() => undefined);
   }
@@ -161,7 +162,7 @@ function failuresAt({ receiver }: Visit, { visits, results }: Call): Failed[] {
   for (const result of results) {
     const failure = receiverFailureOf(result.outcome);
     if (failure !== undefined && (visits.length === 1 || failure.scope === receiver.kind))
-      failed.push({ result, failure });
+      failed.push({ result, failure: { ...failure, deliveryId: result.delivery.id } });
   }
   return failed;
 }

@@ -19,6 +19,8 @@ export interface ReceiverFailure {
   readonly scope: 'endpoint' | 'host';
   readonly error: string;
   readonly cause?: unknown;
+  /** The delivery that failed. */
+  readonly deliveryId?: string;
   /** The pause that the receiver asked for. */
   readonly requestedMs?: number;
 }

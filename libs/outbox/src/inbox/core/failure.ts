@@ -8,11 +8,12 @@ import {
 } from '../../errors/index.js';
 import type { ReceivedEvent } from '../../event/index.js';
 import { logLine } from '../../runtime/index.js';
+import { maskReceived, type WithClasses } from './sensitive-fields.js';
 
 /** Why a handler did not process a message. */
 export interface Failure {
   readonly error: unknown;
-  readonly handler: { readonly consumer: string; readonly where: string };
+  readonly handler: { readonly consumer: string; readonly where: string } & WithClasses;
   /** Undefined if the message could not be read. */
   readonly event: ReceivedEvent | undefined;
   /** Whether the handler threw the error, and not the inbox. */
@@ -40,6 +41,6 @@ export function logFailure({ error, handler, event }: Failure): void {
     logger.warn(logLine('message refused', { ...fields, status: error.status, reason: error.message, ...details }));
   } else if (error instanceof InboxUnavailableError) {
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
-    logger.warn(logLine('message deferred', { ...fields, reason }));
+    logger.warn(logLine('message deferred', { ...fields, reason: maskReceived(reason, handler, event) }));
   }
 }

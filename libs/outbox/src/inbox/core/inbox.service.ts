@@ -10,11 +10,13 @@ import {
 import { toPayloadJson } from '../../event/index.js';
 import { monotonicMs } from '../../runtime/index.js';
 import { isCanceled } from '../../store/db/index.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/index.js';
+import { checkErasure, type ErasureRequest } from '../../store/erasure/index.js';
+import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
 import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
 import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
+import type { EraseFromInbox, InboxErasureResult } from './inbox-erasure.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 import { StaleEvents } from './order/stale-events.js';
 import { toUnavailableError } from './outage-errors.js';
@@ -38,6 +40,7 @@ export class InboxService {
     private readonly store: InboxStore,
     private readonly limits: Limits,
     private readonly telemetry: InboxTelemetry,
+    private readonly eraseFromInbox: EraseFromInbox,
   ) {
     this.staleEvents = new StaleEvents(store, telemetry);
   }
@@ -69,6 +72,30 @@ export class InboxService {
         : this.inOuterTransaction(message, outer, apply);
     };
     return this.telemetry.processing(message, () => this.translating(message, work));
+  }
+
+  /**
+   * Removes an aggregate's parked messages, error texts and kept results, and the events that background routes have
+   * stored, and writes an audit entry. Processed events stay duplicates. Joins the current transaction or that of the
+   * manager, and opens one if there is none.
+   *
+   * @throws ConfigurationError for a bad request; NoActiveTransactionError for a manager without a transaction.
+   */
+  erase(request: ErasureRequest): Promise<InboxErasureResult>;
+  erase(manager: EntityManager, request: ErasureRequest): Promise<InboxErasureResult>;
+  async erase(...args: [ErasureRequest] | [EntityManager, ErasureRequest]): Promise<InboxErasureResult> {
+    const request = checkErasure(args.at(-1));
+    const managers: EntityManager[] = args.length === 1 ? [] : [Object(args[0])];
+    if (!managers.every((manager) => this.context.isActive(manager))) {
+      this.context.rejectIfRolledBack();
+      throw new NoActiveTransactionError(
+        "erase() was given a manager without an active transaction of this inbox's DataSource, and nothing was erased. Pass the manager of dataSource.transaction(), or none.",
+      );
+    }
+    return this.context.run((manager) => this.eraseFromInbox(manager, request), {
+      managers,
+      joinsPlainTransaction: true,
+    });
   }
 
   /**
@@ -164,7 +191,7 @@ export class InboxService {
     const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));
     if (message.keepResult && result !== undefined) {
       const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');
-      await this.store.keepResult(manager, entry.consumer, entry.eventId, text);
+      await this.store.keepResult(manager, entry.consumer, entry.eventId, text, aggregateDigest(message.event));
     }
     return { outcome: 'processed', result };
   }

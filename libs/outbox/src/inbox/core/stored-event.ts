@@ -1,9 +1,16 @@
 import { createHash } from 'node:crypto';
-import { type EventQueue, type QueuedEvent, type ReceivedEvent, toPayloadJson } from '../../event/index.js';
+import {
+  type EventQueue,
+  type FieldPath,
+  type QueuedEvent,
+  type ReceivedEvent,
+  toPayloadJson,
+} from '../../event/index.js';
 import type { ApplyEvent } from './apply-event.js';
 import { positionOf } from './order/position.js';
 import { toUnavailableError } from './outage-errors.js';
 import { toProcessedEntry } from './processed-entry.js';
+import { receivedPaths } from './sensitive-fields.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
@@ -20,8 +27,13 @@ type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?
  * the same handler, which then records it under its own id.
  */
 export function storeForLater(queue: EventQueue): ApplyEvent {
-  return async ({ consumer, inbox: { options } }, event) => {
-    const queued = toQueuedEvent(consumer, event, options.dedupeWindowMs);
+  return async (handler, event) => {
+    const {
+      consumer,
+      inbox: { options },
+    } = handler;
+    const sensitivePaths = storedPaths(receivedPaths(handler, event));
+    const queued = { ...toQueuedEvent(consumer, event, options.dedupeWindowMs), sensitivePaths };
     try {
       return { outcome: (await queue.add(queued)) ? 'processed' : 'duplicate', result: undefined };
     } catch (error) {
@@ -72,6 +84,11 @@ export function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: 
     payload: toPayloadText({ ...event, sequence: event.sequence?.toString() }),
     dedupe: { digest, windowMs },
   };
+}
+
+/** `stableContent` repeats the payload, and `json` holds all of it. */
+function storedPaths(paths: readonly FieldPath[]): FieldPath[] {
+  return paths.length === 0 ? [] : [...paths.map((path) => ['payload', ...path]), ['stableContent'], ['json']];
 }
 
 /** A document is readable in the dashboard and in SQL, while text can hold anything. */

@@ -1,6 +1,6 @@
 import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
-import type { EventHeaders } from '../../event/index.js';
+import { type EventHeaders, maskStoredEvent } from '../../event/index.js';
 import { type Signal, wallClockMs } from '../../runtime/index.js';
 import type { ManualChange } from '../../store/audit/index.js';
 import { DAY_MS } from '../../store/partitions/index.js';
@@ -25,7 +25,7 @@ import { checkedPendingFilter } from './check-pending-filter.js';
 import { timelineSteps } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
-  'This outbox has no such event. It may be uncommitted, canceled, removed by retention, or from another service.';
+  'This outbox has no such event. It may be uncommitted, canceled, erased, removed by retention, or from another service.';
 
 const RECENT_MS = 300_000;
 /** PostgreSQL's largest integer. */
@@ -104,10 +104,11 @@ export class EventLogService {
     return { ...event, steps, caused: caused.events, notes };
   }
 
-  /** The payload as JSON text, and the headers. No other method returns them. */
+  /** The payload as JSON text, with sensitive fields masked, and the headers. No other method returns them. */
   async payload(eventId: string): Promise<{ payload: string; headers: EventHeaders } | undefined> {
     checkEventIds([eventId]);
-    return this.store.payload(eventId);
+    const stored = await this.store.payload(eventId);
+    return stored && maskStoredEvent(stored);
   }
 
   /**

@@ -17,6 +17,8 @@ export interface Operation {
     | 'resume'
     | 'retry'
     | 'cancel'
+    | 'erase'
+    | 'inbox-erase'
     | 'inbox-redrive'
     | 'inbox-discard';
   readonly reason: string;

@@ -12,6 +12,8 @@ export interface TripRequest {
   /** The receiver asked for this pause, so it also extends an open period. */
   readonly isRequested?: boolean;
   readonly error: string;
+  /** The delivery whose failure `error` describes. */
+  readonly deliveryId?: string | undefined;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { namedParameters } from '../db/parameters.js';
 import { inMs, milliseconds } from '../db/sql-time.js';
 import type { OutboxNames } from '../table-names.js';
+import { unlessErased } from './quoted-error.js';
 import { RECEIVER_KEY, type ReceiverTable, updateReceiver } from './receiver-row.js';
 
 export const OF_RECEIVER = namedParameters(RECEIVER_KEY);
@@ -13,6 +14,7 @@ export const TRIP_BREAKER = namedParameters({
   capMs: 'float8',
   jitter: 'float8',
   error: 'text',
+  deliveryId: 'bigint',
 });
 
 /**
@@ -29,7 +31,7 @@ export function tripBreakerSql(names: OutboxNames, table: ReceiverTable = 'desti
     when ${p.isRequested} then greatest(t.resume_at, ${pauseEnd})
     else t.resume_at end,
   is_down = t.is_down or ${p.isRequested},
-  last_error = ${p.error}`;
+  last_error = ${unlessErased(names, p)}`;
   return `${updateReceiver(names, table, p, assignments)}
 returning least(${pauseMs}, greatest(0, ${inMs('t.resume_at - clock_timestamp()')}))::float8 as pause_ms`;
 }

@@ -3,6 +3,7 @@ import { namedParameters } from '../db/parameters.js';
 import { inMs, timeOfMs } from '../db/sql-time.js';
 import { IS_READY, IS_UNORDERED } from '../queue/ordered-rows.js';
 import type { OutboxNames } from '../table-names.js';
+import { unlessErased } from './quoted-error.js';
 import { RECEIVER_KEY, type ReceiverTable, updateReceiver } from './receiver-row.js';
 
 export const ADD_RECEIVER = namedParameters({ ...RECEIVER_KEY, kind: 'text', name: 'text' });
@@ -17,6 +18,7 @@ export const NOTE_FAILURE = namedParameters({
   isDown: 'boolean',
   isProbe: 'boolean',
   error: 'text',
+  deliveryId: 'bigint',
 });
 
 const IS_FAILING = "t.failed_at >= coalesce(t.accepted_at, '-infinity')";
@@ -57,7 +59,7 @@ export function noteFailureSql(names: OutboxNames, table: ReceiverTable = 'desti
   only_failed_id = case when ${startsAnew(SUCCESSION)} or t.only_failed_id = ${p.onlyId} then ${p.onlyId} end,
   accepted_at = case when t.accepted_at > now() then now() else t.accepted_at end,
   is_down = ${p.isDown} or (t.is_down and t.failures > 0 and not ${p.isProbe}),
-  last_error = ${p.error}`;
+  last_error = ${unlessErased(names, p)}`;
   return `${updateReceiver(names, table, p, assignments)}
 returning json_build_object(
   'nowMs', ${inMs('now()')},

@@ -36,11 +36,11 @@ export class PostgresReceiverStore implements ReceiverStore {
   ) {}
 
   async noteFailure(note: FailureNote): Promise<Evidence | undefined> {
-    const { destination, only } = note;
+    const { destination, only, deliveryId } = note;
     const { kind, key: receiver, name } = note.receiver;
     const [json] = await withAsciiFallback((encode) => {
       const identity = { destination, receiver, kind, name: encode(name) };
-      const failure = { onlyId: only?.id, onlyOrderingKey: only?.orderingKey, error: encode(note.error) };
+      const failure = { onlyId: only?.id, onlyOrderingKey: only?.orderingKey, error: encode(note.error), deliveryId };
       return this.execute(
         ...(receiver === ''
           ? []
@@ -65,9 +65,15 @@ export class PostgresReceiverStore implements ReceiverStore {
   }
 
   async trip(request: TripRequest): Promise<number> {
-    const { receiver = '', isRequested = false } = request;
+    const { receiver = '', isRequested = false, deliveryId } = request;
     const [pauseMs = 0] = await withAsciiFallback((encode) => {
-      const values = TRIP_BREAKER.values({ ...request, receiver, isRequested, error: encode(request.error) });
+      const values = TRIP_BREAKER.values({
+        ...request,
+        receiver,
+        isRequested,
+        deliveryId,
+        error: encode(request.error),
+      });
       return this.execute(this.step('trip', tripBreakerSql, receiver, values));
     });
     return Number(pauseMs);

@@ -23,6 +23,8 @@ export interface FailureNote {
   readonly isDown: boolean;
   readonly isProbe: boolean;
   readonly error: string;
+  /** The delivery whose failure `error` describes. */
+  readonly deliveryId?: string | undefined;
 }
 
 /** What is known of a receiver, including the failure just recorded. Times are as in FailureNote. */

@@ -10,6 +10,7 @@ import type { FailedMessageStore } from './failed-message-store.js';
 import { InboxAuditLog } from './inbox-audit-log.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './inbox-backlog-store.js';
 import type { InboxStore } from './inbox-store.js';
+import { MessageErasure } from './message-erasure.js';
 import { PostgresInboxStore } from './postgres-inbox-store.js';
 import {
   type ProcessedEventRetention,
@@ -25,6 +26,7 @@ export interface InboxDatabase {
   readonly retention: ProcessedEventRetention;
   readonly failed: FailedMessageStore;
   readonly audit: InboxAuditLog;
+  readonly erasure: MessageErasure;
   readonly backlog: InboxBacklogStore;
   /** Quoted name of the table, by which two inboxes are told apart. */
   readonly table: string;
@@ -48,6 +50,7 @@ export function inboxDatabaseOf(
       retention: postgresProcessedEventRetention(new Turns(dataSource, `retention of ${names.processed}`), names),
       failed: DatabaseFailedMessageStore.onPostgres(client, names),
       audit: new InboxAuditLog(client, names),
+      erasure: new MessageErasure(names, 'postgres'),
       backlog: postgresInboxBacklog(client, names),
       table: names.processed,
     };
@@ -60,6 +63,7 @@ export function inboxDatabaseOf(
       retention: sqliteProcessedEventRetention(client, names),
       failed: DatabaseFailedMessageStore.onSqlite(client, names),
       audit: new InboxAuditLog(client, names, withQuestionMarks),
+      erasure: new MessageErasure(names, 'sqlite'),
       backlog: sqliteInboxBacklog(client, names),
       table: names.processed,
     };

@@ -206,12 +206,11 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
   }
 }
 
-function failureValues({ consumer, messageId, eventType, error }: MessageFailure): unknown[] {
-  return [consumer, messageId, eventType ?? null, error];
+function failureValues({ consumer, messageId, eventType, error, aggregateDigest }: MessageFailure): unknown[] {
+  return [consumer, messageId, eventType ?? null, error, aggregateDigest ?? null];
 }
 
 function toParkedMessage(row: SqlRow): ParkedMessage {
-  const headers: unknown = typeof row.headers === 'string' ? JSON.parse(row.headers) : row.headers;
   return {
     id: String(row.id),
     consumer: String(row.consumer_name),
@@ -220,6 +219,13 @@ function toParkedMessage(row: SqlRow): ParkedMessage {
     attempts: Number(row.attempts),
     error: String(row.last_error),
     parkedAt: new Date(row.parked_at as string | Date),
+    ...toRawMessage(row),
+  };
+}
+
+export function toRawMessage(row: SqlRow): RawMessage {
+  const headers: unknown = typeof row.headers === 'string' ? JSON.parse(row.headers) : row.headers;
+  return {
     source: String(row.source),
     contentType: String(row.content_type ?? ''),
     headers: headers as Record<string, string>, // as park() wrote them

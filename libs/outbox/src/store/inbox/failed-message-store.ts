@@ -23,6 +23,8 @@ export interface MessageFailure extends FailedMessageKey {
   readonly eventType: string | undefined;
   /** Fit for a text column. */
   readonly error: string;
+  /** @internal */
+  readonly aggregateDigest?: string | undefined;
 }
 
 /** A message that is held until an operator redrives or discards it. */

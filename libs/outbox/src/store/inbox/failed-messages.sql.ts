@@ -1,10 +1,12 @@
 import type { InboxNames } from '../table-names.js';
 
-/** Counts a failure. $1 consumer, $2 message id, $3 event type or null, $4 error. One row, `attempts`. Locks that row. */
+/** Counts a failure. $1 consumer, $2 message id, $3 event type or null, $4 error, $5 aggregate digest or null. One row, `attempts`. Locks that row. */
 export function countFailureSql({ failed }: InboxNames): string {
-  return `insert into ${failed} as f (consumer_name, message_id, event_type, last_error) values ($1, $2, $3, $4)
+  return `insert into ${failed} as f (consumer_name, message_id, event_type, last_error, aggregate_digest)
+values ($1, $2, $3, $4, $5)
 on conflict (consumer_name, message_id) do update
-set attempts = f.attempts + 1, last_error = excluded.last_error, failed_at = excluded.failed_at
+set attempts = f.attempts + 1, last_error = excluded.last_error, failed_at = excluded.failed_at,
+  aggregate_digest = excluded.aggregate_digest
 returning attempts`;
 }
 
@@ -18,7 +20,8 @@ export function deferMessageOnSqliteSql(names: InboxNames): string {
 }
 
 function deferring({ failed }: InboxNames, ageMs: string): string {
-  return `insert into ${failed} (consumer_name, message_id, event_type, last_error, attempts) values ($1, $2, $3, $4, 0)
+  return `insert into ${failed} (consumer_name, message_id, event_type, last_error, aggregate_digest, attempts)
+values ($1, $2, $3, $4, $5, 0)
 on conflict (consumer_name, message_id) do update set last_error = excluded.last_error
 returning ${ageMs} as age_ms`;
 }
@@ -49,7 +52,7 @@ const PARKED_ON_SQLITE =
   'parked_at is not null and (?1 is null or consumer_name = ?1) and (?2 is null or id in (select value from json_each(?2)))';
 
 /**
- * Parks a message. $1 to $4 as above, $5 source, $6 content type, $7 headers as JSON, $8 body. Locks that row. Returns no
+ * Parks a message. $1 to $5 as above, $6 source, $7 content type, $8 headers as JSON, $9 body. Locks that row. Returns no
  * row when another body is parked under the id.
  */
 export function parkMessageSql(names: InboxNames): string {
@@ -62,11 +65,12 @@ export function parkMessageOnSqliteSql(names: InboxNames): string {
 
 function parking({ failed }: InboxNames, now: string): string {
   return `insert into ${failed} as f
-  (consumer_name, message_id, event_type, last_error, source, content_type, headers, body, parked_at)
-values ($1, $2, $3, $4, $5, $6, $7, $8, ${now})
+  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, parked_at)
+values ($1, $2, $3, $4, $5, $6, $7, $8, $9, ${now})
 on conflict (consumer_name, message_id) do update
 set last_error = excluded.last_error, failed_at = excluded.failed_at, source = excluded.source,
-  content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at
+  content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at,
+  aggregate_digest = coalesce(excluded.aggregate_digest, f.aggregate_digest)
 where f.body is null or f.body = excluded.body
 returning attempts`;
 }

@@ -47,7 +47,13 @@ export interface InboxStore {
   find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined>;
 
   /** Adds the handler's result, as JSON text, to the record that this transaction has made. */
-  keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void>;
+  keepResult(
+    manager: EntityManager,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void>;
 
   /** Reads the position of an aggregate, after any transaction that has locked it. Sequence 0 if nothing was applied. */
   lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition>;

@@ -78,8 +78,14 @@ export class PostgresInboxStore implements InboxStore {
     return row && toProcessedEvent(row);
   }
 
-  async keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void> {
-    await manager.query(this.keepResultSql, [consumer, eventId, resultJson]);
+  async keepResult(
+    manager: EntityManager,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void> {
+    await manager.query(this.keepResultSql, [consumer, eventId, resultJson, aggregateDigest ?? null]);
   }
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {

@@ -51,12 +51,17 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
     };
   }
 
-  async keepResult(manager: EntityManager, consumer: string, eventId: string, resultJson: string): Promise<void> {
-    await manager.query(`update ${this.names.processed} set result = ? where consumer_name = ? and event_id = ?`, [
-      resultJson,
-      consumer,
-      eventId,
-    ]);
+  async keepResult(
+    manager: EntityManager,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void> {
+    await manager.query(
+      `update ${this.names.processed} set result = ?, aggregate_digest = ? where consumer_name = ? and event_id = ?`,
+      [resultJson, aggregateDigest ?? null, consumer, eventId],
+    );
   }
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {

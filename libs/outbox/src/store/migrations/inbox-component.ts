@@ -3,6 +3,7 @@ import { componentKey } from './component-key.js';
 import { processedEvents } from './inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './inbox-0002-applied-sequences.js';
+import { aggregateDigests } from './inbox-0003-aggregate-digests.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect, sqliteDialect } from './schema-dialect.js';
 
@@ -14,7 +15,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEvents(names), appliedSequences(names, 'postgres')],
+    steps: [processedEvents(names), appliedSequences(names, 'postgres'), aggregateDigests(names)],
   };
 }
 
@@ -26,6 +27,6 @@ export function sqliteInboxComponent(names: InboxNames): SchemaComponent {
     dialect: sqliteDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEventsOnSqlite(names), appliedSequences(names, 'sqlite')],
+    steps: [processedEventsOnSqlite(names), appliedSequences(names, 'sqlite'), aggregateDigests(names)],
   };
 }

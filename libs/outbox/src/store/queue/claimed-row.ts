@@ -1,5 +1,5 @@
 import { describeError } from '../../errors/index.js';
-import { type EventEnvelope, type EventHeaders, parseStoredJson } from '../../event/index.js';
+import { type EventEnvelope, type EventHeaders, parseStoredJson, splitMarks } from '../../event/index.js';
 import { DEAD } from '../db/delivery-state.js';
 import type { TextRow } from '../db/sql-client.js';
 import type { ClaimedDelivery, ReapedDelivery } from './delivery-store.js';
@@ -56,7 +56,7 @@ export function toReapedDelivery(row: TextRow): ReapedDelivery {
 
 /** A row that cannot be read is handed on with its problem, so that it is parked alone and its batch goes on. */
 export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
-  const { envelope, problem } = readEnvelope(row);
+  const { envelope, problem, sensitivePaths } = readEnvelope(row);
   return {
     id: text(row, 'id'),
     attempts: Number(text(row, 'attempts')),
@@ -70,17 +70,20 @@ export function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
     receiver: row[CLAIM_COLUMNS.receiver] || undefined,
     ...(envelope === undefined && { eventId: text(row, 'eventId') }),
+    ...(sensitivePaths && { sensitivePaths }),
     envelope,
     problem,
   };
 }
 
-function readEnvelope(row: TextRow): Pick<ClaimedDelivery, 'envelope' | 'problem'> {
+function readEnvelope(row: TextRow): Pick<ClaimedDelivery, 'envelope' | 'problem' | 'sensitivePaths'> {
   if (row[CLAIM_COLUMNS.loggedId] === null) {
     return { envelope: undefined, problem: `event ${text(row, 'eventId')} is not in the event log any more` };
   }
   try {
-    return { envelope: toEnvelope(row), problem: undefined };
+    const stored = toEnvelope(row);
+    const { headers, paths } = splitMarks(stored.headers);
+    return { envelope: paths ? { ...stored, headers } : stored, problem: undefined, sensitivePaths: paths };
   } catch (error) {
     return { envelope: undefined, problem: `event ${text(row, 'eventId')} cannot be read: ${describeError(error)}` };
   }

@@ -46,6 +46,8 @@ export interface ClaimedDelivery {
   /** Undefined when the row in the log is missing or cannot be read; `problem` says why. */
   readonly envelope: EventEnvelope | undefined;
   readonly problem: string | undefined;
+  /** Where the payload has sensitive values, as the member names that lead to each. */
+  readonly sensitivePaths?: readonly (readonly string[])[] | undefined;
 }
 
 /** A delivery that this claim made a dead letter, because its last attempt ended without an outcome. */

@@ -1,4 +1,4 @@
-import type { EventEnvelope, EventHeaders } from '../../event/index.js';
+import { type EventEnvelope, splitMarks } from '../../event/index.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';
@@ -80,7 +80,7 @@ export class PostgresTestStore {
       aggregateType: row.aggregatetype,
       aggregateId: row.aggregateid,
       payload: row.payload === null ? null : JSON.parse(row.payload),
-      headers: JSON.parse(row.headers) as EventHeaders,
+      headers: splitMarks(JSON.parse(row.headers)).headers,
       version: Number(row.version),
       sequence: row.sequence === null ? undefined : BigInt(row.sequence),
       createdAt: new Date(row.created_at),

@@ -1,5 +1,6 @@
 import { InboxConflictError, InboxRefusedError } from '../../errors/index.js';
 import { type EventQueue, newEventId, type QueuedEvent, type ReceivedEvent } from '../../event/index.js';
+import { fromStoredEvent } from '../../inbox/index.js';
 
 interface Delivery {
   readonly consumer: string;
@@ -11,7 +12,7 @@ interface Delivery {
 /** Keeps the events of background routes until a test delivers them. */
 export class MemoryEventQueue implements EventQueue {
   /** Oldest first. */
-  private readonly waiting: Delivery[] = [];
+  private waiting: Delivery[] = [];
   private readonly digests = new Set<string>();
 
   delivers(): boolean {
@@ -33,6 +34,15 @@ export class MemoryEventQueue implements EventQueue {
     };
     this.waiting.push({ consumer: destination, event, attempt: 1 });
     return true;
+  }
+
+  async erase({ aggregateType, aggregateId }: Parameters<EventQueue['erase']>[0]): Promise<number> {
+    const before = this.waiting.length;
+    this.waiting = this.waiting.filter(({ event }) => {
+      const received = fromStoredEvent(event);
+      return received.aggregateType !== aggregateType || received.aggregateId !== aggregateId;
+    });
+    return before - this.waiting.length;
   }
 
   /** Delivers the waiting events in turn, and returns their number. An event that fails stays first, unless no retry can help. */

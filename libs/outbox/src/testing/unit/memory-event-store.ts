@@ -1,4 +1,6 @@
+import { splitMarks } from '../../event/index.js';
 import { wallClockMs } from '../../runtime/index.js';
+import type { CheckedErasure, ErasedEvents, EventErasure } from '../../store/erasure/index.js';
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../store/event-log/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
 import type { MemoryTransactions } from './memory-transactions.js';
@@ -14,7 +16,7 @@ interface DedupeEntry {
 }
 
 /** The event log of a unit test. */
-export class MemoryEventStore implements EventStore {
+export class MemoryEventStore implements EventStore, EventErasure {
   events: EmittedEvent[] = [];
   /** By event id. */
   private readonly scheduled = new Map<string, ScheduledEntry>();
@@ -58,6 +60,18 @@ export class MemoryEventStore implements EventStore {
     return canceled.length > 0;
   }
 
+  async erase(_manager: unknown, { aggregateType, aggregateId }: CheckedErasure): Promise<ErasedEvents> {
+    const isErased = (event: EmittedEvent): boolean =>
+      event.aggregateType === aggregateType && event.aggregateId === aggregateId;
+    const erased = this.events.filter(isErased);
+    const scheduled = erased.filter(({ id }) => this.scheduled.has(id));
+    for (const { id } of scheduled) await this.cancel(undefined, { id });
+    this.transactions.onCommit(() => {
+      this.events = this.events.filter((event) => !isErased(event));
+    });
+    return { events: erased.length - scheduled.length, scheduled: scheduled.length, undelivered: 0, inFlight: 0 };
+  }
+
   clear(): void {
     this.events = [];
     this.scheduled.clear();
@@ -92,7 +106,7 @@ export class MemoryEventStore implements EventStore {
     this.events.push({
       ...event,
       payload: JSON.parse(event.payload),
-      headers: JSON.parse(event.headers),
+      headers: splitMarks(JSON.parse(event.headers)).headers,
       sequence: isNumbered ? (this.events.findLast(isPredecessor)?.sequence ?? 0n) + 1n : undefined,
       ...(deliverAt && { deliverAt }),
       createdAt: new Date(wallClockMs()),

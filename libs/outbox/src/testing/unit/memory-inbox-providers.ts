@@ -15,6 +15,7 @@ import {
   RequestReceiver,
   type ResolvedInboxOptions,
 } from '../../inbox/index.js';
+import { aggregateDigest } from '../../store/inbox/index.js';
 import { InboxTelemetry } from '../../telemetry/index.js';
 import { MemoryEventQueue } from './memory-event-queue.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
@@ -36,9 +37,16 @@ export function memoryInboxProviders(
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
       provide: InboxService,
-      useFactory: ({ transactions }: RecordingOutbox, telemetry: InboxTelemetry) =>
-        new InboxService(transactions, new MemoryInboxStore(transactions), options, telemetry),
-      inject: [RecordingOutbox, InboxTelemetry],
+      useFactory: ({ transactions }: RecordingOutbox, telemetry: InboxTelemetry, queue: MemoryEventQueue) => {
+        const store = new MemoryInboxStore(transactions);
+        return new InboxService(transactions, store, options, telemetry, async (_manager, request) => ({
+          parked: 0,
+          results: store.eraseResults(aggregateDigest(request)),
+          unattributed: 0,
+          stored: await queue.erase(request),
+        }));
+      },
+      inject: [RecordingOutbox, InboxTelemetry, MemoryEventQueue],
     },
     ...dataSources.map((dataSource) => ({
       provide: outboxToken(InboxHandlers, dataSource),

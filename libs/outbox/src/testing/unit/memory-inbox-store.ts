@@ -9,7 +9,7 @@ import type { MemoryTransactions } from './memory-transactions.js';
 
 /** The processed events of a unit test. */
 export class MemoryInboxStore implements InboxStore {
-  private readonly records = new Map<string, ProcessedEvent>();
+  private readonly records = new Map<string, ProcessedEvent & { readonly aggregateDigest?: string }>();
   private readonly positions = new Map<string, AppliedPosition>();
 
   constructor(private readonly transactions: MemoryTransactions) {}
@@ -35,12 +35,27 @@ export class MemoryInboxStore implements InboxStore {
     return this.records.get(keyOf(consumer, eventId));
   }
 
-  async keepResult(_manager: unknown, consumer: string, eventId: string, resultJson: string): Promise<void> {
+  async keepResult(
+    _manager: unknown,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void> {
     const key = keyOf(consumer, eventId);
     this.transactions.onCommit(() => {
       const record = this.records.get(key);
-      if (record !== undefined) this.records.set(key, { ...record, result: JSON.parse(resultJson) });
+      if (record !== undefined) this.records.set(key, { ...record, result: JSON.parse(resultJson), aggregateDigest });
     });
+  }
+
+  /** Removes the kept results of an aggregate, and returns their number. */
+  eraseResults(aggregateDigest: string | undefined): number {
+    const erased = [...this.records].filter(([, record]) => record.aggregateDigest === aggregateDigest);
+    this.transactions.onCommit(() => {
+      for (const [key, { contentDigest }] of erased) this.records.set(key, { contentDigest, result: undefined });
+    });
+    return erased.length;
   }
 
   async lockPosition(_manager: unknown, { consumer, aggregate }: PositionKey): Promise<AppliedPosition> {

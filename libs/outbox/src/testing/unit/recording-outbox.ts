@@ -31,7 +31,15 @@ export class RecordingOutbox extends OutboxService {
     const log = new MemoryEventStore(transactions);
     const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes, headers });
     const routes = { ...options.routes, destinationsOf: () => [] };
-    super(transactions, log, { ...options, routes }, new Signal(() => undefined), undefined, new OutboxTelemetry());
+    super(
+      transactions,
+      log,
+      log,
+      { ...options, routes },
+      new Signal(() => undefined),
+      undefined,
+      new OutboxTelemetry(),
+    );
     this.transactions = transactions;
     this.log = log;
   }

@@ -13,7 +13,13 @@ export class ListenerFailureLog {
   private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
 
   /** @param event undefined for a batch, in which the event at fault is not known yet. */
-  report(phrase: string, handler: string, event: ReceivedEvent | undefined, error: unknown): void {
+  report(
+    phrase: string,
+    handler: string,
+    event: ReceivedEvent | undefined,
+    error: unknown,
+    mask: (text: string) => string,
+  ): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
     const key = `${phrase} ${handler}`;
     const last = this.last.get(key);
@@ -26,10 +32,11 @@ export class ListenerFailureLog {
       handler,
       id: event?.id,
       type: event?.type,
-      error: describeError(error),
+      error: mask(describeError(error)),
       suppressed: last?.suppressed,
     };
-    this.logger.error(logLine(phrase, fields), stackOf(error));
+    const stack = stackOf(error);
+    this.logger.error(logLine(phrase, fields), stack && mask(stack));
   }
 }
 

@@ -5,6 +5,7 @@ import type { HandlerAttempt, ListenerAttempt, ReceivedEvent } from '../../../ev
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbound-message.js';
+import { maskReceived } from '../../core/sensitive-fields.js';
 import type { GlobalEnhancerWatch } from '../../nest/global-enhancer-watch.js';
 import type { HandlerCall } from '../../nest/handler-caller.js';
 import { IdleTransactionWatch } from './idle-transaction-watch.js';
@@ -47,7 +48,10 @@ export class Listener {
       const isCommitted = context.outcome !== undefined;
       const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
       const phrase = isCommitted ? 'interceptor failed after the listener committed' : failure;
-      this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error);
+      const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
+      const events = payloads.map((payload) => ({ ...context.event, payload }));
+      const mask = (text: string): string => maskReceived(text, this.handler, ...events);
+      this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error, mask);
       if (!isCommitted) throw error;
     }
     if (context.outcome === undefined) {

@@ -11,6 +11,7 @@ import type {
 } from '../../../store/inbox/index.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
+import { maskedBody } from './masked-body.js';
 import { redriveMessage } from './redrive-message.js';
 
 /** The ids of redriven parked messages, by outcome. */
@@ -40,6 +41,14 @@ export class ParkedMessageService {
    */
   async list(filter: ParkedMessageFilter & { readonly limit?: number } = {}): Promise<readonly ParkedMessage[]> {
     return this.store.list(filter, wholeNumber('limit', filter.limit, 100, 1, 10_000));
+  }
+
+  /** The body of a parked message as text, with the sensitive fields of its handler's class masked. */
+  maskedBody(message: ParkedMessage): string {
+    return maskedBody(
+      message,
+      this.handlers.all.map(({ handler }) => handler),
+    );
   }
 
   /** Parked messages by consumer and cause, largest group first. */

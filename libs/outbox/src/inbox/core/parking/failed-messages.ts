@@ -16,12 +16,18 @@ import {
   type Random,
   type UnfinishedWork,
 } from '../../../runtime/index.js';
-import type { FailedMessageStore, MessageFailure, RawMessage } from '../../../store/inbox/index.js';
+import {
+  aggregateDigest,
+  type FailedMessageStore,
+  type MessageFailure,
+  type RawMessage,
+} from '../../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../../telemetry/index.js';
 import { canBeHeld } from '../../formats/amqp-message.js';
 import type { ConsumerHealth } from '../consumer-health.js';
 import type { Failure, Retry } from '../failure.js';
 import type { InboxHooks } from '../inbox-options.js';
+import { maskReceived } from '../sensitive-fields.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
 
 export interface RedeliveryLimits {
@@ -73,7 +79,7 @@ export class FailedMessages {
       this.health.databaseResponded(row.consumer);
       this.telemetry.parked(row.consumer);
       this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
-      this.hooks.onParked?.({ ...row, error });
+      this.hooks.onParked?.({ consumer: row.consumer, messageId: row.messageId, eventType: row.eventType, error });
       return undefined;
     } catch (databaseError) {
       const fields = { ...fieldsOf(row), source: message.source, reason: row.error };
@@ -147,7 +153,13 @@ function isFinal(error: unknown): boolean {
 function toRow({ error, handler, event }: Failure, message: RawMessage & { messageId?: string }): MessageFailure {
   const parkedId = 'parkedAt' in message ? message.messageId : undefined;
   const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
-  return { consumer: handler.consumer, messageId, eventType: storableName(event?.type), error: describeError(error) };
+  return {
+    consumer: handler.consumer,
+    messageId,
+    eventType: storableName(event?.type),
+    error: maskReceived(describeError(error), handler, event),
+    aggregateDigest: aggregateDigest(event),
+  };
 }
 
 function fieldsOf({ consumer, messageId, eventType }: MessageFailure): Record<string, string | undefined> {

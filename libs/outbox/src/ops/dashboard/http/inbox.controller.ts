@@ -53,7 +53,7 @@ export class InboxController {
     const [message] = await this.inbox().parked.list({ ids: [id] });
     if (message === undefined)
       throw new NotFoundException(`There is no parked message ${id}. It may have been redriven or discarded.`);
-    this.replies.json(response, { payload: message.body.toString('utf8'), headers: message.headers });
+    this.replies.json(response, { payload: this.inbox().parked.maskedBody(message), headers: message.headers });
   }
 
   @Post('preview')

@@ -1,0 +1,24 @@
+import { MASK, marksOf, maskFields } from '../../../event/index.js';
+import type { ParkedMessage } from '../../../store/inbox/index.js';
+import type { GuardedHandler } from '../../core/guarded-handler.js';
+import { receivedPaths } from '../../core/sensitive-fields.js';
+import { peekMessage } from '../../sources/read-message.js';
+
+/**
+ * The body of a parked message as operators see it. If its class has sensitive fields, that is the masked payload without
+ * its envelope, which may repeat or encode it. If such a message cannot be read, all of it is masked.
+ */
+export function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
+  const handlers = all.filter(({ consumer }) => consumer === message.consumer);
+  // Where a source finds the payload in a body is not known here.
+  const event = handlers.some(({ source }) => source?.() !== undefined) ? undefined : peekMessage(message);
+  const paths = event === undefined ? [] : handlers.flatMap((handler) => receivedPaths(handler, event));
+  if (paths.length > 0) return JSON.stringify(maskFields(event?.payload, paths));
+  return handlers.some((handler) => takesMarkedClass(handler, message)) ? MASK : message.body.toString('utf8');
+}
+
+function takesMarkedClass(handler: GuardedHandler, { eventType }: ParkedMessage): boolean {
+  const types = eventType === undefined ? [...(handler.types ?? [])] : [eventType];
+  const classes = types.flatMap((type) => handler.classesOf(type) ?? []);
+  return classes.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
+}

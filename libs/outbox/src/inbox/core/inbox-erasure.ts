@@ -1,0 +1,25 @@
+import type { EntityManager } from 'typeorm';
+import type { EventQueue } from '../../event/index.js';
+import type { CheckedErasure } from '../../store/erasure/index.js';
+import type { ErasedMessages, MessageErasure } from '../../store/inbox/index.js';
+import { peekMessage } from '../sources/read-message.js';
+
+/** What an erasure removed from an inbox. */
+export interface InboxErasureResult extends ErasedMessages {
+  /** Events that background routes had stored in an outbox. */
+  readonly stored: number;
+}
+
+export type EraseFromInbox = (manager: EntityManager, request: CheckedErasure) => Promise<InboxErasureResult>;
+
+/** Erases an aggregate from the tables of an inbox, and from the outboxes in which its background routes store events. */
+export function inboxErasure(
+  messages: MessageErasure,
+  queues: () => readonly Pick<EventQueue, 'erase'>[],
+): EraseFromInbox {
+  return async (manager, request) => {
+    let stored = 0;
+    for (const queue of queues()) stored += await queue.erase(request);
+    return { ...(await messages.erase(manager, request, peekMessage)), stored };
+  };
+}

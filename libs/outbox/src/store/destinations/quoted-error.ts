@@ -1,0 +1,11 @@
+import { ERASED } from '../erasure/index.js';
+import type { OutboxNames } from '../table-names.js';
+
+/**
+ * An expression: the error, unless the delivery that it may quote was erased while it was in flight. The lock waits for
+ * an erasure that has not committed yet.
+ */
+export function unlessErased(names: OutboxNames, p: { readonly error: string; readonly deliveryId: string }): string {
+  return `case when ${p.deliveryId} is null or exists (select from ${names.delivery} where id = ${p.deliveryId} for key share)
+    then ${p.error} else '${ERASED}' end`;
+}

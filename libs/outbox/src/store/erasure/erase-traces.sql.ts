@@ -1,0 +1,51 @@
+import { namedParameters } from '../db/parameters.js';
+import type { OutboxNames } from '../table-names.js';
+import { ERASED } from './erasure-request.js';
+
+/**
+ * Replaces the last errors of the destinations $1 and of their receivers, because nothing records which event they
+ * quote. Deletes the rows of the endpoints $2 unless another delivery waits for them. Locks only rows of failing
+ * receivers. Returns no rows.
+ */
+export function eraseReceiverErrorsSql(names: OutboxNames): string {
+  const hasError = `destination = any ($1::text[]) and last_error <> '${ERASED}'`;
+  return `with destinations as (
+  update ${names.destination} set last_error = '${ERASED}' where ${hasError}
+), forgotten as (
+  delete from ${names.receiver} r
+  where r.destination = any ($1::text[]) and r.kind = 'endpoint' and r.name = any ($2::text[])
+    and not exists (select from ${names.delivery} d where d.destination = r.destination and d.receiver = r.receiver)
+  returning r.destination, r.receiver
+)
+update ${names.receiver} set last_error = '${ERASED}'
+where ${hasError} and (destination, receiver) not in (select destination, receiver from forgotten)`;
+}
+
+export const ERASE_OPERATIONS = namedParameters({
+  aggregateType: 'text',
+  aggregateId: 'text',
+  eventIds: 'text[]',
+  deliveryIds: 'text[]',
+  endpoints: 'text[]',
+});
+
+/**
+ * Removes the reason and the details of audit entries that name the aggregate, its events, deliveries or endpoints, or
+ * that hold a WAL message of it. Reads the whole audit log and locks those entries. Returns no rows.
+ */
+export function eraseOperationsSql(names: OutboxNames): string {
+  const p = ERASE_OPERATIONS.placeholders;
+  const aggregate = `'"aggregatetype":' || to_json(${p.aggregateType}) || ',"aggregateid":' || to_json(${p.aggregateId})`;
+  return `update ${names.operation} set reason = '${ERASED}', details = '{}'
+where details ->> 'aggregateId' = ${p.aggregateId} and coalesce(details ->> 'aggregateType', ${p.aggregateType}) = ${p.aggregateType}
+  or lower(details ->> 'eventId') = any (${p.eventIds})
+  or lower(details ->> 'eventIds')::jsonb ?| ${p.eventIds}
+  or details -> 'ids' ?| ${p.deliveryIds}
+  or details ->> 'endpoint' = any (${p.endpoints})
+  or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0`;
+}
+
+/** Records an erasure: $1 who, $2 why, $3 details, $4 number of events. Returns no rows. */
+export function recordErasureSql(names: OutboxNames): string {
+  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'erase', $2, $3, $4)`;
+}

@@ -1,0 +1,21 @@
+import type { EntityManager } from 'typeorm';
+import type { CheckedErasure } from './erasure-request.js';
+
+/** What an erasure deleted from an outbox. */
+export interface ErasedEvents {
+  /** Events of the log, delivered or not. */
+  readonly events: number;
+  readonly scheduled: number;
+  /** Pending deliveries and dead letters. */
+  readonly undelivered: number;
+  /** Those of `undelivered` that a dispatcher had claimed. They may still reach their receivers. */
+  readonly inFlight: number;
+}
+
+/** `received` events are those that background routes of an inbox have stored. */
+export type EventOrigin = 'emitted' | 'received';
+
+/** Contract: deletes the events of one aggregate and what quotes them, in the transaction of the manager. */
+export interface EventErasure {
+  erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents>;
+}

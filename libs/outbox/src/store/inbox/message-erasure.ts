@@ -1,0 +1,87 @@
+import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../../event/index.js';
+import { operationValues } from '../audit/manual-change.js';
+import { rowsOf } from '../db/data-source-client.js';
+import type { SqlRow } from '../db/sql-client.js';
+import type { CheckedErasure } from '../erasure/index.js';
+import type { InboxNames } from '../table-names.js';
+import { aggregateDigest } from './aggregate-digest.js';
+import { toRawMessage, withQuestionMarks } from './database-failed-message-store.js';
+import {
+  attributeMessageSql,
+  eraseFailuresSql,
+  eraseOperationSql,
+  eraseParkedSql,
+  eraseResultsSql,
+  listMessageOperationsSql,
+  listUnattributedSql,
+  recordInboxErasureSql,
+} from './erase-messages.sql.js';
+import type { RawMessage } from './failed-message-store.js';
+
+/** What an erasure removed from the tables of an inbox. */
+export interface ErasedMessages {
+  readonly parked: number;
+  /** Kept results. */
+  readonly results: number;
+  /** Parked messages that were left because their aggregate is unknown. Inspect and discard them manually. */
+  readonly unattributed: number;
+}
+
+type ReadMessage = (message: RawMessage) => ReceivedEvent | undefined;
+type Query = (sql: (names: InboxNames) => string, ...values: unknown[]) => Promise<SqlRow[]>;
+
+/** Removes the parked messages, errors and kept results of one aggregate, in the transaction of a manager. */
+export class MessageErasure {
+  constructor(
+    private readonly names: InboxNames,
+    private readonly database: 'postgres' | 'sqlite',
+  ) {}
+
+  /** @param read finds the aggregate of a message that was parked without a digest, as earlier releases did. */
+  async erase(manager: EntityManager, request: CheckedErasure, read: ReadMessage): Promise<ErasedMessages> {
+    const query = this.queryIn(manager);
+    const digest = aggregateDigest(request);
+    const unattributed = await attributeMessages(query, request, read);
+    // Results come first: finding them takes longest, and a message may be parked meanwhile.
+    const results = await query(eraseResultsSql, digest);
+    const failing = await query(eraseFailuresSql, digest);
+    const parked = await query(eraseParkedSql, digest);
+
+    const ids = new Set([...failing, ...results].map((row) => row.message_id ?? row.event_id));
+    for (const entry of await query(listMessageOperationsSql)) {
+      const { messageIds = [] }: { messageIds?: string[] } = JSON.parse(String(entry.details));
+      if (messageIds.some((id) => ids.has(id))) await query(eraseOperationSql, entry.id);
+    }
+
+    const erased = { parked: parked.length, results: results.length, unattributed };
+    const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
+    await query(recordInboxErasureSql, ...entry, erased.parked + erased.results);
+    return erased;
+  }
+
+  private queryIn(manager: EntityManager): Query {
+    return async (sql, ...values) => {
+      if (this.database === 'sqlite') return manager.query(withQuestionMarks(sql(this.names)), values);
+      return rowsOf(await manager.query(sql(this.names), values));
+    };
+  }
+}
+
+/** Gives the aggregate's messages their digest, and returns the number of messages that name no aggregate. */
+async function attributeMessages(query: Query, request: CheckedErasure, read: ReadMessage): Promise<number> {
+  let unattributed = 0;
+  for (let after: unknown = 0; after !== undefined; ) {
+    const rows = await query(listUnattributedSql, after);
+    for (const row of rows) {
+      const event = read(toRawMessage(row));
+      const digest = aggregateDigest(event);
+      if (digest === undefined) unattributed += 1;
+      else if (event?.aggregateType === request.aggregateType && event.aggregateId === request.aggregateId) {
+        await query(attributeMessageSql, digest, row.id);
+      }
+    }
+    after = rows.at(-1)?.id;
+  }
+  return unattributed;
+}
