@@ -239,6 +239,7 @@ create table processed_events (
   content_digest bytea not null,
   result jsonb,
   processed_at timestamp with time zone not null default clock_timestamp(),
+  aggregate_digest text,
   PRIMARY KEY (consumer_name, event_id)
 );
 CREATE INDEX processed_events_processed_at ON processed_events USING btree (processed_at);
@@ -256,6 +257,7 @@ create table processed_events_failed (
   content_type text,
   headers jsonb,
   body bytea,
+  aggregate_digest text,
   UNIQUE (consumer_name, message_id),
   PRIMARY KEY (id)
 );

@@ -12,6 +12,7 @@ import {
   ParkedMessageService,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { FailedMessages } from '../../libs/outbox/src/inbox/index.js';
@@ -129,7 +130,13 @@ describe('erasing from an inbox', () => {
     const module = await Test.createTestingModule({
       imports: [
         TypeOrmModule.forRoot(options),
-        OutboxModule.forRoot({ destinations: {}, routes: [], migrate: 'auto', dispatcher: { schedule: false } }),
+        OutboxModule.forRoot({
+          destinations: {},
+          listeners: { transport: new InProcessTransport() },
+          routes: [],
+          migrate: 'auto',
+          dispatcher: { schedule: false },
+        }),
         InboxModule.forRoot({ migrate: 'auto', allowUnsigned: true }),
       ],
       controllers: [Hooks],

@@ -14,12 +14,14 @@ import {
   Sensitive,
 } from 'nestjs-transactional-outbox';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FailedMessages, InboxHandlers } from '../../libs/outbox/src/inbox/index.js';
 import { peekMessage } from '../../libs/outbox/src/inbox/sources/read-message.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { eventually } from '../support/eventually.js';
 import { CustomerChanged, changed, columnsWith } from './people.js';
 
 const FIELDS = {
@@ -37,9 +39,14 @@ const ANY_VALUE = /anna(@|%40)|Rose|496 0000/;
 
 @Injectable()
 class Mailer {
+  private calls = 0;
+
   @OnOutboxEvent('mailer', CustomerChanged)
   send(event: CustomerChanged): void {
-    throw new NonRetryableError(`cannot send ${JSON.stringify(event)} to /${encodeURIComponent(String(event.email))}`);
+    this.calls += 1;
+    // The inbox logs these two kinds in different places.
+    const Failure = this.calls === 1 ? Error : NonRetryableError;
+    throw new Failure(`cannot send ${JSON.stringify(event)} to /${encodeURIComponent(String(event.email))}`);
   }
 }
 
@@ -59,7 +66,7 @@ beforeAll(async () => {
       OutboxModule.forRoot({
         destinations: { memory: { transport: memory } },
         routes: [{ events: [CustomerChanged], to: ['memory'] }],
-        listeners: {},
+        listeners: { transport: new InProcessTransport(), backoff: () => 0 },
         migrate: 'auto',
         dispatcher: { schedule: false },
       }),
@@ -81,7 +88,10 @@ it('receivers get the values, and the dashboard, the CLI, logs and stored errors
   const logs = [vi.spyOn(Logger.prototype, 'error'), vi.spyOn(Logger.prototype, 'warn')];
   onTestFinished(() => void vi.restoreAllMocks());
   const [id = ''] = await outbox.transaction(() => outbox.emit(changed('a', FIELDS), { headers: { tenant: 't' } }));
-  await app.get(OutboxDispatcher).drain();
+  await eventually(async () => {
+    await app.get(OutboxDispatcher).drain();
+    expect(await app.get(DeadLetterService).list()).toHaveLength(1);
+  });
 
   expect(memory.accepted).toMatchObject([{ envelope: { payload: FIELDS } }]);
   expect(memory.accepted[0]?.envelope.headers).toEqual({ tenant: 't' });
@@ -101,6 +111,7 @@ it('receivers get the values, and the dashboard, the CLI, logs and stored errors
   }
   const logged = JSON.stringify(logs.map(({ mock }) => mock.calls));
   expect(logged).toContain('listener failed');
+  expect(logged).toContain('message refused');
   expect(logged).not.toMatch(ANY_VALUE);
 });
 

@@ -29,8 +29,13 @@ export interface Retry {
   readonly reason: 'failure' | 'outage' | 'deferral';
 }
 
-/** Logs what the inbox itself decided. An error of the handler is left to the application. */
-export function logFailure({ error, handler, event }: Failure): void {
+/**
+ * Logs what the inbox itself decided. An error of the handler is left to the application.
+ *
+ * @param events those that the error may quote.
+ */
+export function logFailure({ error, handler, event }: Failure, events = [event]): void {
+  const mask = (text: string): string => maskReceived(text, handler, ...events);
   const logger = new Logger('Inbox');
   const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type };
   if (error instanceof InboxConflictError) {
@@ -38,9 +43,11 @@ export function logFailure({ error, handler, event }: Failure): void {
   } else if (error instanceof InboxRefusedError) {
     // Only the class of the cause, because its message can quote a secret or the body.
     const details = { problems: storableText(error.problems.join('; ')) || undefined, cause: Object(error.cause).name };
-    logger.warn(logLine('message refused', { ...fields, status: error.status, reason: error.message, ...details }));
+    logger.warn(
+      logLine('message refused', { ...fields, status: error.status, reason: mask(error.message), ...details }),
+    );
   } else if (error instanceof InboxUnavailableError) {
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
-    logger.warn(logLine('message deferred', { ...fields, reason: maskReceived(reason, handler, event) }));
+    logger.warn(logLine('message deferred', { ...fields, reason: mask(reason) }));
   }
 }

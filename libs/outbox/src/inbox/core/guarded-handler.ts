@@ -42,6 +42,8 @@ export interface GuardedHandler {
   readonly types: ReadonlySet<string> | undefined;
   /** The classes that `@InboxEvent` names for a type, in ascending order of version. */
   classesOf(type: string): readonly EventDefinition[] | undefined;
+  /** The classes of `@InboxEvent` and of `events`. Their sensitive fields are masked. */
+  readonly knownClasses?: readonly EventDefinition[];
   /** Absent for the default formats. @throws ConfigurationError if the source cannot be created. */
   readonly source?: (() => InboxSource) | undefined;
   /** Throws if the handler's return value reports a failure, which rolls the transaction back. */

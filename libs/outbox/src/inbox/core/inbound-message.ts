@@ -219,10 +219,12 @@ export class InboundMessage {
     const { inbox, where, consumer } = this.handler;
     const endWatch = this.sender.hasTimeout ? undefined : inbox.health.watchForStall(where);
     let handlerError: unknown;
+    let events = [event];
     let applied: InboxResult<unknown>;
     try {
       applied = await this.applyEvent(this.handler, event, async (input) => {
         this.input = input;
+        events = [input.envelope].flat();
         try {
           const result = await callHandler();
           this.handler.checkResult?.(result);
@@ -236,7 +238,7 @@ export class InboundMessage {
       });
     } catch (error) {
       const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
-      logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure);
+      logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure, events);
       this.reportToHealth(failure);
       return await this.fail(failure);
     } finally {

@@ -13,7 +13,7 @@ import {
 
 /** A handler, as far as its event classes are known. */
 export interface WithClasses {
-  classesOf?(type: string): readonly EventDefinition[] | undefined;
+  readonly knownClasses?: readonly EventDefinition[];
 }
 
 /**
@@ -21,7 +21,7 @@ export interface WithClasses {
  * may have other names, so the whole payload is sensitive if a class has marks and none has the event's version.
  */
 export function receivedPaths(handler: WithClasses, { type, version, payload }: ReceivedEvent): FieldPath[] {
-  const classes = handler.classesOf?.(type) ?? [];
+  const classes = handler.knownClasses?.filter((known) => known.type === type) ?? [];
   const paths = classes.flatMap(({ eventClass }) => pathsOf(eventClass, payload));
   return paths.length === 0 || classes.some((known) => known.version === version) ? paths : [[]];
 }

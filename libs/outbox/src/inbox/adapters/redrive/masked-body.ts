@@ -17,8 +17,7 @@ export function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[
   return handlers.some((handler) => takesMarkedClass(handler, message)) ? MASK : message.body.toString('utf8');
 }
 
-function takesMarkedClass(handler: GuardedHandler, { eventType }: ParkedMessage): boolean {
-  const types = eventType === undefined ? [...(handler.types ?? [])] : [eventType];
-  const classes = types.flatMap((type) => handler.classesOf(type) ?? []);
-  return classes.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
+function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: ParkedMessage): boolean {
+  const candidates = knownClasses.filter(({ type }) => eventType === undefined || type === eventType);
+  return candidates.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
 }

@@ -28,6 +28,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
       `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or receive the message with @InboxEnvelope().`,
     );
   }
+  const named = declaration.events?.flatMap((event) => findEventDefinition(event) ?? []) ?? [];
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
   return {
     inbox,
@@ -42,6 +43,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
     maxBodyBytes: declaration.maxBodyBytes,
     types: types && new Set(types),
     classesOf: (type) => classes.get(type),
+    knownClasses: [...new Set([...[...classes.values()].flat(), ...named])],
     source: declaration.source && lazySource(handler.where, declaration.source, find),
     checkResult: handler.golevelup && throwIfNack,
   };
