@@ -10,7 +10,7 @@ import {
   refuseUnverifiableRoutes,
   warnAboutBodyParser,
 } from './inbox/index.js';
-import { checkInboxAtStart, examinedAt, examinedInbox } from './ops/index.js';
+import { checkInboxAtStart, examinedAt, examinedInbox, repairAtStart } from './ops/index.js';
 import type { InboxDatabase } from './store/inbox/index.js';
 import { ensureSchema } from './store/migrations/index.js';
 
@@ -44,6 +44,7 @@ export class InboxStarter implements OnModuleInit {
     refuseUnsafeSubscribers(this.modules, subscribed);
 
     await ensureSchema(this.dataSource, this.database.component, this.options.migrate);
+    if (this.database.recovery !== undefined) await repairAtStart(this.database.recovery);
     await checkInboxAtStart(examinedAt(this.dataSource, undefined, examinedInbox(this.database, this.options)));
   }
 }

@@ -60,12 +60,18 @@ export function operatingProviders(
       useFactory: (
         source: DataSource,
         names: OutboxNames,
-        { destinations }: ResolvedOptions,
+        { destinations, dispatcher }: ResolvedOptions,
         emitted: Signal<string>,
         partitions: PartitionService,
       ) =>
         createOutboxOperations(
-          { dataSource: source, names, destinations: [...destinations.keys()], emitted },
+          {
+            dataSource: source,
+            names,
+            destinations: [...destinations.keys()],
+            emitted,
+            dispatches: dispatcher.enabled,
+          },
           partitions,
         ),
       inject: [dataSource, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],

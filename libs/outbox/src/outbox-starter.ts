@@ -1,10 +1,11 @@
 import type { OnApplicationShutdown, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from './config/index.js';
-import { checkAtStart, examinedAt } from './ops/index.js';
+import { checkAtStart, examinedAt, repairAtStart } from './ops/index.js';
 import { warnOfWalOnly } from './relay/index.js';
 import { type OutboxNames, ownTables } from './store/db/index.js';
 import { ensureSchema, outboxComponent } from './store/migrations/index.js';
+import { outboxTables, TableRecovery } from './store/recovery/index.js';
 
 /** Owns the tables for the life of the application and makes sure, at its start, that they fit this library. */
 export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
@@ -23,6 +24,7 @@ export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
 
   async onModuleInit(): Promise<void> {
     await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
+    await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     await warnOfWalOnly(this.dataSource, this.names, this.options);
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }

@@ -13,6 +13,7 @@ import { addMigrate } from './commands/migrate.js';
 import { addOperations } from './commands/operations.js';
 import { addPauseAndResume } from './commands/pause.js';
 import { addRelay } from './commands/relay.js';
+import { addRepair } from './commands/repair.js';
 import { addReplay } from './commands/replay.js';
 import { addRetention } from './commands/retention.js';
 import { addSql } from './commands/sql.js';
@@ -67,6 +68,7 @@ const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
   addInbox,
   addErase,
   addRetention,
+  addRepair,
   addMigrate,
   addSql,
 ];

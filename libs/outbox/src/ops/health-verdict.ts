@@ -1,5 +1,6 @@
 import { type DestinationBacklog, FAILING_AFTER, type VitalSigns } from '../store/backlog/index.js';
 import { endpointsReason, inWords, stoppedReason, undecidedReason } from './health-reasons.js';
+import { describeObstacle, type Obstacle } from './recovery/obstacles.js';
 
 /** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
@@ -20,9 +21,10 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
 /**
  * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: an outage or bad events; no attempts
  * are spent. `failing`: three or more attempts failed since the last delivery. `endpoints`: events wait for failing
- * endpoints or hosts.
+ * endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind.
  */
 export type DestinationCondition =
+  | 'database'
   | 'paused'
   | 'unreachable'
   | 'failing'
@@ -63,6 +65,7 @@ export function judgeDestination(
   signs: VitalSigns,
   { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
   backlog: readonly DestinationBacklog[],
+  obstacles: readonly Obstacle[] = [],
 ): Verdict {
   const { destination, isPaused } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
@@ -73,6 +76,7 @@ export function judgeDestination(
   const idleMs = idleMsOf(signs, oldestMs);
   const isStalled = !isPaused && idleMs > stalledAfterMs;
   const found = new Map<DestinationCondition, string>();
+  if (obstacles.length > 0) found.set('database', obstacles.map(describeObstacle).join(' '));
   if (isPaused) found.set('paused', 'paused by an operator');
   if (isUnreachable(signs)) found.set('unreachable', `cannot be reached: ${error}`);
   else {
@@ -85,7 +89,7 @@ export function judgeDestination(
     found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
-  const status = isStalled ? 'down' : found.size > 0 ? 'degraded' : 'up';
+  const status = isStalled || worstOf(obstacles) === 'down' ? 'down' : found.size > 0 ? 'degraded' : 'up';
   return {
     destination,
     status,

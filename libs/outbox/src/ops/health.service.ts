@@ -10,16 +10,19 @@ import {
   judgeDestination,
   worstOf,
 } from './health-verdict.js';
+import { describeObstacle, type Obstacle } from './recovery/obstacles.js';
 
 const DAY_MS = 86_400_000;
 
 /** The health of the outbox and each of its destinations. */
 export interface OutboxHealth {
-  /** The worst status of all destinations and the WAL relay. */
+  /** The worst status of all destinations, the WAL relay and the database. */
   readonly status: HealthStatus;
   readonly destinations: readonly DestinationHealth[];
   /** The health of the WAL relay; undefined in `poll` mode. */
   readonly relay: RelayHealth | undefined;
+  /** What keeps every destination from being served, such as row-level security, and its fix; undefined if nothing does. */
+  readonly database?: string;
 }
 
 /**
@@ -33,6 +36,7 @@ export class OutboxHealthService {
     private readonly configured: readonly string[],
     /** Asked only when events come by the WAL. */
     private readonly relay: Pick<RelayControl, 'read'>,
+    private readonly findObstacles: () => Promise<readonly Obstacle[]> = async () => [],
   ) {}
 
   /**
@@ -46,8 +50,14 @@ export class OutboxHealthService {
       laggingAfterMs: wholeNumber('laggingAfterMs', thresholds.laggingAfterMs, laggingAfterMs, 1000, 7 * DAY_MS),
     };
     const signs = await this.store.readVitalSigns([...this.configured, ...backlog.map((one) => one.destination)]);
-    const destinations = signs.map((one) => judgeDestination(one, limits, backlog));
+    const obstacles = await this.findObstacles();
+    const destinations = signs.map((one) => judgeDestination(one, limits, backlog, obstacles));
     const relay = signs.some(({ isReadFromWal }) => isReadFromWal) ? relayHealthOf(await this.relay.read()) : undefined;
-    return { status: worstOf(relay === undefined ? destinations : [...destinations, relay]), destinations, relay };
+    return {
+      status: worstOf([...destinations, ...obstacles, ...(relay === undefined ? [] : [relay])]),
+      destinations,
+      relay,
+      ...(obstacles.length > 0 && { database: obstacles.map(describeObstacle).join(' ') }),
+    };
   }
 }

@@ -52,6 +52,8 @@ export {
   type PartitionOptions,
   PartitionService,
 } from './partition.service.js';
+export { describeObstacle, type Obstacle, obstaclesOf } from './recovery/obstacles.js';
+export { repairAtStart } from './recovery/repair-at-start.js';
 export { type ReplayOptions, ReplayService } from './replay.service.js';
 export {
   type RetentionOptions,

@@ -7,6 +7,7 @@ import { DataSourceClient, type OutboxNames, Turns } from '../store/db/index.js'
 import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from '../store/dead-letters/index.js';
 import { PostgresDestinationStore } from '../store/destinations/index.js';
 import { PostgresLogConversion, PostgresPartitionStore } from '../store/partitions/index.js';
+import { outboxTables, TableRecovery } from '../store/recovery/index.js';
 import { PostgresRelayControl } from '../store/relay/index.js';
 import { PostgresReplayStore } from '../store/replay/index.js';
 import { PostgresRetentionStore } from '../store/retention/index.js';
@@ -19,6 +20,7 @@ import { EventLogService } from './events/event-log.service.js';
 import { OutboxHealthService } from './health.service.js';
 import { OperationLogService } from './operation-log.service.js';
 import { PartitionService } from './partition.service.js';
+import { obstaclesOf } from './recovery/obstacles.js';
 import { ReplayService } from './replay.service.js';
 import { RetentionService } from './retention.service.js';
 
@@ -47,6 +49,8 @@ interface OperatedOutbox {
   readonly destinations: readonly string[];
   /** Raised with the name of a destination that has new work. */
   readonly emitted: Signal<string>;
+  /** Whether this process has a dispatcher, which cannot work on a standby. */
+  readonly dispatches?: boolean;
 }
 
 /**
@@ -56,7 +60,7 @@ interface OperatedOutbox {
  * @param partitions passed by the module, so that retention uses an overridden provider.
  */
 export function createOutboxOperations(
-  { dataSource, names, destinations, emitted }: OperatedOutbox,
+  { dataSource, names, destinations, emitted, dispatches = false }: OperatedOutbox,
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
@@ -65,6 +69,7 @@ export function createOutboxOperations(
   // A concurrent build waits for every open transaction, and blocks no writer meanwhile.
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
+  const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
     backlog: new BacklogService(backlog),
     blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
@@ -75,7 +80,9 @@ export function createOutboxOperations(
       new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
       emitted,
     ),
-    health: new OutboxHealthService(backlog, destinations, relay),
+    health: new OutboxHealthService(backlog, destinations, relay, async () =>
+      obstaclesOf(await recovery.read('quick'), { mustWrite: dispatches }),
+    ),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,
     relay: new RelayService(relay, relay, emitted),

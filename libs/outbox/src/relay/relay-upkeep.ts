@@ -3,13 +3,21 @@ import type { ResolvedOptions } from '../config/index.js';
 import { describeError } from '../errors/index.js';
 import { logLine, monotonicMs } from '../runtime/index.js';
 import { byTheRelay } from '../store/audit/index.js';
-import { lsnText, type RelayChange, type RelayControl, type RelayState } from '../store/relay/index.js';
+import {
+  lsnText,
+  type RelayChange,
+  type RelayControl,
+  type RelayState,
+  type RestoredEvents,
+} from '../store/relay/index.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */
 const BEGIN_AGAIN_MS = 30_000;
 /** When a slot is given up, the reader may come to the end of the WAL, or what is unread is queued from the log. */
 const FIRST_CHOICE = 'initial mode from the "relay" option';
 const HOLD = { lockTimeoutMs: 3000, catchUpMs: 2000 };
+/** The reader's lease is not renewed meanwhile. */
+const MARK_RESTORED_FOR_MS = 500;
 
 /**
  * Sees to it that there is something to read from: begins where nobody ever chose, replaces a slot that is lost, warns of one that
@@ -20,9 +28,12 @@ export class RelayUpkeep {
   private beginAgainAt = 0;
   /** Begun by this process, which wants more: emitters write no rows once somebody reads. */
   private isToSendOnly = false;
+  /** The time of the switch after which restored events were last looked for. */
+  private markedAfterMs: number | undefined;
 
   constructor(
     private readonly control: RelayControl,
+    private readonly restored: RestoredEvents,
     private readonly options: Pick<ResolvedOptions, 'relay' | 'wal'>,
     private readonly logger: Logger,
     private readonly onQueued: (destinations: readonly string[]) => void,
@@ -30,9 +41,10 @@ export class RelayUpkeep {
 
   async look(): Promise<void> {
     const state = await this.control.read();
-    if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
     if (state.isEnding) return;
     if (state.slotState === 'lost') return this.replace(state);
+    if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
+    await this.markRestoredEvents(state);
     const { retainedBytes = 0 } = state;
     if (this.isToSendOnly && state.reader !== undefined) await this.sendOnly();
     const { warnRetainedBytes, giveUpRetainedBytes } = this.options.wal;
@@ -74,12 +86,26 @@ export class RelayUpkeep {
     this.isToSendOnly = change.kind !== 'changed' && change.kind !== 'it was so';
   }
 
-  private async replace({ slot, lost }: RelayState): Promise<void> {
+  private async replace({ relay, slot, lost, isRestored }: RelayState): Promise<void> {
     const change = await this.control.replaceLostSlot(byTheRelay(`the replication slot was lost: ${lost}`));
     this.tell(change, 'the replication slot was lost, possibly unread events were queued from the event log', {
       slot,
       lost,
     });
+    // The mode is a sequence, which logical replication does not copy.
+    if (change.kind === 'changed' && isRestored && relay === 'poll') await this.begin();
+  }
+
+  private async markRestoredEvents({ switchedAt }: RelayState): Promise<void> {
+    if (this.markedAfterMs === switchedAt?.getTime()) return;
+    try {
+      const { isDone } = await this.restored.markRead(MARK_RESTORED_FOR_MS);
+      if (!isDone) return;
+    } catch (error) {
+      const fields = { error: describeError(error), advice: 'Run `outbox repair` as the owner of the tables.' };
+      this.logger.warn(logLine('restored events could not be marked as read', fields));
+    }
+    this.markedAfterMs = switchedAt?.getTime();
   }
 
   private async giveUp({ slot, retainedBytes }: RelayState): Promise<void> {

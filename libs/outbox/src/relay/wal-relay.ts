@@ -3,13 +3,14 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
 import { describeError, storableText } from '../errors/index.js';
 import { fullJitterMs, logLine, systemRandom, waitFor } from '../runtime/index.js';
-import type { OutboxNames, SqlClient, SqlSteps } from '../store/db/index.js';
+import { DataSourceClient, type OutboxNames, type SqlClient, type SqlSteps } from '../store/db/index.js';
 import {
   eventPrefixOf,
   milestoneOf,
   PostgresReadingStore,
   PostgresRelayControl,
   type Reading,
+  RestoredEvents,
 } from '../store/relay/index.js';
 import { RelayUpkeep } from './relay-upkeep.js';
 import { WalReading } from './wal-reading.js';
@@ -47,7 +48,8 @@ export class WalRelay {
     const { dataSource, names, options, client, logger } = parts;
     this.store = new PostgresReadingStore(client, names, options.wal.leaseMs);
     this.control = new PostgresRelayControl(dataSource, names);
-    this.upkeep = new RelayUpkeep(this.control, options, logger, parts.onQueued);
+    const restored = new RestoredEvents(new DataSourceClient(dataSource), names);
+    this.upkeep = new RelayUpkeep(this.control, restored, options, logger, parts.onQueued);
   }
 
   start(): void {

@@ -2,8 +2,10 @@ import {
   bytesInWords,
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
+  describeObstacle,
   durationInWords,
   judgeDestination,
+  obstaclesOf,
   type Verdict,
   worstOf,
 } from '../../ops/index.js';
@@ -53,16 +55,18 @@ export function addStatus(shelf: Shelf): void {
 }
 
 async function status({ session, options }: Call<StatusOptions>): Promise<Answer> {
-  const { backlog, destinations, relay, vitalSigns } = await session.outbox();
+  const { backlog, destinations, recovery, relay, vitalSigns } = await session.outbox();
   const thresholds = {
     laggingAfterMs: options.maxAge ?? DEFAULT_THRESHOLDS.laggingAfterMs,
     stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
   };
+  const obstacles = obstaclesOf(await recovery.read('quick'), { mustWrite: false });
+  if (worstOf(obstacles) === 'down') return obstructed(obstacles.map(describeObstacle).join(' '));
   const queues = await backlog.read();
   const states = await destinations.list();
   const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
   const rows = (await vitalSigns.readVitalSigns(names))
-    .map((signs) => rowOf(judgeDestination(signs, thresholds, queues), queues, states))
+    .map((signs) => rowOf(judgeDestination(signs, thresholds, queues, obstacles), queues, states))
     .sort((one, other) => (one.destination < other.destination ? -1 : 1));
   const reading = readingOf(await relay.status());
   const isWrong =
@@ -77,6 +81,12 @@ async function status({ session, options }: Call<StatusOptions>): Promise<Answer
     text: reading === undefined ? inWords(rows) : `${inWords(rows)}\n\n${relayInWords(reading)}`,
     isWrong,
   };
+}
+
+/** The counts of tables that are hidden or missing would mislead. */
+function obstructed(database: string): Answer {
+  const data = { isWrong: true, status: 'down', destinations: [], database };
+  return { data, text: `Events cannot be delivered: ${database}`, isWrong: true };
 }
 
 /** Undefined while events are polled, and nothing is left that holds WAL back. */
@@ -135,7 +145,7 @@ function inWords(rows: readonly DestinationStatus[]): string {
     ['delivered', ({ delivered }) => delivered],
     ['last delivery', ({ progressedAt }) => when(progressedAt) ?? '-'],
   ]);
-  const remarks = rows.flatMap(remarksOn);
+  const remarks = [...new Set(rows.flatMap(remarksOn))];
   return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(visible).join('\n')}`;
 }
 
@@ -143,7 +153,8 @@ function inWords(rows: readonly DestinationStatus[]): string {
 function remarksOn({ destination, pause, conditions, reasons, lastError }: DestinationStatus): string[] {
   const undecided = reasons[conditions.indexOf('undecided')];
   const endpoints = reasons[conditions.indexOf('endpoints')];
-  const remarks: string[] = [];
+  const database = reasons[conditions.indexOf('database')];
+  const remarks: string[] = database === undefined ? [] : [database];
   if (pause) remarks.push(`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`);
   if (undecided) remarks.push(`${destination}: ${undecided}`);
   if (endpoints) remarks.push(`${destination}: ${endpoints}. Run "outbox endpoints" to list them.`);

@@ -9,7 +9,7 @@ import {
 } from '../../errors/index.js';
 import { toPayloadJson } from '../../event/index.js';
 import { monotonicMs } from '../../runtime/index.js';
-import { isCanceled } from '../../store/db/index.js';
+import { isCanceled, isInaccessible } from '../../store/db/index.js';
 import { checkErasure, type ErasureRequest } from '../../store/erasure/index.js';
 import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
@@ -196,10 +196,10 @@ export class InboxService {
     return { outcome: 'processed', result };
   }
 
-  /** A cancelled record is transient. A statement of the handler that times out may do so for this message every time. */
+  /** These failures of the inbox's own statement are not the event's. In a statement of the handler, they may be. */
   private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
-      throw isCanceled(error) ? this.unavailable(message, error) : error;
+      throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
     });
   }
 

@@ -5,6 +5,7 @@ import { logLine } from '../../runtime/index.js';
 import { apiRolesCheck } from './checks/api-roles.js';
 import { defaultSchemaCheck } from './checks/default-schema.js';
 import { START_UP_CHECKS } from './checks/index.js';
+import { tableStateCheck } from './checks/table-state.js';
 import { examine } from './examine.js';
 import type { Examined } from './examined.js';
 import type { Finding } from './finding.js';
@@ -31,7 +32,7 @@ export async function checkAtStart(
 
 /** The startup checks of an inbox. They only warn. */
 export async function checkInboxAtStart(examined: Examined): Promise<void> {
-  logFindings(await examine(examined, [defaultSchemaCheck, apiRolesCheck]));
+  logFindings(await examine(examined, [defaultSchemaCheck, apiRolesCheck, tableStateCheck]));
 }
 
 function logFindings(findings: readonly Finding[]): void {

@@ -4,6 +4,7 @@ import { applicationPoolSize, DataSourceClient, type OutboxNames } from '../../s
 import { PostgresDestinationStore } from '../../store/destinations/index.js';
 import { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
 import { outboxComponent, readVersion } from '../../store/migrations/index.js';
+import { outboxTables, TableRecovery } from '../../store/recovery/index.js';
 import { PostgresRelayControl } from '../../store/relay/index.js';
 import type { Examined, ExaminedDebezium, ExaminedInbox } from './examined.js';
 
@@ -32,6 +33,7 @@ export function examinedAt(
         retainForMs: outbox.options?.retention?.deliveredForMs,
         component: outboxComponent(outbox.names),
         destinations: new PostgresDestinationStore(client, outbox.names),
+        recovery: new TableRecovery(dataSource, outboxTables(outbox.names)),
         relay: new PostgresRelayControl(dataSource, outbox.names),
       },
     }),

@@ -5,7 +5,7 @@ import { resolveInboxNames } from '../../store/migrations/index.js';
 import type { ExaminedInbox } from './examined.js';
 
 export function examinedInbox(
-  { component, failed }: InboxDatabase,
+  { component, failed, recovery }: InboxDatabase,
   { tables, dedupeWindowMs, longestRedeliveryMs }: ResolvedInboxOptions,
 ): ExaminedInbox {
   const names = resolveInboxNames(tables);
@@ -13,6 +13,7 @@ export function examinedInbox(
   return {
     component,
     failed,
+    recovery,
     indexes,
     relations: relationsOf(names),
     dedupeWindowMs,

@@ -4,6 +4,7 @@ import type { DestinationStore } from '../../store/destinations/index.js';
 import type { FailedMessageStore } from '../../store/inbox/index.js';
 import type { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
 import type { SchemaComponent, SchemaVersion } from '../../store/migrations/index.js';
+import type { TableRecovery } from '../../store/recovery/index.js';
 import type { RelayControl } from '../../store/relay/index.js';
 
 /** The configuration, as far as it is known, and the live database. */
@@ -23,6 +24,7 @@ export interface ExaminedOutbox {
   readonly component: SchemaComponent;
   readonly destinations: DestinationStore;
   readonly relay: Pick<RelayControl, 'read'>;
+  readonly recovery: TableRecovery;
   /** Undefined when only the database is known. */
   readonly options?: ResolvedOptions;
   /** Age in ms from which delivered events are removed; undefined when that is not known. */
@@ -38,6 +40,8 @@ export interface ExaminedInbox {
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema?: boolean;
   readonly failed: FailedMessageStore;
+  /** Undefined on SQLite. */
+  readonly recovery?: TableRecovery | undefined;
   readonly dedupeWindowMs: number;
   readonly longestRedeliveryMs: number;
 }

@@ -5,7 +5,7 @@ import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { explainHealth, type HealthThresholds } from '../health-verdict.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
-/** The reasons for an unhealthy status, keyed by destination name or `the relay`. */
+/** The reasons for an unhealthy status, keyed by destination name, `the relay` or `the database`. */
 interface Details {
   readonly [destination: string]: string;
 }
@@ -42,10 +42,11 @@ export class OutboxHealthIndicator {
   }
 }
 
-function detailsOf({ destinations, relay }: OutboxHealth): Details {
+function detailsOf({ destinations, relay, database }: OutboxHealth): Details {
   const unwell = destinations.filter(({ status }) => status !== 'up');
   return {
     ...Object.fromEntries(unwell.map((health) => [health.destination, explainHealth(health)])),
+    ...(database !== undefined && { 'the database': database }),
     ...(relay?.status === 'down' && { 'the relay': relay.reasons.join('; ') }),
   };
 }

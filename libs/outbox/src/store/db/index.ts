@@ -5,6 +5,6 @@ export { detectPooler, type PostgresConnection } from './detect-pooler.js';
 export { DispatcherPool } from './dispatcher-pool.js';
 export type { FailureCause } from './failure-cause.js';
 export type { SqlClient, SqlRow, SqlSteps } from './sql-client.js';
-export { isCanceled, isLockTimeout, isReadOnly, isRejectedData } from './sql-state.js';
+export { isCanceled, isInaccessible, isLockTimeout, isReadOnly, isRejectedData } from './sql-state.js';
 export { ownTables } from './table-ownership.js';
 export { type Turn, Turns } from './turns.js';

@@ -21,6 +21,11 @@ export function isReadOnly(error: unknown): boolean {
   return sqlStateOf(error) === '25006';
 }
 
+/** True if a table is missing, or if privileges or row-level security deny this role access to it. */
+export function isInaccessible(error: unknown): boolean {
+  return ['42P01', '42501'].includes(sqlStateOf(error) ?? '');
+}
+
 /** True for a statement that was canceled, by `statement_timeout` or on request. */
 export function isCanceled(error: unknown): boolean {
   return sqlStateOf(error) === '57014';

@@ -8,7 +8,16 @@ import type { OutboxNames } from '../table-names.js';
  */
 export function isUnread(names: OutboxNames, alias: string): string {
   return `(${alias}.wal_xid is not null and not coalesce((
-      select pg_visible_in_snapshot(${alias}.wal_xid, r.horizon) and ${alias}.created_at <= r.horizon_at from ${names.relay} r), false))`;
+      select pg_visible_in_snapshot(${alias}.wal_xid, r.horizon) and ${alias}.created_at <= r.horizon_at or ${isRestored(alias)}
+      from ${names.relay} r), false))`;
+}
+
+/**
+ * A condition on an event `alias` and the relay's row `r`: this server has not reached the event's transaction id, so the
+ * event was written on another one; and the relay has been switched since, which queues everything that is unread.
+ */
+export function isRestored(alias: string): string {
+  return `(${alias}.wal_xid >= pg_snapshot_xmax(pg_current_snapshot()) and ${alias}.created_at <= r.switched_at)`;
 }
 
 /** A condition that says at once that nothing is unread, where the WAL is not read: a look at each row is spared then. */

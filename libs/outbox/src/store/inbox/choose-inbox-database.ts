@@ -5,6 +5,7 @@ import { Turns } from '../db/turns.js';
 import { inboxComponent } from '../migrations/inbox-component.js';
 import { type InboxSchemaOptions, resolveInboxNames, sqliteInbox } from '../migrations/inbox-schema.js';
 import type { SchemaComponent } from '../migrations/schema-component.js';
+import { inboxTables, TableRecovery } from '../recovery/index.js';
 import { DatabaseFailedMessageStore, withQuestionMarks } from './database-failed-message-store.js';
 import type { FailedMessageStore } from './failed-message-store.js';
 import { InboxAuditLog } from './inbox-audit-log.js';
@@ -28,6 +29,8 @@ export interface InboxDatabase {
   readonly audit: InboxAuditLog;
   readonly erasure: MessageErasure;
   readonly backlog: InboxBacklogStore;
+  /** Undefined on SQLite, which has neither sequences nor row-level security. */
+  readonly recovery?: TableRecovery;
   /** Quoted name of the table, by which two inboxes are told apart. */
   readonly table: string;
 }
@@ -52,6 +55,7 @@ export function inboxDatabaseOf(
       audit: new InboxAuditLog(client, names),
       erasure: new MessageErasure(names, 'postgres'),
       backlog: postgresInboxBacklog(client, names),
+      recovery: new TableRecovery(dataSource, inboxTables(names)),
       table: names.processed,
     };
   }

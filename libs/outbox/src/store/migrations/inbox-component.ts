@@ -16,6 +16,11 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
     schema: names.schema,
     versionTable: names.version,
     steps: [processedEvents(names), appliedSequences(names, 'postgres'), aggregateDigests(names)],
+    markers: [
+      { table: names.processed, column: 'content_digest' },
+      { table: names.sequence, column: 'sequence' },
+      { table: names.processed, column: 'aggregate_digest' },
+    ],
   };
 }
 

@@ -32,5 +32,13 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       streamingDispatch(names),
       failingReceivers(names),
     ],
+    markers: [
+      { table: names.lane, column: 'lease_version' },
+      { table: names.destination, column: 'paused_at' },
+      { table: names.event, column: 'wal_xid' },
+      { table: names.scheduled, column: 'due_at' },
+      { table: names.delivery, column: 'is_waiting' },
+      { table: names.delivery, column: 'is_postponed' },
+    ],
   };
 }

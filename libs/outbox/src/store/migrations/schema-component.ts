@@ -25,6 +25,8 @@ export interface SchemaComponent extends SchemaPlace {
   readonly key: string;
   readonly dialect: SchemaDialect;
   readonly steps: readonly SchemaStep[];
+  /** For each step, a column that it creates. They tell the version if another tool has emptied the version table. */
+  readonly markers?: readonly { readonly table: string; readonly column: string }[];
 }
 
 /** True for tables whose schema and names nobody chose. */

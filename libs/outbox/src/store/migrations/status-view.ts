@@ -1,4 +1,3 @@
-import { isUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
 
 /** For people: one line for each event and destination. What has no row in the queue or the archive any more was delivered. */
@@ -8,7 +7,10 @@ export function statusViewBeforeRelay(names: OutboxNames): string {
 
 /** As above; what was not read from the WAL yet has no row either, and is `unread`. Just after it was read it may still be called so. */
 export function statusView(names: OutboxNames): string {
-  return viewOf(names, `\n    when d.id is null and a.id is null and ${isUnread(names, 'e')} then 'unread'`);
+  // A released migration creates this text, so it does not follow changes to `isUnread`.
+  const isUnread = `(e.wal_xid is not null and not coalesce((
+      select pg_visible_in_snapshot(e.wal_xid, r.horizon) and e.created_at <= r.horizon_at from ${names.relay} r), false))`;
+  return viewOf(names, `\n    when d.id is null and a.id is null and ${isUnread} then 'unread'`);
 }
 
 function viewOf(names: OutboxNames, unread: string): string {

@@ -34,6 +34,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     claim: statement('claim', claimDeliveriesSql(names)),
     claimNarrow: statement('claim-narrow', claimDeliveriesSql(names, 'narrow')),
     claimUnordered: statement('claim-unordered', claimDeliveriesSql(names, 'unordered')),
+    prepare: statement('prepare', prepareDestinationSql(names)),
     renew: statement('renew', renewLeasesSql(names)),
     shareLanes: statement('share-lanes', shareLanesSql(names)),
     setAside: statement('set-aside', setAsideSql(names)),
@@ -54,6 +55,9 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly obstacles = new Map<string, ClaimFacts>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
+  /** Destinations that this store has prepared, and those of them whose row has since been deleted by another tool. */
+  private readonly prepared = new Set<string>();
+  private readonly deleted = new Set<string>();
   private readonly narrowing = new Map<string, NarrowClaims>();
 
   constructor(
@@ -65,7 +69,8 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   async prepare(destination: string): Promise<void> {
-    await this.client.query(prepareDestinationSql(this.names), [destination]);
+    await this.client.query(this.sql.prepare.text, [destination]);
+    this.prepared.add(destination);
   }
 
   async claim(request: WindowRequest): Promise<ClaimAnswer> {
@@ -134,7 +139,9 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   async sweep(destination: string, perReceiver: number): Promise<boolean> {
-    const [, resumed] = await this.client.execute([
+    const [, , resumed] = await this.client.execute([
+      // Another tool may have emptied the tables.
+      { statement: this.sql.prepare, values: [destination] },
       { statement: this.sql.repairWaiting, values: [destination] },
       { statement: this.sql.resumeAll, values: RESUME_ALL.values({ destination, perReceiver }) },
     ]);
@@ -148,7 +155,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   /**
-   * One transaction: share the lanes, write the outcomes, resume postponed deliveries, set blocked ones aside, and claim.
+   * One transaction: prepare the destination again, share the lanes, write the outcomes, resume postponed deliveries, set blocked ones aside, and claim.
    * Only the claim is always there. The results start with those of `writes`.
    */
   private async claimAfter(
@@ -158,10 +165,11 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     const { destination, leaseMs, resumes } = request;
     const { needsLanes, blocked } = this.obstacles.get(destination) ?? {};
     this.obstacles.delete(destination);
-    const steps = [...writes];
-    if (needsLanes) {
-      steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
-    }
+    const preparesAgain = this.deleted.delete(destination);
+    const first: Step[] = preparesAgain ? [{ statement: this.sql.prepare, values: [destination] }] : [];
+    if (needsLanes)
+      first.push({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
+    const steps = [...first, ...writes];
     if (resumes?.length) {
       const values = RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
       steps.push({ statement: this.sql.resumeChosen, values });
@@ -176,13 +184,17 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     const results = await this.client.execute([...steps, claim]);
     const rows = results.at(-1)?.rows ?? [];
     const facts = factsOf(rows);
+    if (facts.token === undefined && this.prepared.has(destination) && !preparesAgain) {
+      this.deleted.add(destination);
+      return { results: results.slice(first.length), answer: { kind: 'contended', madeProgress: true } };
+    }
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
     const madeProgress = !blocked || results.at(-2)?.count !== 0;
     const answer = toAnswer(destination, rows, facts, { madeProgress });
     if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
     else this.narrowingOf(destination).noteOrdinary(request, facts);
-    return { results: results.slice(needsLanes ? 1 : 0), answer };
+    return { results: results.slice(first.length), answer };
   }
 
   private claimStep(request: WindowRequest, commit: { readonly isAlone: boolean }): Step {

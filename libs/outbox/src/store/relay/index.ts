@@ -15,5 +15,6 @@ export type {
 } from './relay-control.js';
 export type { RelayState } from './relay-state.js';
 export { replicationObstacles } from './replication-obstacles.js';
+export { RestoredEvents } from './restored-events.js';
 export { WalOnlyWriter } from './wal-only-writer.js';
 export { type WalChange, WalStream } from './wal-stream.js';

@@ -12,7 +12,7 @@ import { sendersOf } from './event-message.js';
 import { HOLD_SENDERS_SQL } from './hold-senders.sql.js';
 import { lsnText, parseLsn } from './lsn.js';
 import { NOTHING_QUEUED, type QueuedNow, queueUnread, queueUnreadSoFar, together } from './queue-unread.js';
-import { readRelay } from './read-relay.js';
+import { readRelay, readRelayForChange } from './read-relay.js';
 import { recordRelayChangeSql } from './record-relay-change.sql.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type {
@@ -65,7 +65,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   async beginReading(change: ManualChange): Promise<RelayChange> {
-    const state = await this.read();
+    const state = await readRelayForChange(this.client, this.names);
     if (state.slotState === 'lost') return this.replaceLostSlot(change);
     if (isReadOf(state)) return { kind: 'it was so' };
     if (state.slot !== undefined) return this.goOnReading(change);
@@ -123,7 +123,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   async endReading(change: ManualChange, { lockTimeoutMs, catchUpMs }: HoldBounds): Promise<RelayChange> {
-    const before = await this.read();
+    const before = await readRelayForChange(this.client, this.names);
     if (before.relay === 'poll' && before.slot === undefined) return { kind: 'it was so' };
     const isNear = await this.catchUp.comeNear(this.client, before, catchUpMs);
     if (before.relay === 'wal' && !isNear) this.queuedToPoll = together(this.queuedToPoll, await this.endSlot());
@@ -154,7 +154,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   async replaceLostSlot(change: ManualChange): Promise<RelayChange> {
-    const lost = await this.read();
+    const lost = await readRelayForChange(this.client, this.names);
     const ahead = await this.queueAhead();
     const isNotLost = (state: RelayState): boolean => state.slotState !== 'lost';
     // The new slot comes first: what is committed between it and the lock lies before the position, and is not read again.

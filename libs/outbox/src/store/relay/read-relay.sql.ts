@@ -2,7 +2,7 @@ import type { OutboxNames } from '../table-names.js';
 import { isPublished } from './publication.js';
 
 /**
- * How events get into the queue, who reads the WAL and how far, and what its slot holds. One row. `retained_bytes` is the
+ * How events get into the queue, who reads the WAL and how far, and what its slot holds. One row, also for an empty table. `retained_bytes` is the
  * WAL that the server keeps for the slot, `unread_bytes` what was written since the position; both null without a slot.
  * Reads the statistics of nobody: it is cheap.
  *
@@ -20,8 +20,19 @@ export function readRelaySql(names: OutboxNames): string {
   ${isPublished(names)} as is_published,
   case when s.slot_name is not null then pg_wal_lsn_diff(pg_current_wal_lsn(), s.restart_lsn)::float8 end as retained_bytes,
   case when s.slot_name is not null then pg_wal_lsn_diff(pg_current_wal_lsn(), r.position)::float8 end as unread_bytes
-from ${names.relay} r
+from (select) as always
+left join ${names.relay} r on true
 left join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database() and not pg_is_in_recovery()`;
+}
+
+/** Returns the only row of the relay, unless another tool has deleted it. */
+export function findRelayRowSql(names: OutboxNames): string {
+  return `select from ${names.relay}`;
+}
+
+/** Restores that row. It has no horizon, so every event that was left to the relay counts as unread. */
+export function restoreRelayRowSql(names: OutboxNames): string {
+  return `insert into ${names.relay} default values on conflict do nothing`;
 }
 
 /** Returns one row with the `mode`. Every role may read the sequence. */

@@ -61,7 +61,7 @@ function slotStateOf(
   row: SqlRow,
   { hasReader }: { readonly hasReader: boolean },
 ): Pick<RelayState, 'slotState' | 'lost'> {
-  if (row.slot === null) return { slotState: 'none', lost: undefined };
+  if (row.slot === null && relayOfMode(Number(row.mode)) === 'poll') return { slotState: 'none', lost: undefined };
   const lost = lostBecause(row);
   if (lost !== undefined) return { slotState: 'lost', lost };
   const isActive = row.is_standby === true ? hasReader : row.is_active === true;
@@ -69,6 +69,7 @@ function slotStateOf(
 }
 
 function lostBecause(row: SqlRow): string | undefined {
+  if (row.slot === null) return 'the tables do not record a slot, as after a truncation';
   if (row.is_same_server !== true) return 'the tables and the slot are on different servers';
   if (row.has_slot !== true && row.is_standby !== true) return 'the server has no slot by that name';
   if (row.wal_status === 'lost') return 'the server has removed the WAL that it needs';

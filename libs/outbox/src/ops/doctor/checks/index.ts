@@ -27,6 +27,7 @@ import { relayServerCheck } from './relay-server.js';
 import { relaySlotCheck } from './relay-slot.js';
 import { retentionCheck } from './retention.js';
 import { servedRoutesCheck } from './served-routes.js';
+import { queueOrderCheck, tableStateCheck } from './table-state.js';
 import { vacuumCheck } from './vacuum.js';
 
 export const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCheck];
@@ -36,6 +37,8 @@ export const TABLE_CHECKS: readonly Check[] = [
   defaultSchemaCheck,
   apiRolesCheck,
   indexesCheck,
+  tableStateCheck,
+  queueOrderCheck,
   leaseCheck,
   dedupeWindowCheck,
   retentionCheck,

@@ -1,0 +1,2 @@
+export { type Depth, type Repaired, TableRecovery, type TableState, type TablesState } from './table-recovery.js';
+export { inboxTables, outboxTables, type TableSet } from './table-set.js';

@@ -1,0 +1,132 @@
+import type { DataSource } from 'typeorm';
+import { UnexpectedStateError } from '../../errors/index.js';
+import { DataSourceClient } from '../db/data-source-client.js';
+import type { SqlClient } from '../db/sql-client.js';
+import { Turns } from '../db/turns.js';
+import { advanceSql, type Identity, isBehindSql, lockSql } from './identities.js';
+import { countOvertakingSql, restoreOrderSql } from './queue-order.sql.js';
+import { READ_TABLE_STATES_SQL } from './read-table-states.sql.js';
+import type { StateTable, TableSet } from './table-set.js';
+
+/** The longest wait for open transactions, and so the longest that other writers wait behind a repair that has not begun. */
+const LOCK_TIMEOUT_MS = 3000;
+const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
+
+export interface TableState extends StateTable {
+  readonly isMissing: boolean;
+  /** The rows that row-level security hides from this role; `some` if a policy has a condition. */
+  readonly hiddenRows: (typeof HIDDEN_ROWS)[number];
+  /** The sequence of its identity column is behind its rows. */
+  readonly isBehind: boolean;
+}
+
+export interface TablesState {
+  /** Quoted. */
+  readonly role: string;
+  /** The connection is to a standby, or to a database that is set to read-only. */
+  readonly isReadOnly: boolean;
+  readonly tables: readonly TableState[];
+}
+
+export interface Repaired {
+  /** The tables whose sequences were advanced. */
+  readonly advanced: readonly string[];
+  /** Deliveries that were moved behind older events of their aggregate. */
+  readonly reordered: number;
+}
+
+/** `quick` reads only the catalog and the ends of primary keys. `thorough` also reads the queue and the scheduled events. */
+export type Depth = 'quick' | 'thorough';
+
+interface StateRow {
+  readonly name: string;
+  readonly role: string;
+  readonly hidden: 0 | 1 | 2;
+  readonly identity_column: string | null;
+  readonly is_sequence_readable: boolean | null;
+  readonly is_readable: boolean;
+  readonly is_read_only: boolean;
+}
+
+/** Finds what other tools have done to the tables, and repairs what a copy without sequences leaves behind. */
+export class TableRecovery {
+  private readonly client: SqlClient;
+  private readonly turns: Turns;
+
+  constructor(
+    dataSource: DataSource,
+    private readonly set: TableSet,
+  ) {
+    this.client = new DataSourceClient(dataSource);
+    this.turns = new Turns(dataSource, `repair of ${set.tables[0]?.name}`);
+  }
+
+  async read(depth: Depth): Promise<TablesState> {
+    const rows = await this.readCatalog();
+    const behind = await this.findBehind(this.identitiesIn(rows), depth);
+    const tables = this.set.tables.map((table): TableState => {
+      const row = rows.find(({ name }) => name === table.name);
+      const isBehind = behind.some((identity) => identity.table === table.name);
+      return { ...table, isMissing: row === undefined, hiddenRows: HIDDEN_ROWS[row?.hidden ?? 0], isBehind };
+    });
+    return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, tables };
+  }
+
+  /** How many queued events would overtake older ones of their aggregate. */
+  async countOvertaking(): Promise<number> {
+    if (this.set.outbox === undefined) return 0;
+    const { rows } = await this.client.query(countOvertakingSql(this.set.outbox), []);
+    return Number(rows[0]?.count);
+  }
+
+  /**
+   * Locks nothing unless there is something to repair. Dispatchers wait for the lock, so none sees the advanced sequence
+   * without the restored order.
+   *
+   * @throws the database's error without UPDATE on the sequences, or if open transactions keep the tables for too long.
+   */
+  async repair(): Promise<Repaired> {
+    const identities = this.identitiesIn(await this.readCatalog());
+    const behind = await this.findBehind(identities, 'thorough');
+    const { outbox } = this.set;
+    const isOutOfOrder = (await this.countOvertaking()) > 0;
+    if (behind.length === 0 && !isOutOfOrder) return { advanced: [], reordered: 0 };
+
+    const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+      for (const identity of identities) await client.query(lockSql(identity), []);
+      for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
+      if (outbox === undefined) return 0;
+      return Number((await client.query(restoreOrderSql(outbox), [])).rows[0]?.count);
+    });
+    if (!turn.isOurs) throw new UnexpectedStateError('another process is repairing these tables');
+    return { advanced: behind.map(({ table }) => table), reordered: turn.result };
+  }
+
+  private async readCatalog(): Promise<readonly StateRow[]> {
+    const { rows } = await this.client.query(READ_TABLE_STATES_SQL, [this.set.tables.map(({ name }) => name)]);
+    // The columns are those of the statement.
+    return rows as unknown as readonly StateRow[];
+  }
+
+  /** Those that this role can examine. */
+  private identitiesIn(rows: readonly StateRow[]): Identity[] {
+    const isReadable = (table: string): boolean => rows.some((row) => row.name === table && row.is_readable);
+    return this.set.tables.flatMap(({ name, archive }) => {
+      const row = rows.find((one) => one.name === name);
+      if (row?.identity_column == null || !row.is_sequence_readable || !row.is_readable) return [];
+      const storedIn = archive !== undefined && isReadable(archive) ? [name, archive] : [name];
+      return { table: name, column: row.identity_column, storedIn };
+    });
+  }
+
+  private async findBehind(identities: readonly Identity[], depth: Depth): Promise<Identity[]> {
+    const behind: Identity[] = [];
+    for (const identity of identities) {
+      const isIndexed = identity.column === 'id';
+      if (depth === 'quick' && !isIndexed) continue;
+      const { rows } = await this.client.query(isBehindSql(identity), [identity.table]);
+      if (rows[0]?.is_behind === true) behind.push(identity);
+    }
+    return behind;
+  }
+}

@@ -1,0 +1,196 @@
+import { randomUUID } from 'node:crypto';
+import { Controller, Post } from '@nestjs/common';
+import {
+  Inbox,
+  InboxEvent,
+  InboxHealthService,
+  OutboxHealthService,
+  outboxSchemaSql,
+} from 'nestjs-transactional-outbox';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { inboxComponent } from '../../libs/outbox/src/store/migrations/inbox-component.js';
+import { outboxComponent, resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
+import { stepUp } from '../../libs/outbox/src/store/migrations/schema-component.js';
+import { versionIn } from '../../libs/outbox/src/store/migrations/schema-version.js';
+import { outboxHere } from '../cli/outbox-cli.js';
+import { OrderPlaced, orderPlaced, startInboxApp } from '../inbox/inbox-app.js';
+import {
+  connectTestDatabase,
+  createMigratedDatabase,
+  createTestDatabase,
+  type TestDatabase,
+} from '../support/database.js';
+import { eventually } from '../support/eventually.js';
+import { emitSteps, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../support/outbox-app.js';
+import { PATIENT, recordLog, stepsOf, tablesOf, untilDelivered } from './tools.js';
+
+/** Only a wake-up can start a claim. */
+const NEVER_POLLS = { schedule: 'loop', pollIntervalMs: 3_600_000 } as const;
+
+let database: TestDatabase;
+const closing: (() => Promise<unknown>)[] = [];
+beforeEach(async () => {
+  database = await createMigratedDatabase();
+  closing.push(database.drop);
+});
+afterEach(async () => {
+  for (const close of closing.splice(0).reverse()) await close();
+});
+
+async function start(options: OutboxAppOptions = {}): Promise<OutboxApp> {
+  const app = await startOutboxApp({ database, ...options });
+  closing.push(() => app.close());
+  return app;
+}
+
+const healthOf = (app: OutboxApp) => app.module.get(OutboxHealthService).check();
+const isEmptied = () => eventually(async () => expect(await database.query('select from outbox_delivery')).toEqual([]));
+
+describe('tables that a test tool resets', () => {
+  const truncateAll = async () =>
+    eventually(async () => database.query(`truncate ${(await tablesOf(database)).join(', ')} restart identity`));
+
+  it('a running dispatcher delivers the next event at once after all tables were truncated', async () => {
+    const app = await start({ outbox: { dispatcher: NEVER_POLLS } });
+    await emitSteps(app, 'a', 1);
+    await isEmptied();
+    await truncateAll();
+    await emitSteps(app, 'a', 2, 3);
+    await eventually(() => expect(stepsOf(app)).toEqual([1, 2, 3]), PATIENT);
+    expect((await outboxHere(['status', '--url', database.url])).code).toBe(0);
+  });
+
+  it('ordered events are delivered after only the lanes were truncated', async () => {
+    const app = await start();
+    await emitSteps(app, 'a', 1);
+    await app.dispatcher.drain();
+    await database.query('truncate outbox_lane');
+    await emitSteps(app, 'a', 2);
+    await app.dispatcher.drain();
+    expect(stepsOf(app)).toEqual([1, 2]);
+  });
+
+  it.each(['verify', 'auto'] as const)(
+    'an application starts on truncated tables with migrate: %s',
+    async (migrate) => {
+      await truncateAll();
+      const app = await start({ outbox: { migrate } });
+      await emitSteps(app, 'a', 1);
+      await untilDelivered(app, 1);
+      expect(await healthOf(app)).toMatchObject({ status: 'up' });
+    },
+  );
+
+  it('every schema version is recognized without its row in the version table', async () => {
+    const empty = await createTestDatabase();
+    onTestFinished(empty.drop);
+    const outbox = outboxComponent(outboxNames(resolveSchema(undefined), resolveTables()));
+    for (const component of [outbox, inboxComponent(resolveInboxNames({}))]) {
+      expect(await versionIn(empty, component)).toMatchObject({ version: 0 });
+      for (const step of component.steps) {
+        for (const statement of stepUp(component, step)) await empty.query(statement);
+        await empty.query('truncate outbox_schema_version');
+        expect(await versionIn(empty, component)).toMatchObject({ version: step.version });
+      }
+    }
+  });
+
+  it('a running dispatcher continues when the tables were dropped and created again', async () => {
+    const app = await start();
+    await emitSteps(app, 'a', 1);
+    await app.dispatcher.drain();
+    await database.query('drop schema public cascade');
+    await expect(healthOf(app)).rejects.toThrow(/does not exist/);
+    await database.query(outboxSchemaSql());
+    await emitSteps(app, 'a', 2);
+    await app.dispatcher.drain();
+    expect(stepsOf(app)).toEqual([1, 2]);
+  });
+
+  it('health is down while the event log is missing', async () => {
+    const app = await start();
+    await database.query('drop table outbox_event cascade');
+    expect(await healthOf(app)).toMatchObject({
+      status: 'down',
+      database: expect.stringMatching(/^tables are missing: "public"."outbox_event". Run the migrations/),
+    });
+  });
+});
+
+describe('row-level security on all tables', () => {
+  let role: string;
+  let asRole: TestDatabase;
+  beforeEach(async () => {
+    role = `app_${randomUUID().replaceAll('-', '')}`;
+    await database.query(`create role ${role} login password 'secret';
+      grant select, insert, update, delete on all tables in schema public to ${role};
+      grant usage on all sequences in schema public to ${role}`);
+    closing.push(() => database.query(`drop owned by ${role}; drop role ${role}`));
+    const url = Object.assign(new URL(database.url), { username: role, password: 'secret' });
+    asRole = connectTestDatabase(url.href, url.pathname.slice(1));
+  });
+  const onEveryTable = async (statement: (table: string) => string) =>
+    database.query((await tablesOf(database)).map(statement).join(';'));
+  const enable = () => onEveryTable((table) => `alter table ${table} enable row level security`);
+
+  it('health, startup, status and doctor report it, and their advice restores delivery', async () => {
+    const running = await start({ database: asRole });
+    await emitSteps(running, 'a', 1, 2);
+    await enable();
+
+    const found = `row-level security hides every row from role ${role}`;
+    const health = await healthOf(running);
+    expect(health).toMatchObject({
+      status: 'down',
+      database: expect.stringContaining(found),
+      destinations: [{ status: 'down', conditions: ['database'] }],
+    });
+    const log = recordLog();
+    await start({ database: asRole, outbox: { migrate: 'verify' } });
+    expect(log).toContainEqual(expect.stringContaining(found));
+    for (const command of ['status', 'doctor']) {
+      const result = await outboxHere([command, '--url', asRole.url]);
+      expect(result).toMatchObject({ code: 1, out: expect.stringContaining(found) });
+    }
+
+    const advice = /run: (create policy .*?\(true\))/.exec(health.database ?? '')?.[1] ?? 'no advice';
+    await onEveryTable((table) => advice.replace('<table>', table));
+    await running.dispatcher.drain();
+    expect(stepsOf(running)).toEqual([1, 2]);
+    expect(await healthOf(running)).toMatchObject({ status: 'up' });
+  });
+
+  it('a policy with a condition makes health degraded, and the owner is not affected', async () => {
+    const [app, owner] = [await start({ database: asRole }), await start()];
+    await database.query(`alter table outbox_delivery enable row level security;
+      create policy tenant on outbox_delivery using (destination = current_setting('app.tenant', true))`);
+    expect(await healthOf(app)).toMatchObject({
+      status: 'degraded',
+      database: expect.stringContaining('may hide rows'),
+    });
+    expect(await healthOf(owner)).toMatchObject({ status: 'up' });
+  });
+
+  it('an inbox reports it at startup and in its health, and asks the sender to retry', async () => {
+    @Controller()
+    class Events {
+      @Post('events')
+      @Inbox('shipping')
+      receive(@InboxEvent(OrderPlaced) event: OrderPlaced) {
+        return event.orderId;
+      }
+    }
+    await enable();
+    const log = recordLog();
+    const inbox = await startInboxApp({ database: asRole, controllers: [Events] });
+    closing.push(() => inbox.close());
+    expect(log).toContainEqual(expect.stringContaining('row-level security hides every row'));
+    expect(await inbox.deliver(orderPlaced())).toMatchObject({ status: 503 });
+    expect(inbox.app.get(InboxHealthService).check()).toMatchObject({
+      status: 'degraded',
+      reasons: [expect.stringContaining('row-level security')],
+    });
+  });
+});
