@@ -69,7 +69,10 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
     expect(said(/outbox database available again/)).toBe(1);
     expect(said(/wake-up connection lost/)).toBe(1);
     // Each connection of its pool may have been idle.
-    expect(said(/WARN|ERROR/)).toBeLessThanOrEqual(2 + 3 + besides);
+    expect(said(/dispatcher connection lost/)).toBeLessThanOrEqual(3);
+    const expected = /startup check|outbox database unavailable|(wake-up|dispatcher) connection lost/;
+    const others = child.lines.filter((line) => /WARN|ERROR/.test(line) && !expected.test(line));
+    expect(others.slice(besides)).toEqual([]);
     await eventually(async () => expect(await queue.deliveries()).toEqual([]), PATIENT);
   };
 
