@@ -6,6 +6,7 @@ import { PostgresBacklogStore } from '../store/backlog/index.js';
 import { DataSourceClient, type OutboxNames, Turns } from '../store/db/index.js';
 import { PostgresBlockedKeyStore, PostgresDeadLetterStore } from '../store/dead-letters/index.js';
 import { PostgresDestinationStore } from '../store/destinations/index.js';
+import { BetweenErasuresClient } from '../store/erasure/index.js';
 import { PostgresLogConversion, PostgresPartitionStore } from '../store/partitions/index.js';
 import { outboxTables, TableRecovery } from '../store/recovery/index.js';
 import { PostgresRelayControl } from '../store/relay/index.js';
@@ -86,7 +87,10 @@ export function createOutboxOperations(
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,
     relay: new RelayService(relay, relay, emitted),
-    replays: new ReplayService(new PostgresReplayStore(client, names), emitted),
+    replays: new ReplayService(
+      new PostgresReplayStore(client, names, new BetweenErasuresClient(dataSource, names)),
+      emitted,
+    ),
     retention: new RetentionService(new PostgresRetentionStore(client, names, retentionTurns), partitions),
   };
 }

@@ -12,6 +12,7 @@ import {
   findReceivedSql,
 } from './erase-events.sql.js';
 import { ERASE_OPERATIONS, eraseOperationsSql, eraseReceiverErrorsSql, recordErasureSql } from './erase-traces.sql.js';
+import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
 import type { CheckedErasure } from './erasure-request.js';
 import type { ErasedEvents, EventErasure, EventOrigin } from './event-erasure.js';
 
@@ -24,8 +25,8 @@ interface ErasedLog {
 }
 
 /**
- * Erases by deleting rows, which needs no support from dispatchers, replays or connectors of any release. The counter of
- * an ordered aggregate stays, so later events continue its sequence.
+ * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
+ * ordered aggregate stays, so later events continue its sequence.
  *
  * The statements follow the way of an event: schedule, log, queue. Each has a new snapshot, so an event that moves on
  * meanwhile is found by the next. Rows that other aggregates share are locked last, after the scan of the log.
@@ -46,6 +47,7 @@ export class PostgresEventErasure implements EventErasure {
     if (!isEmitted && found.length === 0) return { events: 0, scheduled: 0, undelivered: 0, inFlight: 0 };
 
     const eventIds = columnOf(found, 'id');
+    await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
     const [logged] = await query(eraseLoggedSql, [eventIds]);
     const log: ErasedLog = JSON.parse(String(logged?.result));
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;

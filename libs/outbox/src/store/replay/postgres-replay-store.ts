@@ -17,6 +17,8 @@ export class PostgresReplayStore implements ReplayStore {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
+    /** Runs a statement while no erasure is open. */
+    private readonly betweenErasures: SqlClient,
   ) {}
 
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
@@ -46,7 +48,7 @@ export class PostgresReplayStore implements ReplayStore {
     const keys = deliveries.map(({ isOrdered, aggregateType, aggregateId }) =>
       isOrdered ? orderingKey(aggregateType, aggregateId) : null,
     );
-    const { rows } = await this.client.query(queueReplayedSql(this.names), [
+    const { rows } = await this.betweenErasures.query(queueReplayedSql(this.names), [
       deliveries.map(({ eventId }) => eventId),
       deliveries.map(({ destination }) => destination),
       keys,

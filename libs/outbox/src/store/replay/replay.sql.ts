@@ -50,7 +50,7 @@ export function beginReplaySql(names: OutboxNames): string {
  * Queues events again: $1 event ids, $2 destinations, $3 ordering keys or null, $4 operation, $5 by whom.
  * Every delivery gets a new id, because ids determine the order in a lane.
  * A kept delivery becomes that one again, under no token: who finished it once must not finish it twice. Locks the kept and
- * archived deliveries, and the events against an erasure.
+ * archived deliveries. Must not run while an erasure is open.
  * Answers `queued`; less than asked for when an event has gone, or is on its way again, since it was selected.
  */
 export function queueReplayedSql(names: OutboxNames): string {
@@ -71,7 +71,6 @@ export function queueReplayedSql(names: OutboxNames): string {
   from unnest($1::uuid[], $2::text[], $3::bigint[]) with ordinality
     as a(event_id, destination, ordering_key, place)
   join ${names.event} e on e.id = a.event_id
-  for key share of e
 ), unarchived as (
   delete from ${names.archive} r using asked a where r.event_id = a.event_id and r.destination = a.destination
 ), queued as (
