@@ -41,7 +41,10 @@ export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
 
   constructor(
-    private readonly context: Pick<TransactionContext, 'run' | 'withTicket' | 'withLastTicket' | 'enlist'>,
+    private readonly context: Pick<
+      TransactionContext,
+      'run' | 'withTicket' | 'withLastTicket' | 'enlist' | 'requireActive'
+    >,
     private readonly store: EventStore,
     private readonly erasure: EventErasure,
     private readonly options: ResolvedOptions,
@@ -93,7 +96,8 @@ export class OutboxService {
 
   /**
    * Deletes the events of an aggregate with their deliveries and error texts, and writes an audit entry. Undelivered
-   * events are never sent. Joins the current transaction or that of the manager, and opens one if there is none.
+   * events are never sent. Joins the current transaction or that of the manager, and opens one if there is none. An
+   * event that the caller emits after this call is kept.
    *
    * @throws ConfigurationError for a bad request, before any SQL; the transaction errors of `emit()` for a bad manager.
    */
@@ -103,12 +107,21 @@ export class OutboxService {
     const request = checkErasure(args.at(-1));
     if (args.length === 1) return this.eraseEvents(request, 'emitted');
     const manager: EntityManager = Object(args[0]);
-    return this.context.withTicket(manager, 'erase()', () => this.erasure.erase(manager, request, 'emitted'));
+    this.context.requireActive(manager, 'erase()');
+    return this.eraseEvents(request, 'emitted', [manager]);
   }
 
   /** @internal */
-  eraseEvents(request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
-    return this.context.run((manager) => this.erasure.erase(manager, request, origin), { joinsPlainTransaction: true });
+  eraseEvents(
+    request: CheckedErasure,
+    origin: EventOrigin,
+    managers: readonly EntityManager[] = [],
+  ): Promise<ErasedEvents> {
+    return this.context.run((manager) => this.erasure.erase(manager, request, origin), {
+      managers,
+      joinsPlainTransaction: true,
+      precedesEmits: true,
+    });
   }
 
   /**

@@ -35,11 +35,15 @@ export interface RunOptions {
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */
   readonly joinsPlainTransaction?: boolean;
+  /** Later emits of the caller wait for this call, even if the caller does not. */
+  readonly precedesEmits?: boolean;
 }
 
 /** Finds, opens and joins the transactions of one DataSource. */
 export class TransactionContext {
   readonly dataSource: DataSource;
+  /** Resolves when the calls with `precedesEmits` of a scope have ended. */
+  private readonly beforeEmits = new WeakMap<Scope, Promise<unknown>>();
 
   constructor(
     injected: DataSource,
@@ -69,6 +73,11 @@ export class TransactionContext {
     return dataSourceOf(manager) === this.dataSource && hasTransaction(manager.queryRunner);
   }
 
+  /** @throws the errors of `withTicket()` unless the manager has an active transaction of this DataSource. */
+  requireActive(manager: EntityManager, caller: string): void {
+    this.requireScope(manager, caller);
+  }
+
   /** @throws TransactionEndedError if the running code was started in a transaction that has been rolled back. */
   rejectIfRolledBack(): void {
     const standing = ambientScope(this.dataSource)?.standing() ?? enclosingPlainTransaction(this.dataSource)?.state;
@@ -92,7 +101,9 @@ export class TransactionContext {
     return scope.admit('call', {
       open: async (open) => {
         if (options.isolation !== undefined) throw isolationError(options.isolation);
-        return runJoinedCall(open, scope, () => work(given ?? open.transaction.runner.manager));
+        const call = runJoinedCall(open, scope, () => work(given ?? open.transaction.runner.manager));
+        if (options.precedesEmits) this.beforeEmits.set(open, Promise.allSettled([this.beforeEmits.get(open), call]));
+        return call;
       },
       // TypeORM clears the runner's flag a moment after the commit.
       committed: () => new Promise(setImmediate).then(() => this.run(work, options)),
@@ -119,7 +130,11 @@ export class TransactionContext {
   ): Promise<T> {
     const scope = this.requireScope(manager, caller);
     return scope.admit('emit', {
-      open: (open) => open.trackEmit(store(bindTicket(scope, { isLast: false })), scope.part),
+      open: (open) => {
+        const ticket = bindTicket(scope, { isLast: false });
+        const storing = this.beforeEmits.get(open)?.then(() => store(ticket)) ?? store(ticket);
+        return open.trackEmit(storing, scope.part);
+      },
       committed: () => Promise.reject(committedError(caller)),
     });
   }

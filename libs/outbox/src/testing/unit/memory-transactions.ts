@@ -74,6 +74,10 @@ export class MemoryTransactions {
     return true;
   }
 
+  requireActive(): void {
+    this.rejectIfRolledBack();
+  }
+
   private async runInFrame<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     const parent = this.openFrame();
     const frame: Frame = { effects: [], undos: [], parent, pending: [], state: 'open' };
