@@ -20,6 +20,10 @@ export class MemoryEventStore implements EventStore, EventErasure {
   events: EmittedEvent[] = [];
   /** By event id. */
   private readonly scheduled = new Map<string, ScheduledEntry>();
+  /** By event id. Unlike `events`, it has those of open transactions. */
+  private readonly aggregates = new Map<string, string>();
+  /** The last sequence of each aggregate, which outlives an erasure. */
+  private readonly sequences = new Map<string, bigint>();
   private readonly dedupeKeys = new Map<string, DedupeEntry>();
 
   constructor(private readonly transactions: MemoryTransactions) {}
@@ -37,6 +41,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
     const entry = deliverAt && { cancelKey: schedule?.cancelKey, dueAtMs: deliverAt.getTime() };
     for (const event of events) {
       this.transactions.onCommit(() => this.append(event, deliverAt));
+      this.transactions.write(this.aggregates, event.id, aggregateOf(event));
       if (entry !== undefined) this.transactions.write(this.scheduled, event.id, entry);
     }
     if (dedupe !== undefined) {
@@ -52,30 +57,36 @@ export class MemoryEventStore implements EventStore, EventErasure {
         target.id === undefined ? cancelKey === target.key : id === target.id.toLowerCase(),
       )
       .map(([id]) => id);
-    this.transactions.onCommit(() => {
-      this.events = this.events.filter(({ id }) => !canceled.includes(id));
-    });
     this.releaseDedupeKeys(canceled);
-    for (const id of canceled) this.transactions.write(this.scheduled, id, undefined);
+    this.remove(canceled);
     return canceled.length > 0;
   }
 
-  async erase(_manager: unknown, { aggregateType, aggregateId }: CheckedErasure): Promise<ErasedEvents> {
-    const isErased = (event: EmittedEvent): boolean =>
-      event.aggregateType === aggregateType && event.aggregateId === aggregateId;
-    const erased = this.events.filter(isErased);
-    const scheduled = erased.filter(({ id }) => this.scheduled.has(id));
-    for (const { id } of scheduled) await this.cancel(undefined, { id });
-    this.transactions.onCommit(() => {
-      this.events = this.events.filter((event) => !isErased(event));
-    });
-    return { events: erased.length - scheduled.length, scheduled: scheduled.length, undelivered: 0, inFlight: 0 };
+  async erase(_manager: unknown, request: CheckedErasure): Promise<ErasedEvents> {
+    const aggregate = aggregateOf(request);
+    const ids = [...this.aggregates].filter(([, other]) => other === aggregate).map(([id]) => id);
+    const scheduled = ids.filter((id) => this.scheduled.has(id));
+    this.releaseDedupeKeys(scheduled);
+    this.remove(ids);
+    return { events: ids.length - scheduled.length, scheduled: scheduled.length, undelivered: 0, inFlight: 0 };
   }
 
   clear(): void {
     this.events = [];
     this.scheduled.clear();
+    this.aggregates.clear();
+    this.sequences.clear();
     this.dedupeKeys.clear();
+  }
+
+  private remove(ids: readonly string[]): void {
+    this.transactions.onCommit(() => {
+      this.events = this.events.filter(({ id }) => !ids.includes(id));
+    });
+    for (const id of ids) {
+      this.transactions.write(this.scheduled, id, undefined);
+      this.transactions.write(this.aggregates, id, undefined);
+    }
   }
 
   /** Without a dispatcher, an event counts as delivered at its due time. */
@@ -101,15 +112,19 @@ export class MemoryEventStore implements EventStore, EventErasure {
 
   private append({ orderingKey, payloadBytes: _bytes, ...event }: StorableEvent, deliverAt: Date | undefined): void {
     const isNumbered = orderingKey !== undefined && deliverAt === undefined;
-    const isPredecessor = ({ aggregateType, aggregateId, sequence }: EmittedEvent): boolean =>
-      sequence !== undefined && aggregateType === event.aggregateType && aggregateId === event.aggregateId;
+    const sequence = isNumbered ? (this.sequences.get(aggregateOf(event)) ?? 0n) + 1n : undefined;
+    if (sequence !== undefined) this.sequences.set(aggregateOf(event), sequence);
     this.events.push({
       ...event,
       payload: JSON.parse(event.payload),
       headers: splitMarks(JSON.parse(event.headers)).headers,
-      sequence: isNumbered ? (this.events.findLast(isPredecessor)?.sequence ?? 0n) + 1n : undefined,
+      sequence,
       ...(deliverAt && { deliverAt }),
       createdAt: new Date(wallClockMs()),
     });
   }
+}
+
+function aggregateOf({ aggregateType, aggregateId }: Pick<StorableEvent, 'aggregateType' | 'aggregateId'>): string {
+  return JSON.stringify([aggregateType, aggregateId]);
 }

@@ -1,0 +1,42 @@
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { beforeEach, expect, it } from 'vitest';
+import { changed, customer } from './people.js';
+
+let outbox: RecordingOutbox;
+const recorded = () => outbox.events.map(({ aggregateId, sequence }) => `${aggregateId} #${sequence}`);
+
+beforeEach(async () => {
+  outbox = new RecordingOutbox();
+  await outbox.emit([changed('a'), changed('b')]);
+});
+
+it('later events continue the sequence', async () => {
+  expect(await outbox.erase(customer('a'))).toMatchObject({ events: 1 });
+  await outbox.emit(changed('a'));
+  expect(recorded()).toEqual(['b #1', 'a #2']);
+});
+
+it('an erasure sees the emits and erasures of its own transaction', async () => {
+  await outbox.transaction(async (manager) => {
+    await outbox.emit(changed('a'));
+    await outbox.emit(changed('a'), { delayMs: 60_000, dedupeKey: 'reminder', cancelKey: 'reminder' });
+    expect(await outbox.erase(manager, customer('a'))).toMatchObject({ events: 2, scheduled: 1 });
+    expect(await outbox.erase(customer('a'))).toMatchObject({ events: 0, scheduled: 0 });
+    expect(await outbox.cancel({ key: 'reminder' })).toBe(false);
+    await outbox.emit(changed('a'), { dedupeKey: 'reminder' });
+  });
+  expect(recorded()).toEqual(['b #1', 'a #3']);
+});
+
+it('an emit that follows a running erasure is kept', async () => {
+  await outbox.emit(changed('a'), { delayMs: 60_000 });
+  await outbox.transaction(() => Promise.all([outbox.erase(customer('a')), outbox.emit(changed('a'))]));
+  expect(recorded()).toEqual(['b #1', 'a #2']);
+});
+
+it('a rollback restores the events', async () => {
+  const erasing = outbox.transaction(() => outbox.erase(customer('a')).then(() => Promise.reject(new Error('undo'))));
+  await expect(erasing).rejects.toThrow('undo');
+  expect(recorded()).toEqual(['a #1', 'b #1']);
+  expect(await outbox.erase(customer('a'))).toMatchObject({ events: 1 });
+});
