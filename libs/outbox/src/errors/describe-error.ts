@@ -1,4 +1,4 @@
-const MAX_CHARACTERS = 1000;
+export const MAX_ERROR_CHARACTERS = 1000;
 const MAX_CAUSES = 3;
 
 /**
@@ -17,7 +17,7 @@ export function describeError(thrown: unknown): string {
 
 /** Makes any text storable: cut to 1,000 characters, NUL and lone surrogates replaced by U+FFFD. */
 export function storableText(text: string): string {
-  return text.slice(0, MAX_CHARACTERS).toWellFormed().replaceAll('\u0000', '\uFFFD');
+  return text.slice(0, MAX_ERROR_CHARACTERS).toWellFormed().replaceAll('\u0000', '\uFFFD');
 }
 
 function describeOne(thrown: unknown): string {
@@ -34,7 +34,7 @@ function describeOne(thrown: unknown): string {
 /** A thrown function may have a `toString` that throws itself. */
 function textOf(thrown: unknown): string {
   try {
-    return String(thrown).slice(0, MAX_CHARACTERS);
+    return String(thrown).slice(0, MAX_ERROR_CHARACTERS);
   } catch {
     return '(no text)';
   }
@@ -42,7 +42,9 @@ function textOf(thrown: unknown): string {
 
 function readText(holder: object, key: string): string | undefined {
   const value = readProperty(holder, key);
-  return typeof value === 'string' || typeof value === 'number' ? String(value).slice(0, MAX_CHARACTERS) : undefined;
+  return typeof value === 'string' || typeof value === 'number'
+    ? String(value).slice(0, MAX_ERROR_CHARACTERS)
+    : undefined;
 }
 
 /** A thrown object may have getters that throw themselves; such a property counts as absent. */

@@ -1,4 +1,4 @@
-export { describeError, storableText } from './describe-error.js';
+export { describeError, MAX_ERROR_CHARACTERS, storableText } from './describe-error.js';
 export {
   EventNotStoredError,
   InvalidEventError,

@@ -1,5 +1,6 @@
 import { type ValidationError, validate } from 'class-validator';
-import { maskText, sensitiveValues } from './sensitive/mask.js';
+import { sensitiveValues } from './sensitive/mask.js';
+import { maskText } from './sensitive/mask-text.js';
 import { sensitivePaths } from './sensitive/sensitive-paths.js';
 
 export interface Violation {

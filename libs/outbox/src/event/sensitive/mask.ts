@@ -2,8 +2,6 @@ import { isObject } from '../json-object.js';
 import type { FieldPath } from './sensitive.decorator.js';
 
 export const MASK = '[sensitive]';
-/** Shorter values occur in unrelated words and numbers too often. */
-const SHORTEST_MASKED_TEXT = 3;
 
 /** A copy of a JSON value with MASK at these paths. A text where a path expects an object is masked too. */
 export function maskFields(value: unknown, paths: readonly FieldPath[]): unknown {
@@ -33,19 +31,6 @@ export function sensitiveValues(event: unknown, paths: readonly FieldPath[]): st
     for (const [name, member] of Object.entries(value)) pending.push([member, keepsPaths ? left : below(left, name)]);
   }
   return values;
-}
-
-/** Replaces each value in a text: as it is, as in a JSON string, and as in a URL. */
-export function maskText(text: string, values: readonly string[]): string {
-  const forms = values
-    .filter((value) => value.length >= SHORTEST_MASKED_TEXT)
-    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())])
-    .filter((form) => text.includes(form))
-    .sort((one, other) => other.length - one.length);
-  if (forms.length === 0) return text;
-  // One pass, so that a value is not found again inside MASK.
-  const pattern = forms.map((form) => form.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|');
-  return text.replaceAll(new RegExp(pattern, 'g'), MASK);
 }
 
 function below(paths: readonly FieldPath[], name: string): FieldPath[] {
