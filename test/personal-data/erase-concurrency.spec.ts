@@ -129,3 +129,23 @@ it('@EmitsEvent keeps its event after an erasure, and an earlier call loses its 
   await app.outbox.transaction(() => Promise.all([customers.rename('decorated'), customers.forget('decorated')]));
   expect(await notesOf('decorated')).toEqual(['after']);
 });
+
+it('a large aggregate is erased while its deliveries are being updated', async () => {
+  await app.outbox.transaction(() => app.outbox.emit(Array.from({ length: 1000 }, () => changed('large'))));
+  await app.database.query(`insert into outbox_delivery (event_id, destination, ordering_key, lane, payload_bytes)
+    select event_id, 'copy ' || n, ordering_key, lane, payload_bytes
+    from outbox_delivery d join outbox_event e on e.id = d.event_id, generate_series(1, 29) n
+    where e.aggregateid = 'large'`);
+  const updater = app.dataSource.createQueryRunner();
+  onTestFinished(() => updater.release());
+  await updater.startTransaction();
+  await updater.query('update outbox_delivery set attempts = attempts + 1');
+  const erasing = app.outbox.transaction(async (manager) => {
+    // Ends a statement whose work grows with the square of the rows, which would take minutes.
+    await manager.query("set local statement_timeout = '20s'");
+    return app.outbox.erase(customer('large'));
+  });
+  await lockWait();
+  await updater.commitTransaction();
+  expect(await erasing).toMatchObject({ events: 1000, undelivered: 30_000 });
+});

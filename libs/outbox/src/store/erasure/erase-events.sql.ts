@@ -56,15 +56,18 @@ select json_build_object('count', (select count(*) from erased), 'fences', array
  * Deletes the deliveries of the events $1, except $2, and those with the ordering key $3 whose event was deleted by other
  * means. A late finalize finds no row, and the delete trigger resumes the aggregate. Reads the queue for $3, and locks
  * only these rows. One row for each delivery.
+ *
+ * The delete is a join, because PostgreSQL would process an array of ids again for each row that a dispatcher has updated.
  */
 export function eraseDeliveriesSql(names: OutboxNames): string {
-  return `with erased as (
-  delete from ${names.delivery} where id = any (array(
-    select id from ${names.delivery} where event_id = any ($1::uuid[]) and id <> all ($2::bigint[])
-    union all
-    select d.id from ${names.delivery} d
-    where d.ordering_key = $3::bigint and not exists (select from ${names.event} e where e.id = d.event_id)))
-  returning id, destination, endpoint, status, lease_until
+  return `with found as materialized (
+  select id from ${names.delivery} where event_id = any ($1::uuid[]) and id <> all ($2::bigint[])
+  union
+  select d.id from ${names.delivery} d
+  where d.ordering_key = $3::bigint and not exists (select from ${names.event} e where e.id = d.event_id)
+), erased as (
+  delete from ${names.delivery} d using found f where d.id = f.id
+  returning d.id, d.destination, d.endpoint, d.status, d.lease_until
 ), unarchived as (
   delete from ${names.archive} where event_id = any ($1::uuid[])
 )
