@@ -1,6 +1,9 @@
-import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
-import { beforeEach, expect, it } from 'vitest';
-import { changed, customer } from './people.js';
+import { Controller, Post } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { enableInboxRoutes, Inbox, InboxService } from 'nestjs-transactional-outbox';
+import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { CustomerChanged, changed, customer } from './people.js';
 
 let outbox: RecordingOutbox;
 const recorded = () => outbox.events.map(({ aggregateId, sequence }) => `${aggregateId} #${sequence}`);
@@ -39,4 +42,35 @@ it('a rollback restores the events', async () => {
   await expect(erasing).rejects.toThrow('undo');
   expect(recorded()).toEqual(['a #1', 'b #1']);
   expect(await outbox.erase(customer('a'))).toMatchObject({ events: 1 });
+});
+
+it('the inbox erases the events of a background route, unless the transaction is rolled back', async () => {
+  @Controller()
+  class Hooks {
+    @Post('crm')
+    @Inbox('crm', { events: [CustomerChanged], background: true })
+    receive(): void {
+      // The test counts the calls through runBackground().
+    }
+  }
+  const imports = [OutboxTestingModule.forRoot({ inbox: { allowUnsigned: true } })];
+  const module = await Test.createTestingModule({ imports, controllers: [Hooks] }).compile();
+  const app = module.createNestApplication({ logger: false });
+  onTestFinished(() => app.close());
+  enableInboxRoutes(app);
+  await app.listen(0, '127.0.0.1');
+  for (const id of ['a', 'b']) {
+    const attributes = { specversion: '1.0', id, source: '/crm', type: 'customer.changed', aggregatetype: 'customer' };
+    await fetch(`${await app.getUrl()}/crm`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/cloudevents+json' },
+      body: JSON.stringify({ ...attributes, subject: id, data: { customerId: id } }),
+    });
+  }
+  const erase = () => app.get(InboxService).erase(customer('a'));
+
+  const undone = app.get(RecordingOutbox).transaction(() => erase().then(() => Promise.reject(new Error('undo'))));
+  await expect(undone).rejects.toThrow('undo');
+  expect(await erase()).toMatchObject({ stored: 1 });
+  expect(await app.get(TestListeners).runBackground()).toBe(1);
 });

@@ -1,6 +1,7 @@
 import { InboxConflictError, InboxRefusedError } from '../../errors/index.js';
 import { type EventQueue, newEventId, type QueuedEvent, type ReceivedEvent } from '../../event/index.js';
 import { fromStoredEvent } from '../../inbox/index.js';
+import type { MemoryTransactions } from './memory-transactions.js';
 
 interface Delivery {
   readonly consumer: string;
@@ -14,6 +15,8 @@ export class MemoryEventQueue implements EventQueue {
   /** Oldest first. */
   private waiting: Delivery[] = [];
   private readonly digests = new Set<string>();
+
+  constructor(private readonly transactions: MemoryTransactions) {}
 
   delivers(): boolean {
     return true;
@@ -37,12 +40,14 @@ export class MemoryEventQueue implements EventQueue {
   }
 
   async erase({ aggregateType, aggregateId }: Parameters<EventQueue['erase']>[0]): Promise<number> {
-    const before = this.waiting.length;
-    this.waiting = this.waiting.filter(({ event }) => {
+    const erased = this.waiting.filter(({ event }) => {
       const received = fromStoredEvent(event);
-      return received.aggregateType !== aggregateType || received.aggregateId !== aggregateId;
+      return received.aggregateType === aggregateType && received.aggregateId === aggregateId;
     });
-    return before - this.waiting.length;
+    this.transactions.onCommit(() => {
+      this.waiting = this.waiting.filter((delivery) => !erased.includes(delivery));
+    });
+    return erased.length;
   }
 
   /** Delivers the waiting events in turn, and returns their number. An event that fails stays first, unless no retry can help. */

@@ -33,7 +33,11 @@ export function memoryInboxProviders(
   const handlerTokens = dataSources.map((dataSource) => outboxToken(InboxHandlers, dataSource));
   return [
     { provide: MAX_BODY_BYTES, useValue: options.maxBodyBytes },
-    MemoryEventQueue,
+    {
+      provide: MemoryEventQueue,
+      useFactory: ({ transactions }: RecordingOutbox) => new MemoryEventQueue(transactions),
+      inject: [RecordingOutbox],
+    },
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
       provide: InboxService,
