@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import type { QueryRunner } from 'typeorm';
 import { describeError } from '../../errors/index.js';
 import { pause } from '../../runtime/index.js';
-import { clientOf } from '../../transaction/index.js';
 import { isLockTimeout } from '../db/sql-state.js';
-import { SESSIONS_IN_WORDS, WAIT_LIMIT_MS } from './lock-tables.js';
+import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import type { MigrationWait } from './migration-wait.js';
 import { literal } from './schema-dialect.js';
 import type { Queryable } from './schema-version.js';
+import { withSessionSettings } from './session-settings.js';
 import type { IndexBuild } from './step-plan.js';
 
 const RETRY_MS = 500;
@@ -66,7 +66,7 @@ export async function buildConcurrently(runner: QueryRunner, build: IndexBuild, 
   while ((await unfinishedAmong(runner, [build])).length > 0) {
     await waitForObstacles(runner, build, wait);
     try {
-      await withLockTimeout(runner, async () => {
+      await withSessionSettings(runner, wait.settings, async () => {
         for (const statement of concurrentBuildSql(build)) await runner.query(statement);
       });
     } catch (error) {
@@ -99,22 +99,4 @@ async function findObstacles(
 
 function reasonOf({ index }: IndexBuild, sessions: string): string {
   return `the build of ${index} waits for ${sessions}`;
-}
-
-/**
- * Bounds the wait for a transaction that starts during the build. A pooler, which reports a process id of its own, would
- * pass the setting on to other clients, so nothing is set there.
- */
-async function withLockTimeout(runner: QueryRunner, work: () => Promise<void>): Promise<void> {
-  const changed: unknown[] = await runner.query(
-    `select set_config('lock_timeout', ${WAIT_LIMIT_MS}::text, false)
-where current_setting('lock_timeout') = '0' and pg_backend_pid() = $1`,
-    [clientOf(runner)?.processID ?? null],
-  );
-  try {
-    await work();
-  } finally {
-    // This fails only if the connection is lost, and the setting with it.
-    if (changed.length > 0) await runner.query('set lock_timeout = 0').catch(() => undefined);
-  }
 }

@@ -1,8 +1,9 @@
 import { Logger } from '@nestjs/common';
-import { SchemaVersionError } from '../../errors/index.js';
+import { describeError, SchemaVersionError } from '../../errors/index.js';
 import { logLine, monotonicMs, pause, systemRandom } from '../../runtime/index.js';
 import { WAIT_LIMIT_MS } from './lock-tables.js';
 import type { Queryable } from './schema-version.js';
+import type { Settings } from './session-settings.js';
 
 const REPORT_EVERY_MS = 10_000;
 
@@ -20,11 +21,28 @@ export class MigrationWait {
     private readonly migration: string,
     private readonly limitMs: number,
     private readonly log: MigrationLog,
+    /** For the migration's own statements. A `statement_timeout` meant for the application would cancel waits and builds. */
+    readonly settings: Settings,
   ) {}
 
-  static async begin(queryable: Queryable, migration: string, log: MigrationLog): Promise<MigrationWait> {
+  /** @param inherited the settings of the transaction that the migration has left. */
+  static async begin(
+    queryable: Queryable,
+    migration: string,
+    log: MigrationLog,
+    inherited: Settings = {},
+  ): Promise<MigrationWait> {
     const [row] = (await queryable.query(`select ${WAIT_LIMIT_MS}::text as ms`)) as { ms: string }[];
-    return new MigrationWait(migration, Number(row?.ms), log);
+    const limitMs = Number(inherited.lock_timeout) || Number(row?.ms);
+    const settings = { ...inherited, lock_timeout: String(limitMs), statement_timeout: '0' };
+    return new MigrationWait(migration, limitMs, log, settings);
+  }
+
+  blocksOthers(sessions: string, cause: unknown): SchemaVersionError {
+    return new SchemaVersionError(
+      `migration ${this.migration} stopped because its transaction blocks ${sessions} while it waits: ${describeError(cause)}. Run \`outbox migrate\` first, or use the transaction mode "each".`,
+      cause,
+    );
   }
 
   /** Pauses for up to `ms` before the next attempt. @throws SchemaVersionError when the time is over. */

@@ -53,6 +53,7 @@ export function componentSql(component: SchemaComponent, { from = 0 }: SchemaSql
 const LIVE_PREAMBLE = [
   '-- Run outside a transaction, on a direct connection: psql -v ON_ERROR_STOP=1 -f FILE. If it fails, run it again.',
   `select set_config('lock_timeout', ${WAIT_LIMIT_MS}::text, false)`,
+  'set statement_timeout = 0',
 ];
 
 /** Also works when the whole script is sent as one query, where PostgreSQL rejects concurrent builds. */

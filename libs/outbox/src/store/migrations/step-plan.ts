@@ -35,6 +35,6 @@ export function namesUsedBy({ schema }: SchemaComponent, statements: readonly st
   return [...names].filter((name) => !created.includes(name));
 }
 
-function tablesCreatedBy(statements: readonly string[]): string[] {
+export function tablesCreatedBy(statements: readonly string[]): string[] {
   return statements.flatMap((statement) => CREATE_TABLE.exec(statement)?.[1] ?? []);
 }
