@@ -36,7 +36,7 @@ export function ownMigration(timestamp: number, up: (runner: QueryRunner) => Pro
   return class implements MigrationInterface {
     readonly name = `Own${timestamp}`;
     readonly up = up;
-    async down(): Promise<void> {}
+    readonly down = () => Promise.resolve();
   };
 }
 
