@@ -52,8 +52,7 @@ it.each(['all', 'each', 'none'] as const)(
     const migrated = (await connect(released(5))).runMigrations({ transaction });
     const waiting = `select from pg_stat_activity where datname = current_database() and (wait_event = 'PgSleep' or wait_event_type = 'Lock')`;
     await eventually(async () => expect(await database.query(waiting)).toHaveLength(1));
-    await database.query(FILL);
-    await reader.end();
+    await database.query(`set local lock_timeout = '10s'; ${FILL}`).finally(() => reader.end());
     await migrated;
     expect(await database.query(CATALOG)).toEqual(catalog);
   },
