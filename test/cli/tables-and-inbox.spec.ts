@@ -85,7 +85,8 @@ describe('the program outbox', { timeout: 120_000 }, () => {
 
     it('groups and discards them in a database without an outbox', async () => {
       await database.query(
-        "drop table outbox_delivery_operation; delete from outbox_schema_version where component = 'outbox'",
+        `drop table outbox_event, outbox_delivery, outbox_delivery_operation, outbox_destination, outbox_lane cascade;
+         delete from outbox_schema_version where component = 'outbox'`,
       );
       expect((await here('failures')).out).toContain('2 parked at shipping');
       expect(await here('inbox', 'discard', '1', '--yes')).toMatchObject({

@@ -10,7 +10,7 @@ export const relaySlotCheck: Check = {
     const { slot, isLeftOver } = await database.replication(outbox.names);
     if (isLeftOver) {
       return warning(
-        `an interrupted switch left the replication slot ${slot}, which has no reader and retains WAL`,
+        `an interrupted switch or a reset of the tables left the replication slot ${slot}, which has no reader and retains WAL`,
         `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
       );
     }
