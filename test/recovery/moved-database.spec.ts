@@ -1,7 +1,10 @@
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
-import { inboxSchemaSql, OutboxHealthService, RetentionService } from 'nestjs-transactional-outbox';
+import { inboxSchemaSql, OutboxHealthService, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { mustPartitionStaySql } from '../../libs/outbox/src/store/partitions/drop-partition.sql.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { connectTestDatabase, createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -136,6 +139,30 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
       await untilDelivered(app, 3);
       expect(stepsOf(app)).toEqual([1, 2, 3]);
     });
+
+    it.each(['repair', 'startup'])('after %s, a new event does not overtake those that were unread', async (by) => {
+      await stop(await start(blue, {}, startWalApp));
+      await emitSteps(await start(blue), 'a', 1, 2);
+      await copySchema();
+      const running = await start(green);
+      await createSubscription();
+      expect(await healthOf(running)).toMatchObject({ status: 'down' });
+      if (by === 'repair') expect(await cli(green, 'repair', '--yes')).toMatchObject({ code: 0 });
+      await emitSteps(by === 'repair' ? running : await start(green), 'a', 3);
+
+      const app = await start(green, {}, startWalApp);
+      await untilDelivered(app, 3);
+      expect(stepsOf(app)).toEqual([1, 2, 3]);
+    });
+
+    it('every table can be published with its updates and deletes', async () => {
+      await blue.query(inboxSchemaSql());
+      await start(blue);
+      const withoutKey = await blue.query(`select relname from pg_class c
+        where relkind = 'r' and relnamespace = 'public'::regnamespace
+          and not exists (select from pg_index where indrelid = c.oid and indisprimary)`);
+      expect(withoutKey).toEqual([]);
+    });
   });
 
   describe('with the WAL relay', () => {
@@ -180,6 +207,18 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
 
       expect(JSON.parse((await cli(green, 'repair', '--yes', '--json')).out)).toMatchObject({ markedRead: 2 });
       expect(await statesIn(green)).toEqual(['done', 'done']);
+    });
+
+    it('a partition with unread events is kept after the table of the relay was truncated', async () => {
+      await stop(await start(blue, {}, startWalApp));
+      const emitter = await start(blue);
+      await emitSteps(emitter, 'a', 1);
+      await emitter.module.get(PartitionService).partition();
+      // The row is back, as after an attempt to replace the slot that failed.
+      await blue.query('truncate outbox_delivery_relay; insert into outbox_delivery_relay default values');
+      const names = outboxNames(resolveSchema(undefined), resolveTables());
+      const everyId = ['00000000-0000-0000-0000-000000000000', 'ffffffff-ffff-ffff-ffff-ffffffffffff'];
+      expect(await blue.query(mustPartitionStaySql(names), [...everyId, 0])).toEqual([{ must_stay: true }]);
     });
 
     it('events that are emitted after all tables were truncated are delivered', async () => {

@@ -7,9 +7,9 @@ import {
   OutboxHealthService,
   outboxSchemaSql,
 } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
-import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { outboxNames, Turns } from '../../libs/outbox/src/store/db/index.js';
 import { inboxComponent } from '../../libs/outbox/src/store/migrations/inbox-component.js';
 import { outboxComponent, resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
 import { stepUp } from '../../libs/outbox/src/store/migrations/schema-component.js';
@@ -23,11 +23,21 @@ import {
   type TestDatabase,
 } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
-import { emitSteps, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../support/outbox-app.js';
+import {
+  emitSteps,
+  noted,
+  type OutboxApp,
+  type OutboxAppOptions,
+  startOutboxApp,
+  step,
+} from '../support/outbox-app.js';
 import { PATIENT, recordLog, stepsOf, tablesOf, untilDelivered } from './tools.js';
 
 /** Only a wake-up can start a claim. */
 const NEVER_POLLS = { schedule: 'loop', pollIntervalMs: 3_600_000 } as const;
+
+/** What `startUpChecks: 'refuse'` turns into an error. The test server may have other problems. */
+const REFUSED = /found a problem.*table state/;
 
 let database: TestDatabase;
 const closing: (() => Promise<unknown>)[] = [];
@@ -109,6 +119,60 @@ describe('tables that a test tool resets', () => {
     expect(stepsOf(app)).toEqual([1, 2]);
   });
 
+  it('`outbox repair` frees events whose ids the archive already has', async () => {
+    const app = await start({ outbox: { completion: 'archive' } });
+    await emitSteps(app, 'a', 1, 2);
+    await untilDelivered(app, 2);
+    await database.query('truncate outbox_delivery restart identity');
+    await app.dataSource.transaction((manager) => app.outbox.emit(manager, noted(randomUUID())));
+    await emitSteps(app, 'a', 3, 4);
+    expect(await outboxHere(['doctor', '--url', database.url])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('outbox repair'),
+    });
+
+    const { out } = await outboxHere(['repair', '--yes', '--json', '--url', database.url]);
+    expect(JSON.parse(out)).toMatchObject({ reordered: 3 });
+    await untilDelivered(app, 5);
+    await isEmptied();
+    expect(stepsOf(app).filter(Boolean)).toEqual([1, 2, 3, 4]);
+  });
+
+  it('startup advances the sequence of scheduled events when only that one is behind', async () => {
+    const schedule = (app: OutboxApp, ...numbers: number[]) => {
+      const events = numbers.map((number) => step('a', number));
+      return app.dataSource.transaction((manager) => app.outbox.emit(manager, events, { deliverAt }));
+    };
+    const deliverAt = new Date(Date.now() + 3_600_000);
+    await schedule(await start(), 1, 2, 3);
+    await database.query('alter table outbox_event_scheduled alter place restart');
+    const app = await start();
+    await schedule(app, 4);
+    await database.query('update outbox_event_scheduled set due_at = now()');
+    await untilDelivered(app, 4);
+    expect(stepsOf(app)).toEqual([1, 2, 3, 4]);
+  });
+
+  it('startup waits for the repair of another process', async () => {
+    const other = await start();
+    await emitSteps(other, 'a', 1, 2);
+    await database.query('alter table outbox_delivery alter id restart');
+    const log = recordLog();
+    const take = vi.spyOn(Turns.prototype, 'take');
+    onTestFinished(() => take.mockRestore());
+    let starting: Promise<OutboxApp> | undefined;
+    await new Turns(other.dataSource, 'repair of "public"."outbox_delivery"').take(1000, async (client) => {
+      starting = start({ outbox: { migrate: 'verify' } });
+      await eventually(async () => {
+        await client.query('select', []); // An idle turn is ended.
+        expect(take).toHaveResolvedWith({ isOurs: false });
+      }, PATIENT);
+    });
+    await starting;
+    expect(log).not.toContainEqual(expect.stringContaining('could not be advanced'));
+    expect(await healthOf(other)).toMatchObject({ status: 'up' });
+  });
+
   it('health is down while the event log is missing', async () => {
     const app = await start();
     await database.query('drop table outbox_event cascade');
@@ -150,6 +214,7 @@ describe('row-level security on all tables', () => {
     const log = recordLog();
     await start({ database: asRole, outbox: { migrate: 'verify' } });
     expect(log).toContainEqual(expect.stringContaining(found));
+    expect(log).toContainEqual(expect.stringMatching(REFUSED));
     for (const command of ['status', 'doctor']) {
       const result = await outboxHere([command, '--url', asRole.url]);
       expect(result).toMatchObject({ code: 1, out: expect.stringContaining(found) });
@@ -172,6 +237,47 @@ describe('row-level security on all tables', () => {
     });
     expect(await healthOf(owner)).toMatchObject({ status: 'up' });
   });
+
+  it('an append-only policy on the event log neither prevents the start nor makes health down', async () => {
+    await database.query(`alter table outbox_event enable row level security;
+      create policy reads on outbox_event for select using (true);
+      create policy appends on outbox_event for insert with check (true)`);
+    const log = recordLog();
+    const app = await start({ database: asRole, outbox: { migrate: 'verify' } });
+    expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
+    await emitSteps(app, 'a', 1);
+    await untilDelivered(app, 1);
+    expect(await healthOf(app)).toMatchObject({ status: 'degraded' });
+  });
+
+  it('a process that only emits starts although the tables of the dispatcher are hidden from it', async () => {
+    await database.query('alter table outbox_lane enable row level security');
+    const log = recordLog();
+    const emitter = await start({ database: asRole, outbox: { migrate: 'verify', dispatcher: { enabled: false } } });
+    expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
+    expect(await healthOf(emitter)).toMatchObject({ status: 'degraded' });
+    await emitSteps(emitter, 'a', 1);
+    const dispatching = await start();
+    await untilDelivered(dispatching, 1);
+    expect(stepsOf(dispatching)).toEqual([1]);
+  });
+
+  it('health needs no privilege on the table of the WAL relay in poll mode', async () => {
+    await database.query(`revoke all on outbox_delivery_relay from ${role}`);
+    expect(await healthOf(await start({ database: asRole, outbox: { migrate: 'verify' } }))).toMatchObject({
+      status: 'up',
+    });
+  });
+
+  it.each(['update on outbox_delivery', 'select on outbox_event'])(
+    'health of a dispatching process is down without %s',
+    async (privilege) => {
+      const app = await start({ database: asRole, outbox: { migrate: 'verify' } });
+      await emitSteps(app, 'a', 1);
+      await database.query(`revoke ${privilege} from ${role}`);
+      expect(await healthOf(app)).toMatchObject({ status: 'down', database: expect.stringContaining('privileges') });
+    },
+  );
 
   it('an inbox reports it at startup and in its health, and asks the sender to retry', async () => {
     @Controller()

@@ -50,7 +50,7 @@ interface OperatedOutbox {
   readonly destinations: readonly string[];
   /** Raised with the name of a destination that has new work. */
   readonly emitted: Signal<string>;
-  /** Whether this process has a dispatcher, which cannot work on a standby. */
+  /** Whether this process has a dispatcher, which cannot work on a standby; undefined for the CLI. */
   readonly dispatches?: boolean;
 }
 
@@ -61,7 +61,7 @@ interface OperatedOutbox {
  * @param partitions passed by the module, so that retention uses an overridden provider.
  */
 export function createOutboxOperations(
-  { dataSource, names, destinations, emitted, dispatches = false }: OperatedOutbox,
+  { dataSource, names, destinations, emitted, dispatches }: OperatedOutbox,
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
@@ -82,7 +82,7 @@ export function createOutboxOperations(
       emitted,
     ),
     health: new OutboxHealthService(backlog, destinations, relay, async () =>
-      obstaclesOf(await recovery.read('quick'), { mustWrite: dispatches }),
+      obstaclesOf(await recovery.read('quick'), { dispatches }),
     ),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,

@@ -22,7 +22,7 @@ async function repair({ session, options, terminal }: Call<ChangeOptions>): Prom
     const inbox = sides.hasInbox ? await (await session.inbox()).recovery?.repair() : undefined;
     const data = { ...outbox, advanced: [...outbox.advanced, ...(inbox?.advanced ?? [])] };
     const lines = data.advanced.map((table) => `The sequence of ${table} was advanced.`);
-    if (data.reordered > 0) lines.push(`Moved behind older events: ${counted(data.reordered, 'queued event')}.`);
+    if (data.reordered > 0) lines.push(`Moved to the end of the queue: ${counted(data.reordered, 'queued event')}.`);
     if (data.markedRead > 0) lines.push(`Marked as read from the WAL: ${counted(data.markedRead, 'restored event')}.`);
     return { data, text: lines.join('\n') || 'Nothing needed repair.' };
   });

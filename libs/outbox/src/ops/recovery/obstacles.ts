@@ -16,20 +16,39 @@ const READ_ONLY: Obstacle = {
   advice: 'Connect the application to the primary.',
 };
 
-/** The one list behind health, `outbox status`, the dashboard, `doctor` and the startup checks. */
+const LOST_RELAY_MODE: Obstacle = {
+  status: 'down',
+  found: 'the mode of the WAL relay was not copied with the tables, so new events overtake unread ones',
+  advice: REPAIR_ADVICE,
+};
+
+/**
+ * The one list behind health, `outbox status`, the dashboard, `doctor` and the startup checks.
+ *
+ * @param dispatches whether this connection is a dispatcher's; undefined if that is not known. What is hidden from a process
+ * without a dispatcher may be visible to the one that delivers.
+ */
 export function obstaclesOf(
-  { role, isReadOnly, tables }: TablesState,
-  { mustWrite }: { readonly mustWrite: boolean },
+  { role, isReadOnly, hasLostRelayMode, tables }: TablesState,
+  { dispatches }: { readonly dispatches?: boolean | undefined } = {},
 ): Obstacle[] {
   const allowRole = `For each table, run: create policy outbox on <table> to ${role} using (true), or disable row-level security on it.`;
   const missing = tables.filter(({ isMissing }) => isMissing);
   const hidden = tables.filter(({ hiddenRows }) => hiddenRows === 'all');
   const filtered = tables.filter(({ hiddenRows }) => hiddenRows === 'some');
   const behind = tables.filter(({ isBehind }) => isBehind);
+  const denied = tables.filter(({ isDenied }) => dispatches && isDenied);
+  const hiddenStatus = dispatches === false ? 'degraded' : undefined;
   return [
-    ...(mustWrite && isReadOnly ? [READ_ONLY] : []),
+    ...(dispatches && isReadOnly ? [READ_ONLY] : []),
+    ...(hasLostRelayMode ? [LOST_RELAY_MODE] : []),
+    ...ofTables(
+      denied,
+      `role ${role} lacks privileges that the dispatcher needs`,
+      'Grant select, insert, update and delete on them.',
+    ),
     ...ofTables(missing, 'tables are missing', 'Run the migrations, or restore the tables from a backup.'),
-    ...ofTables(hidden, `row-level security hides every row from role ${role}`, allowRole),
+    ...ofTables(hidden, `row-level security hides every row from role ${role}`, allowRole, hiddenStatus),
     ...ofTables(filtered, `a row-level security policy may hide rows from role ${role}`, allowRole, 'degraded'),
     ...ofTables(
       behind,

@@ -8,7 +8,8 @@ import { REPAIR_ADVICE } from './obstacles.js';
 export async function repairAtStart(recovery: TableRecovery): Promise<void> {
   // The startup checks and health report a database that cannot be read.
   const state = await recovery.read('quick').catch(() => undefined);
-  if (state === undefined || state.isReadOnly || !state.tables.some(({ isBehind }) => isBehind)) return;
+  if (state === undefined || state.isReadOnly) return;
+  if (!state.hasLostRelayMode && !state.tables.some(({ isBehind }) => isBehind)) return;
   const logger = new Logger('OutboxDoctor');
   try {
     const { advanced, reordered } = await recovery.repair();

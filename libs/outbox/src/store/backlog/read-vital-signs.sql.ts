@@ -1,6 +1,5 @@
 import { DEAD, PENDING } from '../db/delivery-state.js';
 import { POLL } from '../db/relay-mode.js';
-import { mayBeUnread } from '../db/unread.js';
 import { LANES } from '../queue/lanes.js';
 import { headOf, IS_READY } from '../queue/ordered-rows.js';
 import type { OutboxNames } from '../table-names.js';
@@ -37,7 +36,7 @@ export function readVitalSignsSql(names: OutboxNames): string {
   select unnest(array(select unnest($1::text[]) union select destination from ${names.destination})) as destination
   limit (select null::bigint)
 )
-select n.destination, (select last_value > ${POLL} from ${names.relayMode}) or coalesce(${mayBeUnread(names)}, false) as reads_wal,
+select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as reads_wal,
   coalesce(t.failures, 0) as failures, t.paused_at is not null as is_paused,
   case when t.failures > 0 or t.failing_since is not null then t.last_error end as last_error,
   (extract(epoch from clock_timestamp() - t.failing_since) * 1000)::float8 as failing_ms,

@@ -1,4 +1,5 @@
 import type { OutboxNames } from '../table-names.js';
+import { POLL } from './relay-mode.js';
 
 /**
  * A condition on a row `alias` of the event log: it travels by the WAL, and nobody can be sure that it has been read from there.
@@ -22,5 +23,6 @@ export function isRestored(alias: string): string {
 
 /** A condition that says at once that nothing is unread, where the WAL is not read: a look at each row is spared then. */
 export function mayBeUnread(names: OutboxNames): string {
-  return `(select r.slot is not null from ${names.relay} r)`;
+  // Either can be lost alone: the row by a truncation, the sequence by logical replication.
+  return `((select last_value > ${POLL} from ${names.relayMode}) or exists (select from ${names.relay} r where r.slot is not null))`;
 }

@@ -17,6 +17,12 @@ export function isBehindSql({ column, storedIn }: Identity): string {
   return `select ${storedIn.map(firstAhead).join(' or ')} as is_behind`;
 }
 
+/** As isBehindSql, for a column without an index: finds only a sequence that was never used, and reads at most one row. */
+export function isUnusedSql({ table, column }: Identity): string {
+  return `select pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')) is null
+  and exists (select from ${table}) as is_behind`;
+}
+
 /** Moves the sequence of table $1 past every stored value, and never back. The caller has locked the table. */
 export function advanceSql({ column, storedIn }: Identity): string {
   const highest = storedIn.map((table) => `(select max(${column}) from ${table})`).join(', ');

@@ -4,9 +4,10 @@ const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)
 const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, p.polwithcheck), c.oid) = 'true'
         and coalesce(pg_get_expr(p.polwithcheck, c.oid), 'true') = 'true'`;
 
-/** The worst result among the commands that this role is granted: 0 no row is hidden, 1 some may be, 2 all are. */
+/** The worst result among the commands that this role is granted: 0 no row is hidden, 1 some may be, 2 none can be read. */
 const HIDDEN = `(select max(case
-      when not exists (select from pg_policy p where p.polpermissive and ${APPLIES}) then 2
+      when not exists (select from pg_policy p where p.polpermissive and ${APPLIES})
+        then case command.code when 'r' then 2 else 1 end
       when exists (select from pg_policy p where not p.polpermissive and ${APPLIES}) then 1
       when exists (select from pg_policy p where ${APPLIES} and ${ALLOWS_EVERY_ROW}) then 0
       else 1 end)
@@ -22,6 +23,8 @@ export const READ_TABLE_STATES_SQL = `select t.name, quote_ident(current_user) a
   a.attname::text as identity_column,
   has_sequence_privilege(s.oid, 'select, usage') as is_sequence_readable,
   has_table_privilege(c.oid, 'select') as is_readable,
+  array(select privilege from unnest(array['select', 'update']) as privilege
+    where not has_any_column_privilege(c.oid, privilege)) as denied,
   current_setting('transaction_read_only') = 'on' as is_read_only
 from unnest($1::text[]) as t(name)
 join pg_class c on c.oid = to_regclass(t.name)

@@ -1,15 +1,17 @@
 import type { DataSource } from 'typeorm';
-import { UnexpectedStateError } from '../../errors/index.js';
+import { waitFor } from '../../runtime/index.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { Turns } from '../db/turns.js';
-import { advanceSql, type Identity, isBehindSql, lockSql } from './identities.js';
-import { countOvertakingSql, restoreOrderSql } from './queue-order.sql.js';
+import { advanceSql, type Identity, isBehindSql, isUnusedSql, lockSql } from './identities.js';
+import { findLostRelayModeSql, restoreRelayModeSql } from './lost-relay-mode.sql.js';
+import { countOvertakingSql, countReusedIdsSql, restoreOrderSql } from './queue-order.sql.js';
 import { READ_TABLE_STATES_SQL } from './read-table-states.sql.js';
 import type { StateTable, TableSet } from './table-set.js';
 
 /** The longest wait for open transactions, and so the longest that other writers wait behind a repair that has not begun. */
 const LOCK_TIMEOUT_MS = 3000;
+const TURN_RETRY_MS = 100;
 const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
 
 export interface TableState extends StateTable {
@@ -18,6 +20,8 @@ export interface TableState extends StateTable {
   readonly hiddenRows: (typeof HIDDEN_ROWS)[number];
   /** The sequence of its identity column is behind its rows. */
   readonly isBehind: boolean;
+  /** This role lacks the privilege `dispatcherNeeds`. */
+  readonly isDenied: boolean;
 }
 
 export interface TablesState {
@@ -25,13 +29,15 @@ export interface TablesState {
   readonly role: string;
   /** The connection is to a standby, or to a database that is set to read-only. */
   readonly isReadOnly: boolean;
+  /** The tables were copied from a server whose WAL was read, and emitters no longer leave events to the reader. */
+  readonly hasLostRelayMode: boolean;
   readonly tables: readonly TableState[];
 }
 
 export interface Repaired {
   /** The tables whose sequences were advanced. */
   readonly advanced: readonly string[];
-  /** Deliveries that were moved behind older events of their aggregate. */
+  /** Deliveries that were moved to the end of the queue. */
   readonly reordered: number;
 }
 
@@ -45,6 +51,7 @@ interface StateRow {
   readonly identity_column: string | null;
   readonly is_sequence_readable: boolean | null;
   readonly is_readable: boolean;
+  readonly denied: readonly string[];
   readonly is_read_only: boolean;
 }
 
@@ -67,15 +74,25 @@ export class TableRecovery {
     const tables = this.set.tables.map((table): TableState => {
       const row = rows.find(({ name }) => name === table.name);
       const isBehind = behind.some((identity) => identity.table === table.name);
-      return { ...table, isMissing: row === undefined, hiddenRows: HIDDEN_ROWS[row?.hidden ?? 0], isBehind };
+      const isDenied = row?.denied.some((privilege) => privilege === table.dispatcherNeeds) ?? false;
+      return { ...table, isMissing: row === undefined, hiddenRows: HIDDEN_ROWS[row?.hidden ?? 0], isBehind, isDenied };
     });
-    return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, tables };
+    const hasLostRelayMode = await this.hasLostRelayMode(rows);
+    return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, hasLostRelayMode, tables };
   }
 
   /** How many queued events would overtake older ones of their aggregate. */
   async countOvertaking(): Promise<number> {
     if (this.set.outbox === undefined) return 0;
     const { rows } = await this.client.query(countOvertakingSql(this.set.outbox), []);
+    return Number(rows[0]?.count);
+  }
+
+  /** How many queued events have an id that the archive has. */
+  async countReusedIds(): Promise<number> {
+    const { outbox } = this.set;
+    if (outbox === undefined || !isReadable(await this.readCatalog(), outbox.archive)) return 0;
+    const { rows } = await this.client.query(countReusedIdsSql(outbox), []);
     return Number(rows[0]?.count);
   }
 
@@ -86,20 +103,40 @@ export class TableRecovery {
    * @throws the database's error without UPDATE on the sequences, or if open transactions keep the tables for too long.
    */
   async repair(): Promise<Repaired> {
-    const identities = this.identitiesIn(await this.readCatalog());
+    const rows = await this.readCatalog();
+    const identities = this.identitiesIn(rows);
     const behind = await this.findBehind(identities, 'thorough');
     const { outbox } = this.set;
-    const isOutOfOrder = (await this.countOvertaking()) > 0;
-    if (behind.length === 0 && !isOutOfOrder) return { advanced: [], reordered: 0 };
+    const advanced = behind.map(({ table }) => table);
+    if (outbox !== undefined && (await this.hasLostRelayMode(rows))) {
+      await this.inTurn((client) => client.query(restoreRelayModeSql(outbox), [outbox.relayMode]));
+      advanced.push(outbox.relay);
+    }
+    const hasWrongIds = (await this.countOvertaking()) > 0 || (await this.countReusedIds()) > 0;
+    if (behind.length === 0 && !hasWrongIds) return { advanced, reordered: 0 };
 
-    const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+    const reordered = await this.inTurn(async (client) => {
       for (const identity of identities) await client.query(lockSql(identity), []);
       for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
       if (outbox === undefined) return 0;
       return Number((await client.query(restoreOrderSql(outbox), [])).rows[0]?.count);
     });
-    if (!turn.isOurs) throw new UnexpectedStateError('another process is repairing these tables');
-    return { advanced: behind.map(({ table }) => table), reordered: turn.result };
+    return { advanced, reordered };
+  }
+
+  /** Waits for the repair of another process, whose turn has time limits of its own. */
+  private async inTurn<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+    for (;;) {
+      const turn = await this.turns.take(LOCK_TIMEOUT_MS, work);
+      if (turn.isOurs) return turn.result;
+      await waitFor(TURN_RETRY_MS, new AbortController().signal);
+    }
+  }
+
+  private async hasLostRelayMode(rows: readonly StateRow[]): Promise<boolean> {
+    const { outbox } = this.set;
+    if (outbox === undefined || !isReadable(rows, outbox.relay)) return false;
+    return (await this.client.query(findLostRelayModeSql(outbox), [])).rows.length > 0;
   }
 
   private async readCatalog(): Promise<readonly StateRow[]> {
@@ -110,11 +147,10 @@ export class TableRecovery {
 
   /** Those that this role can examine. */
   private identitiesIn(rows: readonly StateRow[]): Identity[] {
-    const isReadable = (table: string): boolean => rows.some((row) => row.name === table && row.is_readable);
     return this.set.tables.flatMap(({ name, archive }) => {
       const row = rows.find((one) => one.name === name);
       if (row?.identity_column == null || !row.is_sequence_readable || !row.is_readable) return [];
-      const storedIn = archive !== undefined && isReadable(archive) ? [name, archive] : [name];
+      const storedIn = archive !== undefined && isReadable(rows, archive) ? [name, archive] : [name];
       return { table: name, column: row.identity_column, storedIn };
     });
   }
@@ -123,10 +159,14 @@ export class TableRecovery {
     const behind: Identity[] = [];
     for (const identity of identities) {
       const isIndexed = identity.column === 'id';
-      if (depth === 'quick' && !isIndexed) continue;
-      const { rows } = await this.client.query(isBehindSql(identity), [identity.table]);
+      const sql = depth === 'quick' && !isIndexed ? isUnusedSql(identity) : isBehindSql(identity);
+      const { rows } = await this.client.query(sql, [identity.table]);
       if (rows[0]?.is_behind === true) behind.push(identity);
     }
     return behind;
   }
+}
+
+function isReadable(rows: readonly StateRow[], table: string): boolean {
+  return rows.some((row) => row.name === table && row.is_readable);
 }

@@ -7,6 +7,8 @@ export interface StateTable {
   readonly isEssential: boolean;
   /** Another table that stores the ids which this one has generated. */
   readonly archive?: string;
+  /** A privilege without which a dispatcher delivers nothing, although health can still read the queue. */
+  readonly dispatcherNeeds?: 'select' | 'update';
 }
 
 /** The tables of an outbox or an inbox. */
@@ -23,8 +25,10 @@ export function outboxTables(names: OutboxNames): TableSet {
   return {
     outbox: names,
     tables: [
-      { ...essential(names.delivery), archive: names.archive },
-      ...[names.event, names.destination, names.lane].map(essential),
+      { ...essential(names.delivery), archive: names.archive, dispatcherNeeds: 'update' },
+      { ...essential(names.event), dispatcherNeeds: 'select' },
+      { ...essential(names.destination), dispatcherNeeds: 'update' },
+      essential(names.lane),
       ...[names.scheduled, names.aggregate, names.dedupe, names.receiver].map(other),
       ...[names.archive, names.operation, names.relay].map(other),
     ],

@@ -7,9 +7,11 @@ export const tableStateCheck: Check = {
   async look({ outbox, inbox }) {
     const recoveries = [outbox?.recovery, inbox?.recovery].filter((recovery) => recovery !== undefined);
     if (recoveries.length === 0) return undefined;
+    // The CLI may have the options of a dispatcher, but another role.
+    const emitOnly = outbox?.options?.dispatcher.enabled === false ? outbox.recovery : undefined;
     const obstacles: Obstacle[] = [];
     for (const recovery of recoveries)
-      obstacles.push(...obstaclesOf(await recovery.read('quick'), { mustWrite: false }));
+      obstacles.push(...obstaclesOf(await recovery.read('quick'), recovery === emitOnly ? { dispatches: false } : {}));
     if (obstacles.length === 0) return ok('no row is hidden from this role, and no sequence is behind its rows');
     const found = obstacles.map((obstacle) => obstacle.found).join('; ');
     const advice = [...new Set(obstacles.map((obstacle) => obstacle.advice))].join(' ');
@@ -23,6 +25,8 @@ export const queueOrderCheck: Check = {
   isAtStart: false,
   async look({ outbox }) {
     if (outbox === undefined) return undefined;
+    const reused = await outbox.recovery.countReusedIds();
+    if (reused > 0) return problem(`queued events have ids that the archive already has: ${reused}`, REPAIR_ADVICE);
     const count = await outbox.recovery.countOvertaking();
     if (count === 0) return ok('ordered events are queued in their order');
     return problem(`newer events are queued in front of older ones of their aggregate: ${count}`, REPAIR_ADVICE);
