@@ -58,7 +58,7 @@ const STORE_SUBJECTS = {
   'store/db': [],
   'store/dead-letters': ['audit', 'queue'],
   'store/destinations': ['audit', 'erasure', 'queue'],
-  'store/erasure': ['audit', 'event-log'],
+  'store/erasure': ['audit', 'event-log', 'recovery'],
   'store/event-log': ['queue'],
   'store/inbox': ['audit', 'erasure', 'migrations', 'recovery', 'retention'],
   'store/inspection': ['migrations', 'partitions', 'relay'],

@@ -1,12 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { Controller, Post } from '@nestjs/common';
+import { Controller, Injectable, Post } from '@nestjs/common';
 import {
   Inbox,
   InboxEvent,
   InboxHealthService,
+  InboxModule,
+  InboxService,
+  OnOutboxEvent,
   OutboxHealthService,
   outboxSchemaSql,
 } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
 import { outboxNames, Turns } from '../../libs/outbox/src/store/db/index.js';
@@ -26,6 +30,7 @@ import { eventually } from '../support/eventually.js';
 import {
   emitSteps,
   noted,
+  OrderNoted,
   type OutboxApp,
   type OutboxAppOptions,
   startOutboxApp,
@@ -278,6 +283,49 @@ describe('row-level security on all tables', () => {
       expect(await healthOf(app)).toMatchObject({ status: 'down', database: expect.stringContaining('privileges') });
     },
   );
+
+  it('an erasure is refused while rows may be hidden from it', async () => {
+    const app = await start({ database: asRole, imports: [InboxModule.forRoot({})] });
+    await emitSteps(app, 'a', 1);
+    const request = { aggregateType: 'order', aggregateId: 'a' };
+    await database.query(`alter table outbox_event enable row level security;
+      alter table processed_events_failed enable row level security`);
+    await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
+
+    await database.query(`create policy outbox on outbox_event to ${role} using (true)`);
+    expect(await app.outbox.erase(request)).toMatchObject({ events: 1 });
+    await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(/"processed_events_failed"/);
+  });
+
+  it('health and doctor report a listener whose inbox is hidden', async () => {
+    @Injectable()
+    class Listener {
+      @OnOutboxEvent('local', OrderNoted)
+      async apply(event: OrderNoted) {
+        return event.orderId;
+      }
+    }
+    const app = await start({
+      database: asRole,
+      imports: [InboxModule.forRoot({})],
+      providers: [Listener],
+      outbox: {
+        destinations: { local: { transport: new InProcessTransport() } },
+        routes: [{ events: [OrderNoted], to: ['local'] }],
+      },
+    });
+    await database.query('alter table processed_events enable row level security');
+    await app.outbox.transaction((manager) => app.outbox.emit(manager, noted(randomUUID())));
+    await app.dispatcher.drain();
+    expect(await healthOf(app)).toMatchObject({
+      status: 'degraded',
+      destinations: [{ conditions: ['unreachable'], lastError: expect.stringContaining('row-level security') }],
+    });
+    expect(await outboxHere(['doctor', '--url', asRole.url])).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/hides every row.*"processed_events"/),
+    });
+  });
 
   it('an inbox reports it at startup and in its health, and asks the sender to retry', async () => {
     @Controller()

@@ -158,7 +158,7 @@ export class Session {
     return this.config && connectionOptionsOf(this.config);
   }
 
-  private get chosenSchema(): { readonly schema?: string } {
+  get chosenSchema(): { readonly schema?: string } {
     return this.given.schema === undefined ? {} : { schema: this.given.schema };
   }
 }

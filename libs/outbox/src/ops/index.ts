@@ -15,6 +15,7 @@ export {
   type ExaminedOutbox,
   examinedAt,
   examinedInbox,
+  examineInboxTables,
   type Finding,
   schemaVerdict,
 } from './doctor/index.js';

@@ -1,6 +1,14 @@
 import { Option } from 'commander';
 import { ConfigurationError } from '../../errors/index.js';
-import { type DebeziumPlace, diagnose, examinedAt, examinedInbox, type Finding } from '../../ops/index.js';
+import { resolveInboxOptions } from '../../inbox/index.js';
+import {
+  type DebeziumPlace,
+  diagnose,
+  examinedAt,
+  examinedInbox,
+  examineInboxTables,
+  type Finding,
+} from '../../ops/index.js';
 import { applicationPoolSize } from '../../store/db/index.js';
 import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
@@ -8,6 +16,7 @@ import { addCommand, type Call, type Shelf } from '../command.js';
 import { counted } from '../print/counted.js';
 import { visible } from '../print/table.js';
 import type { Session } from '../session.js';
+import { sidesOf } from '../sides.js';
 
 const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const;
 
@@ -87,7 +96,13 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
     ...examined,
     applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
   });
-  return [...wrong, ...checked];
+  return [...wrong, ...checked, ...(inbox === undefined ? await unconfiguredInboxFindings(session) : [])];
+}
+
+async function unconfiguredInboxFindings(session: Session): Promise<readonly Finding[]> {
+  if (!(await sidesOf(session)).hasInbox) return [];
+  const inbox = examinedInbox(await session.inboxDatabase(), resolveInboxOptions(session.chosenSchema));
+  return examineInboxTables(examinedAt(await session.postgres(), undefined, inbox));
 }
 
 function inWords(findings: readonly Finding[]): string {

@@ -30,6 +30,12 @@ export async function checkAtStart(
   logFindings(findings);
 }
 
+/** The checks that need none of the inbox's options, for tables that were found without a configuration. */
+export async function examineInboxTables(examined: Examined): Promise<readonly Finding[]> {
+  const findings = await examine(examined, [apiRolesCheck, tableStateCheck]);
+  return findings.filter(({ status }) => status !== 'ok');
+}
+
 /** The startup checks of an inbox. They only warn. */
 export async function checkInboxAtStart(examined: Examined): Promise<void> {
   logFindings(await examine(examined, [defaultSchemaCheck, apiRolesCheck, tableStateCheck]));

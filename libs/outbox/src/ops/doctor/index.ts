@@ -1,4 +1,4 @@
-export { checkAtStart, checkInboxAtStart } from './check-at-start.js';
+export { checkAtStart, checkInboxAtStart, examineInboxTables } from './check-at-start.js';
 export { schemaVerdict } from './checks/schema-verdict.js';
 export { diagnose } from './examine.js';
 export type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';

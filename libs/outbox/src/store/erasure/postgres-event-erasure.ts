@@ -3,6 +3,7 @@ import { memberAt, orderingKey, peekJson } from '../../event/index.js';
 import { operationValues } from '../audit/manual-change.js';
 import { rowsOf } from '../db/data-source-client.js';
 import type { SqlRow } from '../db/sql-client.js';
+import { outboxTables, requireVisibleRows } from '../recovery/index.js';
 import type { OutboxNames } from '../table-names.js';
 import {
   eraseDeliveriesSql,
@@ -38,6 +39,7 @@ export class PostgresEventErasure implements EventErasure {
     const query: Query = async (sql, values) => rowsOf(await manager.query(sql(this.names), [...values]));
     const { aggregateType, aggregateId } = request;
     const isEmitted = origin === 'emitted';
+    await requireVisibleRows(manager, outboxTables(this.names));
 
     const scheduled = isEmitted ? await query(eraseScheduledSql, [aggregateType, aggregateId]) : [];
     const found = await (isEmitted

@@ -4,6 +4,7 @@ import { operationValues } from '../audit/manual-change.js';
 import { rowsOf } from '../db/data-source-client.js';
 import type { SqlRow } from '../db/sql-client.js';
 import type { CheckedErasure } from '../erasure/index.js';
+import { inboxTables, requireVisibleRows } from '../recovery/index.js';
 import type { InboxNames } from '../table-names.js';
 import { aggregateDigest } from './aggregate-digest.js';
 import { toRawMessage, withQuestionMarks } from './database-failed-message-store.js';
@@ -40,6 +41,7 @@ export class MessageErasure {
 
   /** @param read finds the aggregate of a message that was parked without a digest, as earlier releases did. */
   async erase(manager: EntityManager, request: CheckedErasure, read: ReadMessage): Promise<ErasedMessages> {
+    if (this.database === 'postgres') await requireVisibleRows(manager, inboxTables(this.names));
     const query = this.queryIn(manager);
     const digest = aggregateDigest(request);
     const unattributed = await attributeMessages(query, request, read);

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { ListenerForm } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError, DestinationUnavailableError, describeError } from '../../../errors/index.js';
 import type { HandlerAttempt, ListenerAttempt, ReceivedEvent } from '../../../event/index.js';
+import { isInaccessible } from '../../../store/db/index.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbound-message.js';
+import { DatabaseOutageError } from '../../core/outage-errors.js';
 import { maskReceived } from '../../core/sensitive-fields.js';
 import type { GlobalEnhancerWatch } from '../../nest/global-enhancer-watch.js';
 import type { HandlerCall } from '../../nest/handler-caller.js';
@@ -52,7 +54,7 @@ export class Listener {
       const events = payloads.map((payload) => ({ ...context.event, payload }));
       const mask = (text: string): string => maskReceived(text, this.handler, ...events);
       this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error, mask);
-      if (!isCommitted) throw error;
+      if (!isCommitted) throw toDeliveryError(error);
     }
     if (context.outcome === undefined) {
       throw new ConfigurationError(`${where} was called without its guard, and its event was not recorded.`);
@@ -86,4 +88,12 @@ function withKey(consumer: string, { attempt, event }: InProcessContext): Listen
     .update(JSON.stringify([consumer, event.id]))
     .digest('base64url');
   return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
+}
+
+/** Other database outages defer the event. This one lasts until an operator acts, so the outbox's health must show it. */
+function toDeliveryError(error: unknown): unknown {
+  if (!(error instanceof DatabaseOutageError && isInaccessible(error.cause))) return error;
+  return new DestinationUnavailableError(`the inbox cannot use its tables: ${describeError(error.cause)}`, {
+    cause: error,
+  });
 }
