@@ -54,7 +54,7 @@ const STORE_SUBJECTS = {
   dispatch: ['audit', 'destinations', 'event-log', 'queue', 'scheduled', 'wake-up'],
   relay: ['audit', 'event-log', 'relay'],
   'store/audit': [],
-  'store/backlog': ['queue'],
+  'store/backlog': ['queue', 'scheduled'],
   'store/db': [],
   'store/dead-letters': ['audit', 'queue'],
   'store/destinations': ['audit', 'erasure', 'queue'],

@@ -1,7 +1,9 @@
 import type { SqlClient } from '../db/sql-client.js';
+import { readAccess } from '../scheduled/index.js';
 import type { OutboxNames } from '../table-names.js';
 import type { Backlog, BacklogStore, DestinationBacklog } from './backlog-store.js';
 import { readBacklogSql } from './read-backlog.sql.js';
+import { readOverdueSql } from './read-overdue.sql.js';
 import { readVitalSignsSql } from './read-vital-signs.sql.js';
 import type { VitalSigns, VitalSignsStore } from './vital-signs-store.js';
 
@@ -55,7 +57,8 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
   }
 
   async readVitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]> {
-    const { rows } = await this.client.query(readVitalSignsSql(this.names), [destinations]);
+    const overdue = await this.readOverdue();
+    const { rows } = await this.client.query(readVitalSignsSql(this.names), [[...destinations, ...overdue.keys()]]);
     // As above.
     return (rows as unknown as readonly VitalSignsRow[]).map((row) => ({
       destination: row.destination,
@@ -71,12 +74,24 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       isPaused: row.is_paused,
       progressMs: row.progress_ms ?? undefined,
       oldestMs: row.oldest_ms ?? undefined,
-      dueMs: row.due_ms ?? undefined,
+      dueMs: longerOf(row.due_ms ?? undefined, overdue.get(row.destination)),
       untriedDueMs: row.untried_due_ms ?? undefined,
       isReadFromWal: row.reads_wal,
       dead: row.dead,
     }));
   }
+
+  /** By destination, in ms. A role that does not use scheduled events may have no access to their table. */
+  private async readOverdue(): Promise<ReadonlyMap<string, number>> {
+    const { isGranted, isUsed } = await readAccess(this.client, this.names);
+    if (!isGranted || !isUsed) return new Map();
+    const { rows } = await this.client.query(readOverdueSql(this.names), []);
+    return new Map(rows.map((row) => [String(row.destination), Number(row.due_ms)]));
+  }
+}
+
+function longerOf(oneMs: number | undefined, otherMs: number | undefined): number | undefined {
+  return oneMs === undefined ? otherMs : Math.max(oneMs, otherMs ?? 0);
 }
 
 function toBacklog(destination: string, row: Omit<BacklogRow, 'destination'>): DestinationBacklog {

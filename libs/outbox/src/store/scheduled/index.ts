@@ -6,3 +6,4 @@ export {
   PostgresScheduledStore,
   type Promotion,
 } from './postgres-scheduled-store.js';
+export { readAccess } from './read-access.js';
