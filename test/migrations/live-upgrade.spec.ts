@@ -2,9 +2,11 @@ import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { createPartitionService } from '../../libs/outbox/src/ops/index.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { findProgram } from '../support/find-program.js';
+import { tableNames } from '../support/outbox-queue.js';
 import { mayLackPgBouncer, startPgBouncer } from '../support/pgbouncer.js';
 import {
   CURRENT,
@@ -75,6 +77,14 @@ it.for([
   const url = new URL(database.url);
   url.search = `options=${encodeURIComponent('-c statement_timeout=1200')}`;
   await upgradeBehindReaders(() => upgrade(url.href), 1300);
+});
+
+it('an outbox with a partitioned log upgrades behind readers', async () => {
+  await createPartitionService(await connect(database.url, []), tableNames).partition();
+  expect(await database.query("select relkind from pg_class where relname = 'outbox_event'")).toEqual([
+    { relkind: 'p' },
+  ]);
+  await upgradeBehindReaders(() => withTypeOrm(database.url));
 });
 
 it.skipIf(mayLackPgBouncer)('an upgrade through PgBouncer leaves no setting on its server connection', async () => {
