@@ -82,7 +82,7 @@ export function createOutboxOperations(
       emitted,
     ),
     health: new OutboxHealthService(backlog, destinations, relay, async () =>
-      obstaclesOf(await recovery.read('quick'), { dispatches }),
+      obstaclesOf(await recovery.read(), { dispatches }),
     ),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,

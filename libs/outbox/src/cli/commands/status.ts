@@ -60,7 +60,7 @@ async function status({ session, options }: Call<StatusOptions>): Promise<Answer
     laggingAfterMs: options.maxAge ?? DEFAULT_THRESHOLDS.laggingAfterMs,
     stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
   };
-  const obstacles = obstaclesOf(await recovery.read('quick'));
+  const obstacles = obstaclesOf(await recovery.read());
   if (worstOf(obstacles) === 'down') return obstructed(obstacles.map(describeObstacle).join(' '));
   const queues = await backlog.read();
   const states = await destinations.list();

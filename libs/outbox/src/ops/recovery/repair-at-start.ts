@@ -7,7 +7,7 @@ import { REPAIR_ADVICE } from './obstacles.js';
 /** Repairs sequences that are behind before this process emits or dispatches. A failure does not prevent the start. */
 export async function repairAtStart(recovery: TableRecovery): Promise<void> {
   // The startup checks and health report a database that cannot be read.
-  const state = await recovery.read('quick').catch(() => undefined);
+  const state = await recovery.read().catch(() => undefined);
   if (state === undefined || state.isReadOnly) return;
   if (!state.hasLostRelayMode && !state.tables.some(({ isBehind }) => isBehind)) return;
   const logger = new Logger('OutboxDoctor');

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { waitFor } from '../../runtime/index.js';
+import { pause } from '../../runtime/index.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { Turns } from '../db/turns.js';
@@ -42,7 +42,7 @@ export interface Repaired {
 }
 
 /** `quick` reads only the catalog and the ends of primary keys. `thorough` also reads the queue and the scheduled events. */
-export type Depth = 'quick' | 'thorough';
+type Depth = 'quick' | 'thorough';
 
 interface StateRow {
   readonly name: string;
@@ -68,9 +68,9 @@ export class TableRecovery {
     this.turns = new Turns(dataSource, `repair of ${set.tables[0]?.name}`);
   }
 
-  async read(depth: Depth): Promise<TablesState> {
+  async read(): Promise<TablesState> {
     const rows = await this.readCatalog();
-    const behind = await this.findBehind(this.identitiesIn(rows), depth);
+    const behind = await this.findBehind(this.identitiesIn(rows), 'quick');
     const tables = this.set.tables.map((table): TableState => {
       const row = rows.find(({ name }) => name === table.name);
       const isBehind = behind.some((identity) => identity.table === table.name);
@@ -129,7 +129,7 @@ export class TableRecovery {
     for (;;) {
       const turn = await this.turns.take(LOCK_TIMEOUT_MS, work);
       if (turn.isOurs) return turn.result;
-      await waitFor(TURN_RETRY_MS, new AbortController().signal);
+      await pause(TURN_RETRY_MS);
     }
   }
 

@@ -11,7 +11,7 @@ export const tableStateCheck: Check = {
     const emitOnly = outbox?.options?.dispatcher.enabled === false ? outbox.recovery : undefined;
     const obstacles: Obstacle[] = [];
     for (const recovery of recoveries)
-      obstacles.push(...obstaclesOf(await recovery.read('quick'), recovery === emitOnly ? { dispatches: false } : {}));
+      obstacles.push(...obstaclesOf(await recovery.read(), recovery === emitOnly ? { dispatches: false } : {}));
     if (obstacles.length === 0) return ok('no row is hidden from this role, and no sequence is behind its rows');
     const found = obstacles.map((obstacle) => obstacle.found).join('; ');
     const advice = [...new Set(obstacles.map((obstacle) => obstacle.advice))].join(' ');
