@@ -284,6 +284,34 @@ describe('row-level security on all tables', () => {
     },
   );
 
+  it('a role that cannot advance a sequence starts, reports it and names the command that does', async () => {
+    await emitSteps(await start(), 'a', 1, 2);
+    await database.query('alter table outbox_delivery alter id restart');
+    const log = recordLog();
+    const app = await start({ database: asRole });
+    expect(log).toContainEqual(expect.stringMatching(/could not be advanced.*permission denied.*outbox repair/));
+    expect(await healthOf(app)).toMatchObject({ status: 'down' });
+
+    expect(await outboxHere(['repair', '--yes', '--url', database.url])).toMatchObject({ code: 0 });
+    await emitSteps(app, 'a', 3);
+    await untilDelivered(app, 3);
+    expect(stepsOf(app)).toEqual([1, 2, 3]);
+    expect(await healthOf(app)).toMatchObject({ status: 'up' });
+  });
+
+  it.each([
+    ['rows', () => enable()],
+    ['sequences', () => database.query(`revoke usage on all sequences in schema public from ${role}`)],
+  ])('`outbox repair` refuses a role that cannot see the %s', async (_, hide) => {
+    await emitSteps(await start(), 'a', 1, 2);
+    await database.query('alter table outbox_delivery alter id restart');
+    await hide();
+    expect(await outboxHere(['repair', '--yes', '--url', asRole.url])).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/cannot examine .*"outbox_delivery".*as the owner/),
+    });
+  });
+
   it('an erasure is refused while rows may be hidden from it', async () => {
     const app = await start({ database: asRole, imports: [InboxModule.forRoot({})] });
     await emitSteps(app, 'a', 1);

@@ -81,6 +81,14 @@ export class TableRecovery {
     return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, hasLostRelayMode, tables };
   }
 
+  /** The tables with a sequence in which a repair by this role would find nothing, whatever their state. */
+  async findUnexaminable(): Promise<string[]> {
+    const isExaminable = (row: StateRow): boolean =>
+      row.is_readable && row.is_sequence_readable === true && HIDDEN_ROWS[row.hidden] === 'none';
+    const rows = await this.readCatalog();
+    return rows.filter((row) => row.identity_column !== null && !isExaminable(row)).map(({ name }) => name);
+  }
+
   /** How many queued events would overtake older ones of their aggregate. */
   async countOvertaking(): Promise<number> {
     if (this.set.outbox === undefined) return 0;
