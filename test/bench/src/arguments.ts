@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { nameOf, numberedIdOf } from './numbered-ids.js';
+import { PUBLISHED } from './report/chapters.js';
 
 export interface BenchArguments {
   /** Names or numbered ids of the targets to run; empty for all. */
@@ -28,6 +29,7 @@ export function usage(known: readonly { readonly id: string; readonly title: str
   return `npm run bench [-- options]
 
   --only NAME,NAME  run only these benchmarks; can be repeated
+  --published       run the benchmarks of docs/performance.md
   --quick           use small sizes and one round, to check that the benchmarks run
   --repeats N       measured rounds per side, ${LEAST_REPEATS} to ${MOST_REPEATS} (default ${LEAST_REPEATS}); fewer only with --quick
   --out FILE        save the samples for npm run bench:report, keeping the file's other results
@@ -48,8 +50,11 @@ export function readArguments(given: readonly string[], known: readonly string[]
   if (values.soak !== undefined && (values.only.length > 0 || values.quick || values.repeats !== undefined)) {
     throw new ArgumentError('--soak cannot be combined with --only, --quick or --repeats.');
   }
+  if (values.soak !== undefined && values.published) {
+    throw new ArgumentError('--soak cannot be combined with --published.');
+  }
   return {
-    only: readOnly(values.only, known),
+    only: readOnly(values.published ? [...PUBLISHED, ...values.only] : values.only, known),
     isQuick: values.quick,
     isJson: values.json,
     isHelp: values.help,
@@ -61,6 +66,7 @@ export function readArguments(given: readonly string[], known: readonly string[]
 
 interface Values {
   readonly only: readonly string[];
+  readonly published: boolean;
   readonly quick: boolean;
   readonly json: boolean;
   readonly help: boolean;
@@ -75,6 +81,7 @@ function parse(given: readonly string[]): Values {
       args: [...given],
       options: {
         only: { type: 'string', multiple: true, default: [] },
+        published: { type: 'boolean', default: false },
         quick: { type: 'boolean', default: false },
         json: { type: 'boolean', default: false },
         help: { type: 'boolean', short: 'h', default: false },

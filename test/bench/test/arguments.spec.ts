@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ArgumentError, readArguments, usage } from '../src/arguments.js';
+import { PUBLISHED } from '../src/report/chapters.js';
 
 const KNOWN = ['dispatcher-overhead', 'peer-throughput', 'hot-updates'];
 
@@ -19,6 +20,12 @@ describe('arguments of the bench', () => {
   it('targets may be named in any case, in lists and again', () => {
     const { only } = readArguments(['--only', 'p1, P10', '--only=Peer-Throughput'], KNOWN);
     expect([...only]).toEqual(['P1', 'P10', 'peer-throughput']);
+  });
+
+  it('--published selects the benchmarks of the performance page, and --only adds to them', () => {
+    const { only } = readArguments(['--published', '--only', 'hot-updates'], [...KNOWN, ...PUBLISHED]);
+    expect([...only]).toEqual([...PUBLISHED, 'hot-updates']);
+    expect(only).toContain('whole-job');
   });
 
   it('fewer rounds than five need a quick run, which has one', () => {
@@ -46,6 +53,7 @@ describe('arguments of the bench', () => {
     [['--soak', '0'], '--soak is "0"'],
     [['--soak', '5', '--quick'], '--soak cannot be combined with --only, --quick or --repeats.'],
     [['--soak', '--only', 'P1'], '--soak cannot be combined'],
+    [['--soak', '--published'], '--soak cannot be combined with --published.'],
     [['--out', ''], '--out is empty; it must name a file.'],
     [['--fast'], "Unknown option '--fast'"],
     [['P1'], "Unexpected argument 'P1'"],

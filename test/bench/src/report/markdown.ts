@@ -1,7 +1,16 @@
 import { type Comparison, type Figure, slack } from '../measure/comparison.js';
 import { readable } from '../measure/progress.js';
 import type { Table } from '../targets/target.js';
-import { CHAPTERS, type Chapter, FURTHER_TITLE, METHOD, MISSED, NOT_MEASURED, PREAMBLE } from './chapters.js';
+import {
+  CHAPTERS,
+  type Chapter,
+  FURTHER_TITLE,
+  METHOD,
+  MISSED,
+  NOT_MEASURED,
+  PREAMBLE,
+  PUBLISHED,
+} from './chapters.js';
 import type { RunDescription, StoredResult, StoredResults } from './results-file.js';
 import { drawPlot } from './svg/draw-plot.js';
 import { boundText, cellText, ratioText } from './text.js';
@@ -23,12 +32,12 @@ export function toReport(results: StoredResults): Report {
     '# Performance',
     PREAMBLE,
     summary(results),
-    '## Method',
-    provenance(results),
-    METHOD,
     ...chapters,
     '## Known causes of missed targets',
     MISSED,
+    '## Method',
+    provenance(results),
+    METHOD,
     '## Not measured',
     NOT_MEASURED,
   ]
@@ -83,8 +92,7 @@ function chapterText({ title, text, ids }: Chapter, results: StoredResults, plot
 
 /** Whatever no chapter knows of is shown all the same. */
 function furtherChapter(results: StoredResults): Chapter {
-  const known = CHAPTERS.flatMap(({ ids }) => ids);
-  return { title: FURTHER_TITLE, text: '', ids: Object.keys(results).filter((id) => !known.includes(id)) };
+  return { title: FURTHER_TITLE, text: '', ids: Object.keys(results).filter((id) => !PUBLISHED.includes(id)) };
 }
 
 function resultText(id: string, result: StoredResult, plots: Map<string, string>): string {
