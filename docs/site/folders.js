@@ -1,17 +1,16 @@
-import { basename, dirname } from 'node:path';
 import { Converter, ReflectionKind } from 'typedoc';
 import { library, sourceOf } from './library.js';
-import { FOLDERS, titleOf } from './navigation.js';
+import { SECTIONS } from './navigation.js';
 
-/** A plugin of TypeDoc: a page is called by its heading and stands below its folder, a module by its subpath. */
+/** A plugin of TypeDoc: a page is called by its heading and stands in its section of the index, a module by its subpath. */
 export function load(app) {
   const subpaths = new Map(
     Object.entries(library.exports).map(([subpath, target]) => [sourceOf(target), subpath.replace('.', library.name)]),
   );
 
   app.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_, page) => {
-    const folder = basename(dirname(page.project.files.getReflectionPath(page)));
-    page.frontmatter.group ??= FOLDERS.includes(folder) ? titleOf(folder) : 'Project';
+    const path = page.project.files.getReflectionPath(page);
+    page.frontmatter.group = SECTIONS.find(({ pages }) => pages.includes(path))?.title;
     page.name = headingOf(page) ?? page.name;
   });
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (_, declaration) => {

@@ -1,6 +1,27 @@
-/** Folders below docs, in the order in which a reader needs them. */
-export const FOLDERS = ['guides', 'transports', 'operations', 'concepts', 'reference', 'decisions'];
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
-export function titleOf(folder) {
-  return folder[0].toUpperCase() + folder.slice(1);
+const INDEX = new URL('../README.md', import.meta.url);
+const DECISIONS = new URL('../decisions/README.md', import.meta.url);
+
+/**
+ * The sections of docs/README.md, with the paths of their pages, in its order. The decisions follow as one more section.
+ *
+ * @type {readonly { title: string, pages: string[] }[]}
+ */
+export const SECTIONS = [
+  { title: 'Manual', pages: [fileURLToPath(INDEX)] },
+  ...readFileSync(INDEX, 'utf8')
+    .split(/^## /m)
+    .slice(1)
+    .map((text) => ({ title: text.slice(0, text.indexOf('\n')), pages: linkedPages(text, INDEX) })),
+  { title: 'Decisions', pages: linkedPages(readFileSync(DECISIONS, 'utf8'), DECISIONS) },
+];
+
+/**
+ * @param {string} text
+ * @param {URL} page
+ */
+function linkedPages(text, page) {
+  return [...text.matchAll(/\]\(([^)#]+\.md)\)/g)].map(([, target]) => fileURLToPath(new URL(target, page)));
 }

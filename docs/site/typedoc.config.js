@@ -1,5 +1,5 @@
 import { library, sourceOf } from './library.js';
-import { FOLDERS, titleOf } from './navigation.js';
+import { SECTIONS } from './navigation.js';
 
 const DATA_FIELDS_SPEAK_FOR_THEMSELVES = ['Enum', 'Variable', 'Function', 'Class', 'Interface', 'Method', 'TypeAlias'];
 
@@ -7,11 +7,13 @@ const DATA_FIELDS_SPEAK_FOR_THEMSELVES = ['Enum', 'Variable', 'Function', 'Class
 export default {
   name: library.name,
   out: '../../.site',
-  plugin: ['./folders.js', './sources.js'],
+  plugin: ['./folders.js', './sources.js', './diagrams.js'],
   tsconfig: '../../libs/outbox/tsconfig.json',
   entryPoints: Object.values(library.exports).flatMap((target) => sourceOf(target) ?? []),
   readme: '../../README.md',
-  projectDocuments: ['../../docs/**/*.md', '../../CHANGELOG.md', '../../CONTRIBUTING.md'],
+  projectDocuments: SECTIONS.flatMap(({ pages }) => pages),
+  // Keeps the pages in that order.
+  sortEntryPoints: false,
 
   // What Nest constructs has no documented constructor, and none on the site.
   excludeNotDocumented: true,
@@ -40,7 +42,8 @@ export default {
   // It links to a page that is not generated.
   includeHierarchySummary: false,
   customCss: './site.css',
-  groupOrder: [...FOLDERS.map(titleOf), 'Project', 'Modules', '*'],
+  groupOrder: [...SECTIONS.map(({ title }) => title), 'Modules', '*'],
   navigation: { includeGroups: true, includeCategories: false, includeFolders: false, excludeReferences: true },
   highlightLanguages: ['ts', 'js', 'sh', 'sql', 'json', 'yaml', 'http', 'text', 'ini', 'diff'],
+  ignoredHighlightLanguages: ['mermaid'],
 };

@@ -15,13 +15,7 @@ export interface CodeBlock {
 
 /** Every page that users read, by its path from the root. */
 export function pages(): ReadonlyMap<string, string> {
-  const paths = [
-    'README.md',
-    'libs/outbox/README.md',
-    'CONTRIBUTING.md',
-    'CHANGELOG.md',
-    ...markdownBelow(join(ROOT, 'docs')),
-  ];
+  const paths = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'SECURITY.md', ...markdownBelow(join(ROOT, 'docs'))];
   return new Map(paths.map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]));
 }
 

@@ -52,10 +52,12 @@ describe('the reference', () => {
   });
 
   it('a number that a doc comment names as the default is the one that is applied', () => {
-    const named = OPTION_TYPES.flatMap((type) => documentedOptions(api, type)).flatMap(({ name, comment, applied }) => {
-      const [, said, unit] = /\bdefault (\d[\d,]*)(?: (days|MiB))?/i.exec(comment) ?? [];
-      return said === undefined ? [] : [{ name, said: Number(said.replaceAll(',', '')) * factorOf(unit), applied }];
-    });
+    const named = OPTION_TYPES.filter(({ resolve }) => resolve !== undefined)
+      .flatMap((type) => documentedOptions(api, type))
+      .flatMap(({ name, comment, applied }) => {
+        const [, said, unit] = /\bdefault (\d[\d,]*)(?: (days|MiB))?/i.exec(comment) ?? [];
+        return said === undefined ? [] : [{ name, said: Number(said.replaceAll(',', '')) * factorOf(unit), applied }];
+      });
     expect(named.length).toBeGreaterThan(40);
     expect(named.filter(({ said, applied }) => said !== applied)).toEqual([]);
   });

@@ -1,10 +1,12 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import library from '../../libs/outbox/package.json' with { type: 'json' };
-import { pages, ROOT } from './pages.js';
+import { mayLackChromium, startChromium } from '../support/chromium.js';
+import { codeBlocks, pages, ROOT } from './pages.js';
 
 const SITE = join(ROOT, '.site');
 
@@ -24,6 +26,31 @@ describe('the site that `npm run docs` builds', () => {
       .map(([, text]) => /^# (.+)$/m.exec(text)?.[1]?.replaceAll('`', '').replaceAll("'", '&#39;'));
     expect(headings.length).toBeGreaterThan(30);
     expect(headings.filter((heading) => !titles.has(heading))).toEqual([]);
+  });
+
+  it('lists the pages in the order of the index', () => {
+    const overview = html.get('modules.html') ?? '';
+    const titles = ['Getting started', 'Listeners', 'Emitting', 'Going to production', 'Architecture', 'Guarantees'];
+    const positions = titles.map((title) => overview.replaceAll('<wbr/>', '').indexOf(`>${title}</a>`));
+    expect(positions).not.toContain(-1);
+    expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+  });
+
+  it.skipIf(mayLackChromium)('draws every diagram', { timeout: 60_000 }, async () => {
+    const browser = await startChromium();
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    let drawn = 0;
+    for (const [path] of [...html].filter(([, text]) => text.includes('<div class="mermaid">'))) {
+      await page.goto(pathToFileURL(join(SITE, path)).href);
+      for (const diagram of await page.locator('.mermaid').all()) {
+        const kind = await diagram.locator('svg[aria-roledescription]').getAttribute('aria-roledescription');
+        expect(kind, path).not.toBe('error');
+        expect((await diagram.boundingBox())?.height, path).toBeGreaterThan(100);
+        drawn += 1;
+      }
+    }
+    expect(drawn).toBe(codeBlocks('mermaid').length);
   });
 
   it('has every subpath of the package', () => {

@@ -10,6 +10,10 @@ function emitOnce(outbox: OutboxService, event: object, requestId: string): Prom
   return outbox.transaction(() => outbox.emit(event, { dedupeKey: requestId, dedupeWindowMs: 3_600_000 }));
 }
 
+function remindOnce(outbox: OutboxService, reminder: object, tenant: string, invoiceId: string): Promise<string[]> {
+  return outbox.transaction(() => outbox.emit(reminder, { dedupeKey: JSON.stringify([tenant, invoiceId]) }));
+}
+
 const recording = new RecordingOutbox();
 let app: OutboxApp;
 let pipelining: OutboxApp;
@@ -48,6 +52,13 @@ describe.each([
     const ids = await Promise.all([1, 2, 3, 4, 5, 6].map(() => emitOnce(outbox(), noted(randomUUID()), 'k')));
     expect(ids).toEqual(Array(6).fill(await stored()));
     expect(await stored()).toHaveLength(1);
+  });
+
+  it("the guide's key stores one event for each tenant that has the same invoice id", async () => {
+    const north = await remindOnce(outbox(), noted(randomUUID()), 'north', '1');
+    const south = await remindOnce(outbox(), noted(randomUUID()), 'south', '1');
+    expect(await remindOnce(outbox(), noted(randomUUID()), 'north', '1')).toEqual(north);
+    expect(await stored()).toEqual([...north, ...south]);
   });
 
   it('a duplicate leaves the transaction usable and takes no sequence number', async () => {

@@ -6,7 +6,7 @@ import type { PublicApi } from './public-api.js';
 /** Every option: the type and meaning from its doc comment, default and bounds from the library, which was asked. */
 export function configurationPage(api: PublicApi): string {
   const introduction = [
-    'This page lists the options of the modules, transports and servers. Numbers must be integers within their bounds, or startup fails.',
+    'This page lists the options of the modules, emits, transports and servers. A number that has bounds must be an integer within them, or startup fails.',
     'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. See [Configuration](../guides/configuration.md) for how to choose values.',
   ].join(' ');
   return `${[generated('Options', introduction), ...OPTION_TYPES.map((type) => sectionOf(api, type))].join('\n\n')}\n`;

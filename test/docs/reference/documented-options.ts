@@ -19,7 +19,7 @@ const RESOLVED_NAMES: Readonly<Record<string, string>> = { preparedStatements: '
 
 export function documentedOptions(api: PublicApi, optionType: OptionType): DocumentedOption[] {
   const declared = api.checker.getDeclaredTypeOfSymbol(api.interfaceNamed(optionType.name));
-  const applied = optionType.resolve({});
+  const applied = optionType.resolve?.({}) ?? {};
   return declared.getProperties().map((property) => {
     const { type, isRequired } = readDeclaration(api, property);
     const value: unknown = Reflect.get(applied, RESOLVED_NAMES[property.name] ?? property.name);
@@ -57,6 +57,7 @@ function writtenOut(api: PublicApi, type: ts.TypeNode): ts.TypeNode {
 }
 
 function boundsOf({ name, resolve }: OptionType, option: string): DocumentedOption['bounds'] {
+  if (resolve === undefined) return undefined;
   try {
     resolve({ [option]: Number.NaN });
   } catch (error) {

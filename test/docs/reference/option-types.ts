@@ -23,8 +23,12 @@ export interface OptionType {
   readonly name: string;
   /** Where the options are written. */
   readonly where: string;
-  /** @throws ConfigurationError when one of them is wrong. */
-  readonly resolve: (written: Written) => object;
+  /**
+   * Absent for the options of a single call, whose doc comments state their limits.
+   *
+   * @throws ConfigurationError when one of them is wrong.
+   */
+  readonly resolve?: (written: Written) => object;
 }
 
 // The casts below take away types on purpose: the resolvers are asked with numbers that are wrong.
@@ -68,6 +72,7 @@ export const OPTION_TYPES: readonly OptionType[] = [
   },
   { name: 'OutboxTableOptions', where: 'tables of OutboxModule', resolve: (tables) => outbox({ tables }).tables },
   { name: 'OutboxModuleExtras', where: 'OutboxModule.forRoot() and forRootAsync()', resolve: () => ({}) },
+  { name: 'EmitOptions', where: 'outbox.emit(events, options)' },
   { name: 'InboxModuleOptions', where: 'InboxModule.forRoot(options)', resolve: inbox },
   {
     name: 'InboxRetentionOptions',
