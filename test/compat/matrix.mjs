@@ -82,6 +82,8 @@ export const rows = [
   row('swc', 'swc', { builder: 'swc' }),
   row('pnpm', 'pnpm'),
   row('git-url', 'git-url'),
-  ...['20', '24'].flatMap((node) => ['nest-12', 'nest-11'].map((name) => row(`${name}-node-${node}`, name, { node }))),
+  ...['20', '24', '26'].flatMap((node) =>
+    ['nest-12', 'nest-11'].map((name) => row(`${name}-node-${node}`, name, { node })),
+  ),
   ...['14', '15', '16', '17'].map((postgres) => row(`postgres-${postgres}`, 'nest-12', { postgres })),
 ];

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { publint } from 'publint';
@@ -38,11 +38,12 @@ describe('the package that is published', { timeout: 120_000 }, () => {
   });
   afterAll(() => rmSync(FOLDER, { recursive: true, force: true }));
 
-  it('holds what runs, its types and its page, and nothing of how it was made', () => {
+  it('holds what runs, its types, its page and its manual, and nothing of how it was made', () => {
     const page = /^dist\/ops\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
     const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|js\.map|d\.c?ts)$/;
-    const others = ['LICENSE', 'README.md', 'bin/outbox.js', 'package.json'];
-    expect(paths.filter((path) => !compiled.test(path) && !page.test(path)).sort()).toEqual(others);
+    const manual = /^(docs\/[\w/.-]+\.(md|png|svg|json|yml)|(README|CHANGELOG|CONTRIBUTING|SECURITY)\.md)$/;
+    const others = paths.filter((path) => ![compiled, page, manual].some((kind) => kind.test(path)));
+    expect(others.sort()).toEqual(['LICENSE', 'bin/outbox.js', 'package.json']);
     const named = [
       library.main,
       library.types,
@@ -50,6 +51,23 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       ...entries.flatMap(({ code, types }) => [code, types]),
     ];
     expect(named.filter((path) => !paths.includes(path.slice(2)))).toEqual([]);
+  });
+
+  it('holds every file that its README and its manual link to', () => {
+    const links = paths
+      .filter((path) => path.endsWith('.md'))
+      .flatMap((page) =>
+        [...readFileSync(join(UNPACKED, page), 'utf8').matchAll(/\]\((?!https?:)([^)\s#]+)/g)].map(
+          ([, target = '']) => ({ page, path: join(dirname(page), target) }),
+        ),
+      );
+    expect(links).toContainEqual({ page: 'README.md', path: 'docs/guides/getting-started.md' });
+    expect(links.filter(({ path }) => !paths.includes(path))).toEqual([]);
+  });
+
+  it('has the version of the newest release in its changelog', () => {
+    const [, newest] = /^## (\d+\.\d+\.\d+)/m.exec(readFileSync(join(UNPACKED, 'CHANGELOG.md'), 'utf8')) ?? [];
+    expect(newest).toBe(library.version);
   });
 
   it('has source maps that hold the sources', () => {
