@@ -2,6 +2,7 @@
 # Node.js; see telemetry.md if you use an OpenTelemetry Collector. Adjust the durations and thresholds to your workload.
 #
 # Every process of an application reports the whole backlog, so the rules aggregate it with `max`, not `sum`.
+# Other instrumentations also report `messaging_*` metrics, so the rules select `messaging_system="outbox"`.
 groups:
   - name: outbox
     rules:
@@ -74,7 +75,8 @@ groups:
 
       - alert: OutboxPublishesSlowly
         expr: |
-          histogram_quantile(0.95, sum by (messaging_destination_name, le) (rate(messaging_client_operation_duration_bucket[10m]))) > 2.5
+          histogram_quantile(0.95, sum by (messaging_destination_name, le)
+            (rate(messaging_client_operation_duration_bucket{messaging_system="outbox"}[10m]))) > 2.5
         for: 10m
         labels: { severity: ticket }
         annotations:

@@ -118,6 +118,17 @@ describe('the files for operations, beside the sample applications at work', () 
     }
   });
 
+  it('every expression selects only this library among the metrics that other instrumentations also report', () => {
+    const ofPanels = dashboard.panels.flatMap(({ targets = [] }) => targets);
+    const selectors = [...rules, ...ofPanels].flatMap(
+      ({ expr = '' }) => expr.match(/\bmessaging_\w+(\{[^}]*\})?(?=\[)/g) ?? [],
+    );
+    const series = texts.match(/^messaging_.*/gm) ?? [];
+    expect(selectors.length).toBeGreaterThan(6);
+    expect(series).not.toEqual([]);
+    for (const text of [...selectors, ...series]) expect(text).toContain('messaging_system="outbox"');
+  });
+
   it('every variable of the dashboard that is asked of Prometheus finds values', () => {
     const queries = dashboard.templating.list.filter(({ type }) => type === 'query');
     expect(queries.map(({ name }) => name)).toEqual(['destination']);
