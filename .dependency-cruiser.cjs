@@ -61,7 +61,7 @@ const STORE_SUBJECTS = {
   'store/erasure': ['audit', 'event-log', 'recovery'],
   'store/event-log': ['queue'],
   'store/inbox': ['audit', 'erasure', 'migrations', 'recovery', 'retention'],
-  'store/inspection': ['migrations', 'partitions', 'relay'],
+  'store/inspection': ['destinations', 'migrations', 'partitions', 'relay', 'scheduled'],
   'store/migrations': ['wake-up'],
   'store/partitions': ['migrations'],
   'store/queue': [],

@@ -153,8 +153,8 @@ describe('the doctor', () => {
       'events are queued for memory',
       () => database.query('delete from outbox_destination').then(() => queued(0, 'memory')),
     ],
-    ['orphans', {}, 'problem', 'events are queued for mars', () => queued(0, 'mars')],
-    ['orphans', {}, 'problem', 'events are queued for mars', () => queued(1, 'mars')],
+    ['orphans', {}, 'problem', 'events are queued or scheduled for mars', () => queued(0, 'mars')],
+    ['orphans', {}, 'problem', 'events are queued or scheduled for mars', () => queued(1, 'mars')],
     ['connections', { applicationPoolSize: 100_000 }, 'problem', '100000 of the application + 4 of the dispatcher'],
     [
       'vacuum',

@@ -115,6 +115,7 @@ create table outbox_destination (
   is_down boolean not null default false,
   accepted_at timestamp with time zone,
   recovered_at timestamp with time zone,
+  is_unconfigured boolean not null default false,
   PRIMARY KEY (destination)
 ) with (fillfactor=50);
 
@@ -183,6 +184,7 @@ create table outbox_event_scheduled (
 CREATE INDEX outbox_event_scheduled_due ON outbox_event_scheduled USING btree (due_at, place);
 CREATE INDEX outbox_event_scheduled_key ON outbox_event_scheduled USING btree (cancel_key) WHERE cancel_key IS NOT NULL;
 CREATE INDEX outbox_event_scheduled_ord ON outbox_event_scheduled USING btree (ordering_key, due_at, place) WHERE ordering_key IS NOT NULL;
+CREATE INDEX outbox_event_scheduled_to ON outbox_event_scheduled USING btree (hash_array_extended(destinations, 0::bigint));
 
 create view outbox_event_status as
  SELECT e.id AS event_id,

@@ -1,9 +1,12 @@
-import type { OnApplicationShutdown, OnModuleInit } from '@nestjs/common';
+import { Logger, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from './config/index.js';
+import { describeError } from './errors/index.js';
 import { checkAtStart, examinedAt, repairAtStart } from './ops/index.js';
 import { warnOfWalOnly } from './relay/index.js';
-import { type OutboxNames, ownTables } from './store/db/index.js';
+import { logLine } from './runtime/index.js';
+import { DataSourceClient, type OutboxNames, ownTables } from './store/db/index.js';
+import { markUnconfigured } from './store/destinations/index.js';
 import { ensureSchema, outboxComponent } from './store/migrations/index.js';
 import { outboxTables, TableRecovery } from './store/recovery/index.js';
 
@@ -26,10 +29,21 @@ export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     await warnOfWalOnly(this.dataSource, this.names, this.options);
+    if (this.options.dispatcher.enabled) await this.recordDestinations();
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }
 
   onApplicationShutdown(): void {
     for (const giveUp of this.givingUp) giveUp();
+  }
+
+  /** The marks only feed reports, so a failure must not prevent the start. The startup checks name its likely causes. */
+  private async recordDestinations(): Promise<void> {
+    try {
+      await markUnconfigured(new DataSourceClient(this.dataSource), this.names, [...this.options.destinations.keys()]);
+    } catch (error) {
+      const line = logLine('could not record the configured destinations', { error: describeError(error) });
+      new Logger('OutboxDoctor').debug(line);
+    }
   }
 }

@@ -1,5 +1,5 @@
 import { type DestinationBacklog, FAILING_AFTER, type VitalSigns } from '../store/backlog/index.js';
-import { endpointsReason, inWords, stoppedReason, undecidedReason } from './health-reasons.js';
+import { endpointsReason, inWords, stoppedReason, UNCONFIGURED_REASON, undecidedReason } from './health-reasons.js';
 import { describeObstacle, type Obstacle } from './recovery/obstacles.js';
 
 /** Thresholds at which a destination is reported as unhealthy. */
@@ -21,7 +21,8 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
 /**
  * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: an outage or bad events; no attempts
  * are spent. `failing`: three or more attempts failed since the last delivery. `endpoints`: events wait for failing
- * endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind.
+ * endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
+ * scheduled for a destination that the dispatcher that started last does not have.
  */
 export type DestinationCondition =
   | 'database'
@@ -30,6 +31,7 @@ export type DestinationCondition =
   | 'failing'
   | 'undecided'
   | 'stopped'
+  | 'unconfigured'
   | 'endpoints'
   | 'lagging'
   | 'dead letters'
@@ -84,6 +86,7 @@ export function judgeDestination(
     else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
     if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
   }
+  if (isOrphaned(signs, stalledAfterMs)) found.set('unconfigured', UNCONFIGURED_REASON);
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
   if ((oldestMs ?? 0) > laggingAfterMs)
     found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
@@ -105,6 +108,11 @@ export function judgeDestination(
 function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
   if (failures > 0) return isDown || failingMs === undefined;
   return isDown && failingMs !== undefined && oldestMs !== undefined;
+}
+
+/** A recent delivery shows that a process with another configuration serves the destination. */
+function isOrphaned(signs: VitalSigns, stalledAfterMs: number): boolean {
+  return signs.hasScheduledOrphans && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
 }
 
 function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {

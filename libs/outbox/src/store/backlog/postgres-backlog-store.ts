@@ -1,5 +1,5 @@
 import type { SqlClient } from '../db/sql-client.js';
-import { readAccess } from '../scheduled/index.js';
+import { readAccess, scheduledDestinations } from '../scheduled/index.js';
 import type { OutboxNames } from '../table-names.js';
 import type { Backlog, BacklogStore, DestinationBacklog } from './backlog-store.js';
 import { readBacklogSql } from './read-backlog.sql.js';
@@ -27,6 +27,7 @@ interface VitalSignsRow {
   readonly failing_ms: number | null;
   readonly failed_count: number;
   readonly is_down: boolean;
+  readonly is_unconfigured: boolean;
   readonly endpoint_count: number;
   readonly endpoint_names: string;
   readonly event_error: string | null;
@@ -60,7 +61,11 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
     const overdue = await this.readOverdue();
     const { rows } = await this.client.query(readVitalSignsSql(this.names), [[...destinations, ...overdue.keys()]]);
     // As above.
-    return (rows as unknown as readonly VitalSignsRow[]).map((row) => ({
+    const signs = rows as unknown as readonly VitalSignsRow[];
+    const scheduled = signs.some((row) => row.is_unconfigured)
+      ? await scheduledDestinations(this.client, this.names)
+      : [];
+    return signs.map((row) => ({
       destination: row.destination,
       failures: row.failures,
       error: row.last_error ?? undefined,
@@ -72,6 +77,7 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       failedAttempts: row.failed_attempts,
       expiredLeases: row.expired_leases,
       isPaused: row.is_paused,
+      hasScheduledOrphans: row.is_unconfigured && scheduled.includes(row.destination),
       progressMs: row.progress_ms ?? undefined,
       oldestMs: row.oldest_ms ?? undefined,
       dueMs: longerOf(row.due_ms ?? undefined, overdue.get(row.destination)),

@@ -28,6 +28,8 @@ export interface VitalSigns {
   /** A lower bound. */
   readonly expiredLeases: number;
   readonly isPaused: boolean;
+  /** Events are scheduled for it, and the dispatcher that started last does not have it. */
+  readonly hasScheduledOrphans: boolean;
   /** Since something was last delivered, in ms; undefined when nothing ever was. */
   readonly progressMs: number | undefined;
   /** Age of the oldest work in ms, of that which was never tried at least; undefined without work. */

@@ -11,3 +11,4 @@ export type {
   ReceiverState,
   ReceiverStore,
 } from './receiver-store.js';
+export { listUnconfigured, markUnconfigured } from './unconfigured.js';

@@ -3,9 +3,11 @@ import { UnexpectedStateError } from '../../errors/index.js';
 import { withConnection } from '../../transaction/index.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { detectPooler } from '../db/detect-pooler.js';
+import { listUnconfigured } from '../destinations/index.js';
 import { isEmptySql } from '../partitions/convert-log.sql.js';
 import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { NAME_SLOT_SQL } from '../relay/replication-slot.sql.js';
+import { scheduledDestinations } from '../scheduled/index.js';
 import type { OutboxNames } from '../table-names.js';
 import { queuedDestinationsSql } from './queued-destinations.sql.js';
 import { readAgesSql } from './read-ages.sql.js';
@@ -148,10 +150,16 @@ export class DatabaseInspection {
     return { oldestEventMs: row.oldest_event_ms ?? undefined, oldestDeadMs: row.oldest_dead_ms ?? undefined };
   }
 
-  /** Destinations for which something waits or is dead. */
+  /** Destinations for which something waits, is scheduled or is dead. */
   async queuedDestinations(names: OutboxNames): Promise<readonly string[]> {
     const rows = await this.all<{ destination: string }>(queuedDestinationsSql(names));
-    return rows.map(({ destination }) => destination);
+    const scheduled = await scheduledDestinations(new DataSourceClient(this.dataSource), names);
+    return [...new Set([...rows.map(({ destination }) => destination), ...scheduled])];
+  }
+
+  /** Destinations that the dispatcher that started last does not have. */
+  unconfiguredDestinations(names: OutboxNames): Promise<readonly string[]> {
+    return listUnconfigured(new DataSourceClient(this.dataSource), names);
   }
 
   async replication(names: OutboxNames): Promise<Replication> {

@@ -25,11 +25,14 @@ const EVIDENCE_COLUMNS = {
  *
  * A delivery names the `receiver` at which it last failed or for which it `is_postponed`; the empty text is the destination.
  * A postponed delivery also has an ordinary due time, so released dispatchers take it for a deferred one.
+ *
+ * A destination `is_unconfigured` if the dispatcher that started last does not have it.
  */
 export function failingReceivers(names: OutboxNames): SchemaStep {
   const { delivery, destination, receiver, schema } = names;
   const evidence = Object.entries(EVIDENCE_COLUMNS).map(([name, type]) => `${name} ${type}`);
   const [byReceiver, waiting] = [names.index('delivery', 'by_receiver'), names.index('delivery', 'waiting')];
+  const scheduledTo = names.index('event', 'scheduled_to');
   return {
     version: 6,
     name: 'failing-receivers',
@@ -43,6 +46,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
   add column is_postponed boolean not null default false`,
       `alter table ${destination}
   ${evidence.map((column) => `add column ${column}`).join(',\n  ')}`,
+      `alter table ${destination} add column is_unconfigured boolean not null default false`,
       `create table ${receiver} (
   destination varchar(100) not null,
   receiver text not null,
@@ -57,9 +61,13 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
       copyGrants(destination, receiver),
       `create index ${byReceiver} on ${delivery} (destination, is_postponed, receiver, id) where status = 0 and receiver is not null`,
       `create index ${waiting} on ${delivery} (destination, ordering_key) where status = 0 and is_waiting`,
+      // A hash, because a long list of destinations would exceed the size of an index entry.
+      `create index ${scheduledTo} on ${names.scheduled} (hash_array_extended(destinations, 0))`,
     ],
     down: [
       `drop index if exists ${schema}.${byReceiver}, ${schema}.${waiting}`,
+      `drop index if exists ${schema}.${scheduledTo}`,
+      `alter table ${destination} drop column is_unconfigured`,
       `drop table ${receiver}`,
       `alter table ${destination} ${Object.keys(EVIDENCE_COLUMNS)
         .map((name) => `drop column ${name}`)

@@ -7,3 +7,4 @@ export {
   type Promotion,
 } from './postgres-scheduled-store.js';
 export { readAccess } from './read-access.js';
+export { scheduledDestinations } from './scheduled-destinations.js';

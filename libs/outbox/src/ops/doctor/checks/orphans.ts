@@ -10,13 +10,16 @@ export const orphansCheck: Check = {
     if (outbox?.options === undefined || !outbox.options.dispatcher.enabled) return undefined;
     const destinations = new Set(outbox.options.destinations.keys());
     if (outbox.options.hasUnknownListeners) {
-      for (const { destination } of await outbox.destinations.list()) destinations.add(destination);
+      const unconfigured = await database.unconfiguredDestinations(outbox.names);
+      for (const { destination } of await outbox.destinations.list()) {
+        if (!unconfigured.includes(destination)) destinations.add(destination);
+      }
     }
     const unknown = (await database.queuedDestinations(outbox.names)).filter((name) => !destinations.has(name));
-    if (unknown.length === 0) return ok('every queued event has a configured destination');
+    if (unknown.length === 0) return ok('every queued or scheduled event has a configured destination');
     return problem(
-      `events are queued for ${namesInWords(unknown)}, which this configuration does not define`,
-      'Restore the destination under its old name until its queue is empty, or serve it from another process. Dead letters can be discarded.',
+      `events are queued or scheduled for ${namesInWords(unknown)}, which this configuration does not define`,
+      'Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. Dead letters can be discarded, and scheduled events canceled.',
     );
   },
 };

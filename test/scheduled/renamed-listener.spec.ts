@@ -1,0 +1,104 @@
+import { Injectable } from '@nestjs/common';
+import type { TestingModule } from '@nestjs/testing';
+import { OnOutboxEvent, OutboxDispatcher, OutboxHealthService, OutboxService } from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { DataSource } from 'typeorm';
+import { expect, it } from 'vitest';
+import { resolveOptions, resolveTables } from '../../libs/outbox/src/config/index.js';
+import { orphansCheck } from '../../libs/outbox/src/ops/doctor/checks/orphans.js';
+import { examinedAt } from '../../libs/outbox/src/ops/index.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { scheduledDestinationsSql } from '../../libs/outbox/src/store/scheduled/scheduled-destinations.sql.js';
+import { outboxHere } from '../cli/outbox-cli.js';
+import { ItemSold, Mail, sell, useApplications } from '../inbox/listeners/listener-app.js';
+import { explain } from '../support/query-plan.js';
+
+const { start, logs } = useApplications();
+const names = outboxNames('public', resolveTables());
+const automatic = () => ({ destinations: {}, routes: [], listeners: { transport: new InProcessTransport() } });
+
+@Injectable()
+class Reminder {
+  readonly seen: string[] = [];
+
+  @OnOutboxEvent('reminder', ItemSold)
+  async onSold({ sku }: ItemSold): Promise<void> {
+    this.seen.push(sku);
+  }
+}
+
+const urlOf = (app: TestingModule): string => Reflect.get(app.get(DataSource).options, 'url');
+const healthOf = (app: TestingModule) => app.get(OutboxHealthService).check();
+
+/** Schedules an event for the listener "mail", and restarts with that listener renamed to "reminder". */
+async function startRenamed(): Promise<TestingModule> {
+  const before = await start({ outbox: automatic(), providers: [Mail] });
+  const outbox = before.get(OutboxService);
+  await outbox.transaction(() => outbox.emit(Object.assign(new ItemSold(), { sku: 'sofa' }), { delayMs: 86_400_000 }));
+  await before.get(OutboxDispatcher).drain();
+  expect(await healthOf(before)).toMatchObject({ status: 'up' });
+  await before.close();
+  return start({ outbox: automatic(), providers: [Reminder] });
+}
+
+it('events that are scheduled for a renamed listener are reported at startup, and by health, status and doctor', async () => {
+  const app = await startRenamed();
+  expect(logs.join('\n')).toMatch(/check="orphans".*events are queued or scheduled for mail/);
+  const { status, destinations } = await healthOf(app);
+  expect(status).toBe('degraded');
+  expect(destinations).toContainEqual(expect.objectContaining({ destination: 'mail', conditions: ['unconfigured'] }));
+  expect(await outboxHere(['status', '--url', urlOf(app)])).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/mail +unconfigured[\s\S]*mail: events are scheduled for it/),
+  });
+  // The CLI has the options, but cannot discover the listeners.
+  const examined = examinedAt(app.get(DataSource), { names, options: resolveOptions(automatic()) });
+  expect(await orphansCheck.look(examined)).toMatchObject({
+    status: 'problem',
+    found: expect.stringContaining('mail'),
+  });
+});
+
+it('a listener that is restored without new events receives the scheduled ones, and the reports end', async () => {
+  await (await startRenamed()).close();
+  logs.length = 0;
+  const app = await start({
+    providers: [Mail, Reminder],
+    outbox: {
+      ...automatic(),
+      destinations: { mail: { transport: new InProcessTransport() } },
+      routes: [{ events: [ItemSold], to: ['mail'], when: () => false }],
+    },
+  });
+  expect(logs.join('\n')).not.toContain('orphans');
+  expect(await healthOf(app)).toMatchObject({ status: 'up' });
+
+  await sell(app);
+  await app.get(DataSource).query('update outbox_event_scheduled set due_at = now()');
+  await app.get(OutboxDispatcher).drain();
+  expect([app.get(Mail).seen, app.get(Reminder).seen]).toEqual([['sofa'], ['lamp']]);
+});
+
+it('health is up while another process delivers to the destination, and once nothing is scheduled for it', async () => {
+  const app = await startRenamed();
+  const dataSource = app.get(DataSource);
+  await dataSource.query("update outbox_destination set progressed_at = now() where destination = 'mail'");
+  expect(await healthOf(app)).toMatchObject({ status: 'up' });
+  await dataSource.query("update outbox_destination set progressed_at = now() - interval '1 hour'");
+  expect(await healthOf(app)).toMatchObject({ status: 'degraded' });
+  await dataSource.query('delete from outbox_event_scheduled');
+  expect(await healthOf(app)).toMatchObject({ status: 'up' });
+});
+
+it('the destinations of 50,000 scheduled events are found by reading a few pages', async () => {
+  const app = await start({ outbox: automatic(), providers: [Mail] });
+  const dataSource = app.get(DataSource);
+  await dataSource.query(`insert into outbox_event_scheduled
+      (id, due_at, aggregatetype, aggregateid, type, payload, payload_bytes, headers, version, destinations)
+    select gen_random_uuid(), now() + interval '1 day', 'item', n, 'item.sold', '{}', 2, '{}', 1,
+      case when n = 25000 then array['mail', 'rare'] when n % 2 = 0 then array['mail'] else '{}' end
+    from generate_series(1, 50000) n`);
+  const statement = scheduledDestinationsSql(names);
+  expect(await dataSource.query(statement)).toEqual([{ destination: 'mail' }, { destination: 'rare' }]);
+  expect((await explain(urlOf(app), statement, [])).buffers).toBeLessThan(40);
+});
