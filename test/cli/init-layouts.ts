@@ -74,8 +74,19 @@ import { AppService } from './app.service';
 export class AppModule {}
 `;
 
+const MAIN = `import { NestFactory } from '@nestjs/core';
+import { AppModule } from './app.module';
+
+async function bootstrap() {
+  const app = await NestFactory.create(AppModule);
+  await app.listen(process.env.PORT ?? 3000);
+}
+void bootstrap();
+`;
+
 /** As `nest new` of Nest 11 writes it: CommonJS. */
 export const NEST_11: Files = {
+  'src/main.ts': MAIN,
   'src/app.module.ts': MODULE,
   'src/app.controller.ts': CONTROLLER,
   'src/app.service.ts': SERVICE,

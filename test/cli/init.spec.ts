@@ -112,7 +112,7 @@ describe('outbox init', () => {
 
   it('as JSON names the files', async () => {
     const { out } = await init(layoutOf('json', NEST_11), '--yes', '--json');
-    expect(JSON.parse(out)).toEqual({ files: ['src/app.module.ts'] });
+    expect(JSON.parse(out)).toEqual({ files: ['src/app.module.ts', 'src/main.ts'] });
   });
 
   it('adds what is missing only: a consumer gets an outbox, and keeps its inbox as it is', async () => {
@@ -245,11 +245,6 @@ describe('outbox init', () => {
       'a named database',
       moduleOf("imports: [TypeOrmModule.forRoot({ name: 'orders', type: 'postgres' })],"),
       /named DataSource/,
-    ],
-    [
-      'migrations from elsewhere',
-      moduleOf("imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations })],"),
-      /"migrations" .* not an array/,
     ],
     [
       'a name that is taken',

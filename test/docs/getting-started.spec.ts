@@ -27,14 +27,7 @@ function filesOf(application: string): Files {
   );
 }
 
-/** What the reader's application has before. Its first line of output tells its port. */
-const MAIN = `import { NestFactory } from '@nestjs/core';
-import { AppModule } from './app.module.js';
-
-const app = await NestFactory.create(AppModule);
-app.enableShutdownHooks();
-await app.listen(process.env.PORT ?? 3000);
-`;
+/** What the reader's application has before. */
 const ORDER = `import { Column, Entity, PrimaryGeneratedColumn } from 'typeorm';
 
 @Entity('orders')
@@ -82,7 +75,6 @@ describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
     const moved = await outboxHere(['init', '--example', '--yes'], { cwd: layout.directory });
     expect(moved).toMatchObject({ code: 0, err: '' });
     layout.write({
-      'src/main.ts': MAIN,
       'src/orders/order.entity.ts': ORDER,
       'src/orders/orders.controller.ts': CONTROLLER,
       ...filesOf('orders'),

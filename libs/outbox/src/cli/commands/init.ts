@@ -5,6 +5,8 @@ import { approved, type ChangeOptions } from '../approve.js';
 import { addLocalCommand, type Shelf, withChange } from '../command.js';
 import { type FileChange, planChanges } from '../init/plan-changes.js';
 import { readProject } from '../init/project.js';
+import { RETENTION } from '../init/set-up-modules.js';
+import { stepsInWords } from '../init/steps.js';
 import { counted } from '../print/counted.js';
 import { diff } from '../print/diff.js';
 import type { Terminal } from '../terminal.js';
@@ -12,28 +14,40 @@ import type { Terminal } from '../terminal.js';
 interface InitOptions extends ChangeOptions {
   readonly module: string;
   readonly example?: boolean;
+  readonly retention?: boolean;
 }
 
 export function addInit(shelf: Shelf): void {
   withChange(addLocalCommand<InitOptions>(shelf, shelf.program, 'init', 'add an outbox to a NestJS application', work))
     .option('--module <file>', 'file of the root module', 'src/app.module.ts')
-    .option('--example', 'add an example event, controller and listener');
+    .option('--example', 'add an example event, controller and listener')
+    .option('--retention', 'delete delivered events and inbox records after 30 days');
 }
 
-async function work({ module, example, ...options }: InitOptions, terminal: Terminal): Promise<Answer> {
+async function work({ module, example, retention, ...options }: InitOptions, terminal: Terminal): Promise<Answer> {
   const project = readProject(terminal.workingDirectory);
-  const { files, migratedBy } = planChanges(project, { modulePath: module, example: example === true });
-  const data = { files: files.map(({ path }) => path) };
-  if (files.length === 0) return { data, text: 'Already set up. Nothing was changed.' };
+  const wishes = { modulePath: module, example: example === true, retention: retention === true };
+  const { files, steps, migratedBy, keepsEventsForever } = planChanges(project, wishes);
+  const data = { files: files.map(({ path }) => path), ...(steps.length > 0 && { steps }) };
+  const remaining = steps.length === 0 ? [] : [`Finish the setup manually:\n\n${stepsInWords(steps)}`];
+  const isWrong = steps.some(({ isRequired }) => isRequired);
+  if (files.length === 0) {
+    const outcome = steps.length === 0 ? 'Already set up. Nothing was changed.' : 'Nothing was changed.';
+    return { data, text: [outcome, ...remaining].join('\n\n'), isWrong };
+  }
+  const diffs = files.map(({ path, before, after }) => diff(path, before, after));
   const plan = {
     says: `Write ${counted(files.length, 'file')}: ${data.files.join(', ')}.`,
-    details: files.map(({ path, before, after }) => diff(path, before, after)).join('\n\n'),
+    details: [...diffs, ...remaining, ...(keepsEventsForever ? [RETENTION_FLAG] : [])].join('\n\n'),
     data,
   };
   return approved(plan, options, terminal, async () => {
     for (const file of files) write(project.directory, file);
-    const lines = [`Written: ${data.files.join(', ')}.`, ...(migratedBy === undefined ? [] : [TABLES[migratedBy]])];
-    return { data, text: [...lines, ...(example ? [TRY] : [])].join('\n') };
+    const paragraphs = [`Written: ${data.files.join(', ')}.`, ...remaining];
+    if (keepsEventsForever) paragraphs.push(RETENTION_OPTIONS);
+    if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy]);
+    if (example) paragraphs.push(TRY);
+    return { data, text: paragraphs.join('\n\n'), isWrong };
   });
 }
 
@@ -46,4 +60,8 @@ const TABLES = {
   start: 'The tables are created when the application starts.',
   command: 'Run your migrations now (npx typeorm migration:run): the application does not start without the tables.',
 };
+const RETENTION_FLAG = 'Delivered events will be kept forever. To delete them after 30 days, pass --retention.';
+const RETENTION_OPTIONS = `Delivered events are kept forever. To delete them after 30 days, add these options:
+  OutboxModule: ${RETENTION.OutboxModule}
+  InboxModule:  ${RETENTION.InboxModule}`;
 const TRY = 'Start the application, then run: curl -X POST http://localhost:3000/greetings/ada';

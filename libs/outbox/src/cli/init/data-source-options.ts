@@ -2,15 +2,31 @@ import type ts from 'typescript';
 import { CannotEdit } from './cannot-edit.js';
 import { descendants } from './descendants.js';
 import type { SourceText } from './source-text.js';
+import type { Sources } from './sources.js';
 
 /** Options of a DataSource, as they stand in a source file. */
 export interface DataSourceLiteral {
   readonly source: SourceText;
   readonly options: ts.ObjectLiteralExpression;
-  /** Undefined when the application has no migrations yet. */
+  readonly hasMigrations: boolean;
+  /** Undefined also when the list is not an array literal of this file. */
   readonly migrations: ts.ArrayLiteralExpression | undefined;
   /** Source text of `migrationsRun`; undefined when nothing is said. */
   readonly migrationsRun: string | undefined;
+}
+
+/** The DataSources of the application, and those with migrations that TypeORM's CLI may use. */
+export function findDataSources({ all, outside }: Sources): readonly DataSourceLiteral[] {
+  const inside = all.filter((source) => !outside.includes(source));
+  const ofCommandLine = ofPostgres(outside).filter((literal) => literal.hasMigrations && !isNamed(literal));
+  return [...ofPostgres(inside), ...ofCommandLine];
+}
+
+function ofPostgres(sources: readonly SourceText[]): DataSourceLiteral[] {
+  const certain = sources.flatMap((source) => literalsIn(source, isOfPostgres));
+  // A computed type may be that of a second, different database, so it counts only if no other options are found.
+  const typed = certain.length > 0 ? certain : sources.flatMap((source) => literalsIn(source, hasComputedType));
+  return [...typed, ...sources.flatMap((source) => literalsIn(source, inheritsType))];
 }
 
 /**
@@ -19,23 +35,25 @@ export interface DataSourceLiteral {
  *
  * @throws CannotEdit when none is found, or it is not clear which one is meant.
  */
-export function findDataSourceOptions(sources: readonly SourceText[]): readonly DataSourceLiteral[] {
-  const certain = sources.flatMap((source) => literalsIn(source, isOfPostgres));
-  // A computed type may be that of a second, different database, so it counts only if no other options are found.
-  const literals = certain.length > 0 ? certain : sources.flatMap((source) => literalsIn(source, hasComputedType));
+export function chooseDataSources(literals: readonly DataSourceLiteral[]): readonly DataSourceLiteral[] {
   const [first] = literals;
   if (first === undefined) {
     throw new CannotEdit("no options of a DataSource with type: 'postgres' were found in the root module's folder.");
   }
-  const named = literals.find(({ options }) => options.properties.some(({ name }) => name?.getText() === 'name'));
+  const named = literals.find(isNamed);
   if (named !== undefined) {
     throw new CannotEdit(`${named.source.path} has a named DataSource, so the DataSource for the outbox is ambiguous.`);
   }
-  const withMigrations = literals.filter(({ migrations }) => migrations !== undefined);
+  const withMigrations = literals.filter(({ hasMigrations }) => hasMigrations);
   if (withMigrations.length > 0) return withMigrations;
   if (literals.length === 1) return [first];
   const places = literals.map(({ source }) => source.path).join(', ');
   throw new CannotEdit(`there are several DataSources (${places}), and none of them has "migrations" yet.`);
+}
+
+function isNamed({ options }: DataSourceLiteral): boolean {
+  const name = property(options, 'name');
+  return name !== undefined && !/:\s*['"]default['"]$/.test(name.getText());
 }
 
 function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourceLiteral[] {
@@ -46,6 +64,7 @@ function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourc
     .map((options) => ({
       source,
       options,
+      hasMigrations: property(options, 'migrations') !== undefined,
       migrations: migrationsOf(source, options),
       migrationsRun: property(options, 'migrationsRun')?.getText(),
     }));
@@ -78,22 +97,38 @@ function hasComputedType(source: SourceText, options: ts.ObjectLiteralExpression
   return compiler.findAncestor(options, (node) => takesDataSourceOptions(source, node)) !== undefined;
 }
 
+/** `new DataSource({ ...shared, migrations })`, which replaces the list of the shared options. */
+function inheritsType(source: SourceText, options: ts.ObjectLiteralExpression): boolean {
+  const { compiler } = source;
+  if (property(options, 'type') !== undefined || property(options, 'migrations') === undefined) return false;
+  if (!options.properties.some(compiler.isSpreadAssignment)) return false;
+  return compiler.findAncestor(options, (node) => takesDataSourceOptions(source, node)) !== undefined;
+}
+
 function takesDataSourceOptions({ compiler }: SourceText, node: ts.Node): boolean {
   if (compiler.isCallOrNewExpression(node)) return TYPEORM_CALL.test(node.expression.getText());
   if (compiler.isMethodDeclaration(node) && node.name.getText() === 'createTypeOrmOptions') return true;
   return node.getChildren().some((child) => compiler.isTypeNode(child) && TYPEORM_TYPE.test(child.getText()));
 }
 
+/** The array literal of `migrations`, or of a variable that only it uses. A declared type may not admit classes. */
 function migrationsOf(
-  { compiler, path }: SourceText,
+  { compiler, tree }: SourceText,
   options: ts.ObjectLiteralExpression,
 ): ts.ArrayLiteralExpression | undefined {
   const found = property(options, 'migrations');
-  if (found === undefined) return undefined;
-  if (compiler.isPropertyAssignment(found) && compiler.isArrayLiteralExpression(found.initializer)) {
-    return found.initializer;
-  }
-  throw new CannotEdit(`${path}: "migrations" of the DataSource is not an array literal.`);
+  const value = found !== undefined && compiler.isPropertyAssignment(found) ? found.initializer : found?.name;
+  if (value === undefined) return undefined;
+  if (compiler.isArrayLiteralExpression(value)) return value;
+  if (!compiler.isIdentifier(value)) return undefined;
+  const uses = descendants(tree)
+    .filter(compiler.isIdentifier)
+    .filter((one) => one.text === value.text && one !== found?.name && one !== value);
+  const declaration = uses.length === 1 ? uses[0]?.parent : undefined;
+  if (declaration === undefined || !compiler.isVariableDeclaration(declaration)) return undefined;
+  const { type, initializer } = declaration;
+  const isPlainList = type === undefined && initializer !== undefined && compiler.isArrayLiteralExpression(initializer);
+  return isPlainList ? initializer : undefined;
 }
 
 function property(options: ts.ObjectLiteralExpression, name: string): ts.ObjectLiteralElementLike | undefined {

@@ -8,6 +8,9 @@ export interface Project {
   readonly directory: string;
   /** Its files are ES modules: relative imports need their extension. */
   readonly isEsm: boolean;
+  readonly dependencies: ReadonlySet<string>;
+  /** The command lines of its scripts. */
+  readonly scripts: readonly string[];
 }
 
 /** @throws UsageError when this is no NestJS application with TypeORM on PostgreSQL. */
@@ -26,11 +29,17 @@ export function readProject(directory: string): Project {
       `${path} does not list ${missing.join(', ')}. The outbox requires TypeORM and PostgreSQL: run npm install ${missing.join(' ')}, and configure TypeOrmModule first.`,
     );
   }
-  return { directory, isEsm: manifest.type === 'module' };
+  return {
+    directory,
+    isEsm: manifest.type === 'module',
+    dependencies: new Set(Object.keys(declared)),
+    scripts: Object.values(manifest.scripts ?? {}),
+  };
 }
 
 interface Manifest {
   readonly type?: string;
+  readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: object;
   readonly devDependencies?: object;
   readonly peerDependencies?: object;

@@ -14,15 +14,18 @@ export class SourceText implements ParsedFile {
   private readonly edits: Edit[] = [];
   private readonly imports = new Map<string, readonly string[]>();
 
-  /** @throws CannotEdit for a file that is no TypeScript. */
   constructor(
     readonly compiler: TypeScript,
     readonly path: string,
     readonly before: string,
   ) {
-    this.refuseSyntaxErrors(before, 'cannot be read');
     this.tree = compiler.createSourceFile(path, before, compiler.ScriptTarget.Latest, true);
     this.style = styleOf(before);
+  }
+
+  /** @throws CannotEdit for a file with syntax errors, whose tree cannot be trusted. */
+  requireValidSyntax(): void {
+    this.refuseSyntaxErrors(this.before, 'cannot be read');
   }
 
   /** Puts text, written in the style of this library, in the place of what stands there. */
@@ -39,8 +42,9 @@ export class SourceText implements ParsedFile {
     this.imports.set(module, [...new Set([...(this.imports.get(module) ?? []), ...names])]);
   }
 
-  /** @throws CannotEdit when a needed name is taken, or the edits do not make TypeScript, which nothing is known to cause. */
+  /** @throws CannotEdit when a needed name is taken, or an edited file is not valid TypeScript. */
   after(): string {
+    if (this.edits.length === 0) return this.before;
     const imports = [...this.imports].flatMap(([module, names]) => importEdit(this, names, module) ?? []);
     let [text, position] = ['', 0];
     for (const edit of [...imports, ...this.edits].toSorted((a, b) => a.from - b.from)) {

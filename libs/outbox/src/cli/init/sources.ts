@@ -1,22 +1,30 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
 import { UsageError } from '../cli-error.js';
 import type { TypeScript } from './load-typescript.js';
+import type { Project } from './project.js';
 import { SourceText } from './source-text.js';
 
 const LEFT_OUT = /(^|\/)(node_modules|dist)\/|\.(spec|test|e2e-spec|d)\.ts$/;
-/** Only these are read as TypeScript. */
-const OF_INTEREST =
-  /\bOutboxModule\b|\bInboxModule\b|\boutboxMigrations\b|\binboxMigrations\b|DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/;
+/** Only files that match one of these are parsed. */
+const OF_INTEREST = [
+  /\b(OutboxModule|InboxModule|outboxMigrations|inboxMigrations|currentManager|InboxGuard)\b|@Inbox\(/,
+  /DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/,
+  /\b(NestFactory|enableShutdownHooks|enableInboxRoutes|SIGTERM|ClsPluginTransactional)\b/,
+];
+const DATA_SOURCE_ARGUMENT = /(?:^|\s)(?:-d|--dataSource)[\s=]+["']?([^\s"']+)/g;
 
 export interface Sources {
   readonly rootModule: SourceText;
   /** All that may have to do with the outbox or a DataSource, the root module among them. */
   readonly all: readonly SourceText[];
+  /** Those of `all` that are outside the root module's folder, where TypeORM's CLI may have its DataSource. */
+  readonly outside: readonly SourceText[];
 }
 
-/** @throws UsageError when there is no root module; CannotEdit for a file with syntax errors. */
-export function readSources(compiler: TypeScript, directory: string, modulePath: string): Sources {
+/** @throws UsageError when there is no root module. */
+export function readSources(compiler: TypeScript, project: Project, modulePath: string): Sources {
+  const { directory } = project;
   const path = join(directory, modulePath);
   if (!existsSync(path)) {
     throw new UsageError(
@@ -25,12 +33,24 @@ export function readSources(compiler: TypeScript, directory: string, modulePath:
   }
   const rootModule = new SourceText(compiler, relative(directory, path), readFileSync(path, 'utf8'));
   const folder = dirname(path);
-  const others = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const inFolder = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => relative(directory, join(folder, name)))
-    .filter((name) => name.endsWith('.ts') && name !== rootModule.path && !LEFT_OUT.test(name.replaceAll('\\', '/')))
-    .sort()
-    .map((name) => ({ name, text: readFileSync(join(directory, name), 'utf8') }))
-    .filter(({ text }) => OF_INTEREST.test(text))
-    .map(({ name, text }) => new SourceText(compiler, name, text));
-  return { rootModule, all: [rootModule, ...others] };
+    .filter((name) => name.endsWith('.ts'));
+  const read = (names: readonly string[]): SourceText[] =>
+    names
+      .filter((name) => name !== rootModule.path && !LEFT_OUT.test(name.replaceAll('\\', '/')))
+      .filter((name) => statSync(join(directory, name), { throwIfNoEntry: false })?.isFile())
+      .sort()
+      .map((name) => ({ name, text: readFileSync(join(directory, name), 'utf8') }))
+      .filter(({ text }) => OF_INTEREST.some((pattern) => pattern.test(text)))
+      .map(({ name, text }) => new SourceText(compiler, name, text));
+  const outside = read(commandLineFiles(project).filter((name) => !inFolder.includes(name)));
+  return { rootModule, all: [rootModule, ...read(inFolder), ...outside], outside };
+}
+
+/** The code files beside package.json, and those that its scripts pass to TypeORM's CLI. */
+function commandLineFiles({ directory, scripts }: Project): string[] {
+  const named = scripts.flatMap((script) => [...script.matchAll(DATA_SOURCE_ARGUMENT)].map(([, name = '']) => name));
+  const names = [...readdirSync(directory), ...named].map((name) => relative(directory, resolve(directory, name)));
+  return [...new Set(names)].filter((name) => /\.[cm]?[jt]s$/.test(name));
 }
