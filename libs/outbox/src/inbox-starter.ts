@@ -1,14 +1,17 @@
 import type { OnModuleInit } from '@nestjs/common';
 import type { HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
+import type { EventQueue } from './event/index.js';
 import {
   type BrokerAdapter,
   type InboxHandlers,
+  RawBodyWatch,
   type ResolvedInboxOptions,
   refuseUnsafeServers,
   refuseUnsafeSubscribers,
   refuseUnverifiableRoutes,
   warnAboutBodyParser,
+  warnAboutIdleListeners,
 } from './inbox/index.js';
 import { checkInboxAtStart, examinedAt, examinedInbox, repairAtStart } from './ops/index.js';
 import type { InboxDatabase } from './store/inbox/index.js';
@@ -16,6 +19,8 @@ import { ensureSchema } from './store/migrations/index.js';
 
 /** Checks the handlers, the servers and the schema at startup. */
 export class InboxStarter implements OnModuleInit {
+  private readonly rawBodies: RawBodyWatch;
+
   constructor(
     private readonly handlers: InboxHandlers,
     private readonly dataSource: DataSource,
@@ -24,7 +29,10 @@ export class InboxStarter implements OnModuleInit {
     private readonly host: HttpAdapterHost,
     private readonly modules: ModulesContainer,
     private readonly adapters: readonly BrokerAdapter[],
-  ) {}
+    private readonly findQueues: () => readonly EventQueue[],
+  ) {
+    this.rawBodies = new RawBodyWatch(host);
+  }
 
   /** Nothing is served yet. @throws ConfigurationError, SchemaVersionError, DatabaseUnreachableError */
   async onModuleInit(): Promise<void> {
@@ -38,6 +46,13 @@ export class InboxStarter implements OnModuleInit {
     const routesWithoutVerifier = routes.filter(({ source }) => !source?.().verify).map(({ where }) => where);
     refuseUnverifiableRoutes(routesWithoutVerifier, this.options);
     if (routes.length > 0) warnAboutBodyParser(this.host);
+    this.rawBodies.warnAbout(routes.map(({ where }) => where));
+
+    const listeners = all.filter(({ method }) => method.isInProcess && !method.isRoute && !method.subscription);
+    warnAboutIdleListeners(
+      listeners.map(({ handler }) => handler),
+      this.findQueues(),
+    );
 
     const subscribed = all.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
     await refuseUnsafeServers(this.modules, subscribed, this.adapters);

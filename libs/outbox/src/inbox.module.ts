@@ -9,7 +9,7 @@ import {
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
-import { nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
+import { dataSourceAlias, nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
 import { CrashGuardModule } from './crash-guard.module.js';
 import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './event/index.js';
 import {
@@ -87,7 +87,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
   return [
     withOptions,
     { provide: OPTIONS, useFactory: resolveInboxOptions, inject: [MODULE_OPTIONS_TOKEN] },
-    { provide: DATA_SOURCE, useExisting: dataSource },
+    dataSourceAlias(DATA_SOURCE, dataSource),
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
       provide: DATABASE,
@@ -180,7 +180,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         host: HttpAdapterHost,
         modules: ModulesContainer,
         adapters: readonly BrokerAdapter[],
-      ) => new InboxStarter(handlers, source, database, options, host, modules, adapters),
+      ) => new InboxStarter(handlers, source, database, options, host, modules, adapters, () => queuesOf(modules)),
       inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, BROKER_ADAPTERS],
     },
     { provide: MAX_BODY_BYTES, useFactory: (options: ResolvedInboxOptions) => options.maxBodyBytes, inject: [OPTIONS] },

@@ -22,6 +22,7 @@ export const OPERATING_SERVICES = Object.values(OPERATOR_SERVICES);
 
 /** What the module has for its other providers, by the tokens that only it knows. */
 export interface ModuleTokens {
+  readonly DATA_SOURCE: symbol;
   readonly OPTIONS: symbol;
   readonly NAMES: symbol;
   readonly EMITTED: symbol;
@@ -31,7 +32,7 @@ export interface ModuleTokens {
 /** Providers of the operating services of one outbox. */
 export function operatingProviders(
   dataSource: InjectionToken,
-  { OPTIONS, NAMES, EMITTED, TELEMETRY }: ModuleTokens,
+  { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }: ModuleTokens,
 ): Provider[] {
   return [
     {
@@ -48,12 +49,12 @@ export function operatingProviders(
           [...destinations.keys()],
           telemetry,
         ),
-      inject: [dataSource, NAMES, OPTIONS, TELEMETRY],
+      inject: [DATA_SOURCE, NAMES, OPTIONS, TELEMETRY],
     },
     {
       provide: outboxToken(PartitionService, dataSource),
       useFactory: createPartitionService,
-      inject: [dataSource, NAMES],
+      inject: [DATA_SOURCE, NAMES],
     },
     {
       provide: OPERATIONS,
@@ -74,7 +75,7 @@ export function operatingProviders(
           },
           partitions,
         ),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
+      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
     },
     ...Object.entries(OPERATOR_SERVICES)
       .filter(([, service]) => service !== PartitionService)

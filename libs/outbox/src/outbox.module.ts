@@ -12,6 +12,7 @@ import { DiscoveryModule, DiscoveryService, ModuleRef, ModulesContainer } from '
 import { DataSource } from 'typeorm';
 import {
   collectFeatureRoutes,
+  dataSourceAlias,
   FEATURE_ROUTES,
   type FeatureRoutes,
   featureModule,
@@ -35,6 +36,7 @@ import { OutboxStarter } from './outbox-starter.js';
 import { WalEventRelay } from './relay/index.js';
 import { logLine, ShutdownOrder, Signal } from './runtime/index.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
+import { ShutdownHooksCheck } from './shutdown-hooks-check.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
 import { PostgresEventErasure } from './store/erasure/index.js';
 import { type EventRelay, PostgresEventStore } from './store/event-log/index.js';
@@ -43,6 +45,7 @@ import { connectNestjsCls, TransactionContext } from './transaction/index.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');
+const DATA_SOURCE = Symbol('OutboxModule:data-source');
 const NAMES = Symbol('OutboxModule:names');
 const CONTEXT = Symbol('OutboxModule:transaction-context');
 const EMITTED = Symbol('OutboxModule:emitted');
@@ -104,6 +107,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
   const scheduleName = dataSource === DataSource ? 'outbox-dispatcher' : `outbox-dispatcher:${nameOfToken(dataSource)}`;
   return [
     withOptions,
+    dataSourceAlias(DATA_SOURCE, dataSource),
     ...optionProviders(dataSource),
     {
       provide: NAMES,
@@ -126,7 +130,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       provide: RELAY,
       useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions, emitted: Signal<string>) =>
         new WalEventRelay(source, names, options, emitted),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED],
+      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED],
     },
     {
       provide: CONTEXT,
@@ -138,13 +142,18 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         connectNestjsCls(modules);
         return new TransactionContext(source, label, currentManager, databaseTimeoutMs);
       },
-      inject: [dataSource, OPTIONS, ModulesContainer],
+      inject: [DATA_SOURCE, OPTIONS, ModulesContainer],
     },
     {
       provide: OutboxStarter,
       useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions) =>
         new OutboxStarter(source, names, options, isGlobal ? label : undefined),
-      inject: [dataSource, NAMES, OPTIONS],
+      inject: [DATA_SOURCE, NAMES, OPTIONS],
+    },
+    {
+      provide: ShutdownHooksCheck,
+      useFactory: (options: ResolvedOptions) => new ShutdownHooksCheck(options),
+      inject: [OPTIONS],
     },
     {
       provide: EmitsEventExplorer,
@@ -160,7 +169,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         detector.start();
         return detector;
       },
-      inject: [dataSource, OPTIONS],
+      inject: [DATA_SOURCE, OPTIONS],
     },
     {
       provide: outboxToken(OutboxService, dataSource),
@@ -212,9 +221,9 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
           shutdown,
           scheduleName,
         }),
-      inject: [dataSource, NAMES, OPTIONS, EMITTED, RELAY, ModuleRef, TELEMETRY, ShutdownOrder],
+      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, RELAY, ModuleRef, TELEMETRY, ShutdownOrder],
     },
-    ...operatingProviders(dataSource, { OPTIONS, NAMES, EMITTED, TELEMETRY }),
+    ...operatingProviders(dataSource, { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }),
   ];
 }
 
@@ -234,8 +243,11 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: OPTIONS,
-      useFactory: (options: OutboxModuleOptions, features: FeatureRoutes, { listeners, forms }: ListenerExplorer) =>
-        resolveOptions(options, { features, listeners, forms }),
+      useFactory: (
+        options: OutboxModuleOptions,
+        features: FeatureRoutes,
+        { listeners, unrouted, forms }: ListenerExplorer,
+      ) => resolveOptions(options, { features, listeners, unrouted, forms }),
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
     },
   ];

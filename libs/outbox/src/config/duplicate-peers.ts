@@ -1,7 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Logger } from '@nestjs/common';
+import { type InjectionToken, Logger, type Provider } from '@nestjs/common';
+import { ConfigurationError } from '../errors/index.js';
 
 /** class-validator is absent because its copies share one global registry. */
 const CONSEQUENCES = {
@@ -17,12 +18,31 @@ const CONSEQUENCES = {
 /** Logs instead of throwing: a bundler's alias can merge the copies, and some applications work with both. */
 export function reportDuplicatePeers(): void {
   for (const [name, consequence] of Object.entries(CONSEQUENCES)) {
-    const [ofApplication, ofLibrary] = copiesOf(name);
-    if (ofApplication === undefined || ofLibrary === undefined || ofApplication === ofLibrary) continue;
-    new Logger('Outbox').error(
-      `Two copies of ${name} are installed: the application resolves ${ofApplication}, nestjs-transactional-outbox resolves ${ofLibrary}. ${consequence}. Run "npm dedupe", or install the library from a tarball instead of linking it.`,
-    );
+    const description = describeCopies(name, consequence);
+    if (description !== undefined) new Logger('Outbox').error(description);
   }
+}
+
+/** Provides the application's DataSource as `alias`. If a second copy of TypeORM hides it, the error names both copies. */
+export function dataSourceAlias(alias: symbol, dataSource: InjectionToken): Provider {
+  const description = describeCopies('typeorm', CONSEQUENCES.typeorm);
+  // A name or a symbol is the same token in both copies.
+  if (description === undefined || typeof dataSource !== 'function') return { provide: alias, useExisting: dataSource };
+  return {
+    provide: alias,
+    useFactory: (found: unknown) => {
+      if (found === undefined) throw new ConfigurationError(description);
+      return found;
+    },
+    inject: [{ token: dataSource, optional: true }],
+  };
+}
+
+/** Undefined unless there are two copies. */
+function describeCopies(name: string, consequence: string): string | undefined {
+  const [ofApplication, ofLibrary] = copiesOf(name);
+  if (ofApplication === undefined || ofLibrary === undefined || ofApplication === ofLibrary) return undefined;
+  return `Two copies of ${name} are installed: the application resolves ${ofApplication}, nestjs-transactional-outbox resolves ${ofLibrary}. ${consequence}. Run "npm dedupe", or install the library from a tarball instead of linking it.`;
 }
 
 function copiesOf(name: string): readonly (string | undefined)[] {

@@ -1,4 +1,5 @@
 export { refuseBareImport, withOptions } from './bare-import.js';
+export { dataSourceAlias } from './duplicate-peers.js';
 export { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './feature-routes.js';
 export { optionalFunction } from './function-option.js';
 export {

@@ -22,11 +22,16 @@ export interface DiscoveredRouting {
   readonly features: readonly (readonly RouteOptions[])[];
   /** Empty unless the `listeners` option routes them. */
   readonly listeners: readonly DeclaredListener[];
+  /** The listeners of an application without the `listeners` option. */
+  readonly unrouted?: readonly DeclaredListener[];
   /** What the listeners of each consumer declare, however they are routed. */
   readonly forms?: ReadonlyMap<string, readonly { readonly where: string; readonly form: ListenerForm }[]>;
 }
 
-type Routing = Pick<ResolvedOptions, 'destinations' | 'routes' | 'remoteDestinations' | 'hasUnknownListeners'>;
+type Routing = Pick<
+  ResolvedOptions,
+  'destinations' | 'routes' | 'remoteDestinations' | 'hasUnknownListeners' | 'unroutedListeners'
+>;
 
 /** Merges the configured destinations and routes with those of features and listeners. */
 export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
@@ -62,6 +67,7 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
     remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
     hasUnknownListeners: options.listeners !== undefined && discovered === undefined,
+    unroutedListeners: discovered?.unrouted ?? [],
   };
 }
 

@@ -1,5 +1,5 @@
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
-import type { EventDefinition } from '../event/index.js';
+import type { EventClass, EventDefinition } from '../event/index.js';
 import type { CurrentManager } from '../transaction/index.js';
 import type { Transport } from '../transports/index.js';
 import type {
@@ -54,6 +54,8 @@ export interface ResolvedOptions {
   readonly remoteDestinations: ReadonlySet<string>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
   readonly hasUnknownListeners: boolean;
+  /** The listeners of an application without the `listeners` option, for error messages. */
+  readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
   readonly schema: string;
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema: boolean;

@@ -3,6 +3,7 @@ import type { DiscoveryService } from '@nestjs/core';
 import { outboxToken, type ResolvedOptions } from '../config/index.js';
 import { ConfigurationError } from '../errors/index.js';
 import { requireEventDefinition } from '../event/index.js';
+import { adviseOnRoute } from './advise-on-route.js';
 import { specsOf } from './emits-event-metadata.js';
 import { OutboxService } from './outbox.service.js';
 
@@ -24,7 +25,7 @@ export class EmitsEventExplorer implements OnModuleInit {
         if (outboxToken(OutboxService, spec.options.dataSource) !== token || this.options.routes.destinationsOf(type))
           continue;
         throw new ConfigurationError(
-          `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. Add it to "routes" of OutboxModule.`,
+          `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. ${adviseOnRoute(type, this.options)}`,
         );
       }
     }

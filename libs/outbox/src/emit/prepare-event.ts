@@ -15,6 +15,7 @@ import {
 } from '../event/index.js';
 import { wallClockMs } from '../runtime/index.js';
 import type { StorableEvent } from '../store/event-log/index.js';
+import { adviseOnRoute } from './advise-on-route.js';
 import type { EmitOptions } from './emit-options.js';
 import { headersJson } from './headers-json.js';
 import { matchRoutes } from './match-routes.js';
@@ -38,7 +39,7 @@ export async function prepareEvent(
   const destinations = options.routes.destinationsOf(definition.type);
   if (destinations === undefined) {
     throw new UnroutedEventError(
-      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. Add it to "routes" of OutboxModule.`,
+      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. ${adviseOnRoute(definition.type, options)}`,
     );
   }
   await validateEvent(event, definition.type);

@@ -4,7 +4,7 @@ import { OutboxError } from './outbox-error.js';
  * `emit()` was called outside a transaction; nothing was stored.
  *
  * What to do: emit within `OutboxService.transaction()`, in a method with `@EmitsEvent`, or pass the EntityManager of
- * your transaction to `emit()`.
+ * your transaction to `emit()`. If another library opens your transactions, set `currentManager`.
  */
 export class NoActiveTransactionError extends OutboxError {
   constructor(message: string) {

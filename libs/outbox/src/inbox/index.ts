@@ -3,6 +3,7 @@ export { attachToGolevelup } from './adapters/golevelup/golevelup-adapter.js';
 export { refuseUnsafeSubscribers } from './adapters/golevelup/refuse-unsafe-subscribers.js';
 export { enableInboxRoutes, MAX_BODY_BYTES } from './adapters/http/enable-inbox-routes.js';
 export { HttpAdapter } from './adapters/http/http-adapter.js';
+export { RawBodyWatch } from './adapters/http/raw-body-watch.js';
 export { refuseUnverifiableRoutes } from './adapters/http/refuse-unverifiable-routes.js';
 export { warnAboutBodyParser } from './adapters/http/warn-about-body-parser.js';
 export { InProcessContext } from './adapters/in-process/in-process-context.js';
@@ -55,6 +56,7 @@ export {
 export type { BrokerAdapter } from './nest/servers/broker-adapter.js';
 export { superviseServers } from './nest/servers/supervised-server.js';
 export { refuseUnsafeServers } from './nest/startup/refuse-unsafe-servers.js';
+export { warnAboutIdleListeners } from './nest/startup/warn-about-idle-listeners.js';
 export { eventBridgeSource, snsSource } from './sources/aws-sources.js';
 export type {
   InboxSource,

@@ -192,7 +192,7 @@ export class TransactionContext {
 
   private noTransaction(caller: string): NoActiveTransactionError {
     return new NoActiveTransactionError(
-      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Use @EmitsEvent or outbox.transaction(), or pass the manager of dataSource.transaction().`,
+      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Use @EmitsEvent or outbox.transaction(), or pass the manager of dataSource.transaction(). If typeorm-transactional or nestjs-cls opened the transaction, set "currentManager" in OutboxModule.`,
     );
   }
 }

@@ -29,7 +29,7 @@ export class InboxGuard implements CanActivate, OnModuleInit {
     const modules = [...this.modules.get(ModulesContainer, { strict: false }).values()];
     const guarded = modules.filter(({ injectables }) => injectables.has(InboxGuard)).map(({ name }) => name);
     throw new ConfigurationError(
-      `InboxGuard guards handlers of ${guarded.join(', ')}, but InboxModule is not imported, so events would not be deduplicated. Import InboxModule.forRoot({ … }) in the root module. In a unit test, import OutboxTestingModule.`,
+      `@OnOutboxEvent, @Inbox or InboxGuard is used on handlers of ${guarded.join(', ')}, but InboxModule is not imported, so events would not be deduplicated. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource. In a unit test, import OutboxTestingModule.`,
     );
   }
 

@@ -48,7 +48,7 @@ export class InProcessTransport implements Transport {
     const inboxes = findAll<EventHandlers>(EVENT_HANDLERS);
     if (inboxes.length === 0) {
       throw new ConfigurationError(
-        `destination "${destination}" is delivered in this process, which needs the inbox to apply each event once. Import InboxModule.`,
+        `destination "${destination}" is delivered in this process, which needs the inbox to apply each event once. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource.`,
       );
     }
     const handlers = inboxes.find((inbox) => inbox.typesOf(destination) !== undefined);

@@ -15,6 +15,16 @@ interface Express extends Record<Method, (path: unknown, ...middleware: Middlewa
   readonly router: Router;
 }
 
+const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
+
+/** Whether one of Express's body parsers is registered. */
+export function hasBodyParser(adapter: AbstractHttpAdapter): boolean {
+  const express = adapter.getInstance<Express>();
+  // Express 4 has no router until something is registered.
+  const router = 'lazyrouter' in express ? express._router : express.router;
+  return router?.stack.some(({ name }) => PARSER_NAME.test(name)) ?? false;
+}
+
 /** Returns a function that registers an inbox route and puts its parser ahead of the application's parsers. */
 export function expressRoutes(adapter: AbstractHttpAdapter): RegisterRoute {
   const express = adapter.getInstance<Express>();
@@ -23,9 +33,7 @@ export function expressRoutes(adapter: AbstractHttpAdapter): RegisterRoute {
   const marker = stack.at(-1);
 
   return (register, limit, method, path) => {
-    const position = stack.findIndex(
-      (layer) => layer === marker || /^(json|raw|text|urlencoded)Parser$/.test(layer.name),
-    );
+    const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(layer.name));
     express[method](path, watchResponse, bodyParser(adapter, limit));
     stack.splice(position, 0, ...stack.splice(-1));
     register();

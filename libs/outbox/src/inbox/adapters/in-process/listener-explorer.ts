@@ -12,6 +12,8 @@ import { type FormedListener, groupForms } from '../../nest/startup/check-listen
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
+  /** Those that the `listeners` option would route, if it is not set. */
+  readonly unrouted: readonly DeclaredListener[];
   /** By consumer. They also apply to listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly scanner = new MetadataScanner();
@@ -25,7 +27,9 @@ export class ListenerExplorer implements OnModuleInit {
       [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
     );
     this.listeners = options?.listeners ? this.discover(options) : [];
-    this.forms = groupForms([...this.provided].flatMap((candidate) => this.listenersOf(candidate)));
+    const declared = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
+    this.unrouted = options?.listeners ? [] : declared;
+    this.forms = groupForms(declared);
   }
 
   /** The class behind a factory or a value is known only now, after the routes were fixed. */

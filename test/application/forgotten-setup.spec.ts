@@ -1,0 +1,187 @@
+import { Controller, type INestApplication, Injectable, Module, type ModuleMetadata, Post } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import type { NestExpressApplication } from '@nestjs/platform-express';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import {
+  EmitsEvent,
+  enableInboxRoutes,
+  Inbox,
+  InboxModule,
+  OutboxModule,
+  type OutboxModuleOptions,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { resolveOptions } from '../../libs/outbox/src/config/index.js';
+import { ShutdownHooksCheck } from '../../libs/outbox/src/shutdown-hooks-check.js';
+import { ItemSold, Mail } from '../inbox/listeners/listener-app.js';
+import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
+
+const warnings: string[] = [];
+const ignore = (): void => undefined;
+const logger = { log: ignore, error: ignore, warn: (message: string) => void warnings.push(message) };
+let database: TestDatabase;
+
+beforeAll(async () => {
+  database = await createMigratedDatabase();
+});
+afterAll(() => database.drop());
+beforeEach(() => {
+  warnings.length = 0;
+});
+
+@Injectable()
+class Shop {
+  @EmitsEvent(ItemSold, () => ({ sku: 'lamp' }))
+  async sell(): Promise<string> {
+    return 'sold';
+  }
+}
+
+@Controller('events')
+class Webhooks {
+  @Post()
+  @Inbox('webhooks')
+  async receive(): Promise<string> {
+    return 'received';
+  }
+}
+
+const inbox = () => InboxModule.forRoot({ migrate: 'auto', allowUnsigned: true });
+const outbox = (options: Partial<OutboxModuleOptions> = {}) =>
+  OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...options });
+
+async function create({ imports = [], ...metadata }: ModuleMetadata, rawBody = false): Promise<NestExpressApplication> {
+  @Module({ ...metadata, imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url }), ...imports] })
+  class AppModule {}
+  const app = await NestFactory.create<NestExpressApplication>(AppModule, { logger, rawBody, abortOnError: false });
+  // close() repeats the error of a failed startup.
+  onTestFinished(() => app.close().catch(ignore));
+  return app;
+}
+
+async function start(metadata: ModuleMetadata): Promise<INestApplication> {
+  return (await create(metadata)).init();
+}
+
+const sold = (): ItemSold => Object.assign(new ItemSold(), { sku: 'lamp' });
+
+describe('a forgotten "listeners" option', () => {
+  const ADVICE = 'Mail.onSold listens to it, but OutboxModule has no "listeners" option. Add listeners: {';
+
+  it('is named when a method emits the event', async () => {
+    await expect(start({ imports: [inbox(), outbox()], providers: [Shop, Mail] })).rejects.toThrow(ADVICE);
+  });
+
+  it('is named by a warning at startup and by emit()', async () => {
+    const service = (await start({ imports: [inbox(), outbox()], providers: [Mail] })).get(OutboxService);
+    expect(warnings.join()).toMatch(/Mail\.onSold listens as "mail", but will receive no events.*listeners: \{/);
+    await expect(service.transaction(() => service.emit(sold()))).rejects.toThrow(ADVICE);
+  });
+
+  it('is not reported when it is set', async () => {
+    await start({
+      imports: [inbox(), outbox({ listeners: { transport: new InProcessTransport() } })],
+      providers: [Mail],
+    });
+    expect(warnings.join()).not.toContain('listens as');
+  });
+});
+
+describe('a forgotten module', () => {
+  it('OutboxModule is named by a warning if there is a listener', async () => {
+    await start({ imports: [inbox()], providers: [Mail] });
+    expect(warnings.join()).toContain('will receive no events, because OutboxModule is not imported');
+  });
+
+  it.each<[string, () => ModuleMetadata]>([
+    [
+      'a listener',
+      () => ({ imports: [outbox({ listeners: { transport: new InProcessTransport() } })], providers: [Mail] }),
+    ],
+    ['a route', () => ({ imports: [outbox()], controllers: [Webhooks] })],
+  ])('InboxModule is named with its migrations if there is %s', async (_, metadata) => {
+    await expect(start(metadata())).rejects.toThrow(/Import InboxModule\.forRoot.*\.\.\.inboxMigrations\(\)/);
+  });
+});
+
+it('emit() outside a transaction names currentManager', async () => {
+  const app = await start({ imports: [outbox({ routes: [{ events: [ItemSold], to: [] }] })] });
+  await expect(app.get(OutboxService).emit(sold())).rejects.toThrow('set "currentManager" in OutboxModule');
+});
+
+describe('an inbox route on Express', () => {
+  const metadata = (): ModuleMetadata => ({ imports: [inbox()], controllers: [Webhooks] });
+
+  it('is reported at startup if it will respond 503 for lack of the raw body', async () => {
+    const app = await start(metadata());
+    expect(warnings.join()).toContain('Webhooks.receive will respond 503. Call enableInboxRoutes(app)');
+    await app.listen(0, '127.0.0.1');
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
+    expect((await fetch(`${await app.getUrl()}/events`, request)).status).toBe(503);
+  });
+
+  it.each<[string, boolean, (app: NestExpressApplication) => unknown]>([
+    ['enableInboxRoutes', false, enableInboxRoutes],
+    ['the rawBody option', true, ignore],
+    ['its own parser', false, (app) => app.useBodyParser('json')],
+  ])('is not reported in an application with %s', async (_, rawBody, prepare) => {
+    const app = await create(metadata(), rawBody);
+    prepare(app);
+    await app.init();
+    expect(warnings.join()).not.toContain('enableInboxRoutes');
+  });
+});
+
+describe('missing shutdown hooks', () => {
+  /** The warnings of a dispatcher's check, after the application has done `afterStart`. */
+  async function check(
+    options: Partial<OutboxModuleOptions>,
+    afterStart: (app: INestApplication) => unknown = ignore,
+    environment = 'production',
+  ): Promise<string> {
+    const app = await start({});
+    vi.stubEnv('NODE_ENV', environment);
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    const ofTestRunner = (['SIGTERM', 'SIGINT'] as const).flatMap((signal) =>
+      process.listeners(signal).map((listener) => ({ signal, listener })),
+    );
+    for (const { signal, listener } of ofTestRunner) process.off(signal, listener);
+    try {
+      new ShutdownHooksCheck(resolveOptions({ destinations: {}, routes: [], ...options })).onApplicationBootstrap();
+      afterStart(app);
+      vi.runOnlyPendingTimers();
+      return warnings.join();
+    } finally {
+      vi.useRealTimers();
+      vi.unstubAllEnvs();
+      for (const { signal, listener } of ofTestRunner) process.on(signal, listener);
+    }
+  }
+
+  it('are reported while a dispatcher runs', async () => {
+    expect(await check({})).toContain('Call app.enableShutdownHooks() in main.ts');
+  });
+
+  it('are not reported if they are enabled after the start', async () => {
+    expect(await check({}, (app) => app.enableShutdownHooks())).toBe('');
+  });
+
+  it('are not reported if the application handles SIGTERM', async () => {
+    onTestFinished(() => void process.off('SIGTERM', ignore));
+    expect(await check({}, () => process.on('SIGTERM', ignore))).toBe('');
+  });
+
+  it('are not reported in a test', async () => {
+    expect(await check({}, ignore, 'test')).toBe('');
+  });
+
+  it.each<Partial<OutboxModuleOptions>>([
+    { dispatcher: { enabled: false } },
+    { dispatcher: { schedule: false } },
+    { startUpChecks: 'off' },
+  ])('are not reported with %j', async (options) => {
+    expect(await check(options)).toBe('');
+  });
+});
