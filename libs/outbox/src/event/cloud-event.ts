@@ -1,4 +1,4 @@
-import { CloudEvent } from 'cloudevents';
+import { type CloudEvent, requireCloudEvent } from './cloud-event-rules.js';
 import type { EventEnvelope, EventHeaders } from './envelope.js';
 import { peekJson } from './exact-json.js';
 import { isObject } from './json-object.js';
@@ -15,17 +15,19 @@ const TRACE_HEADERS: readonly string[] = ['traceparent', 'tracestate'];
  * `dataversion` and `outboxheaders` (a JSON object as text) carry the rest.
  *
  * @param source URI reference of the producing application.
+ * @throws InvalidCloudEventError
  */
-export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): CloudEvent<unknown> {
+export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): CloudEvent {
   const headers = Object.entries(envelope.headers);
   const others = headers.filter((header) => !isTrace(header));
-  return new CloudEvent<unknown>({
+  return requireCloudEvent({
     id: envelope.id,
-    source,
-    type: envelope.type,
-    subject: envelope.aggregateId,
     time: envelope.createdAt.toISOString(),
+    type: envelope.type,
+    source,
+    specversion: '1.0',
     datacontenttype: 'application/json',
+    subject: envelope.aggregateId,
     data: envelope.payload,
     aggregatetype: envelope.aggregateType,
     partitionkey: envelope.aggregateId,
@@ -39,7 +41,7 @@ export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): C
 }
 
 /** Reads a validated CloudEvent of any producer; what only ours sends is undefined for the others. */
-export function cloudEventToReceivedEvent(event: CloudEvent<unknown>): ReceivedEvent {
+export function cloudEventToReceivedEvent(event: CloudEvent): ReceivedEvent {
   const version = event.dataversion;
   return {
     id: event.id,
@@ -51,7 +53,7 @@ export function cloudEventToReceivedEvent(event: CloudEvent<unknown>): ReceivedE
     aggregateType: readText(event, 'aggregatetype'),
     aggregateId: readText(event, 'partitionkey') ?? event.subject,
     sequence: parseSequence(readText(event, 'sequence')),
-    createdAt: event.time === undefined ? undefined : new Date(event.time),
+    createdAt: event.time ? new Date(event.time) : undefined,
   };
 }
 
@@ -61,7 +63,7 @@ function isTrace([name, value]: readonly [string, string]): boolean {
 }
 
 /** By entries, because an assignment to "__proto__" would set the prototype instead of a header. */
-function readHeaders(event: CloudEvent<unknown>): EventHeaders {
+function readHeaders(event: CloudEvent): EventHeaders {
   const others = Object.entries(parseHeaders(readText(event, 'outboxheaders')));
   const traces = TRACE_HEADERS.flatMap((name) => {
     const value = readText(event, name);
@@ -81,7 +83,7 @@ export function parseSequence(text: string | undefined): bigint | undefined {
   return text !== undefined && /^\d+$/.test(text) ? BigInt(text) : undefined;
 }
 
-function readText(event: CloudEvent<unknown>, attribute: string): string | undefined {
+function readText(event: CloudEvent, attribute: string): string | undefined {
   const value = event[attribute];
   return typeof value === 'string' && value !== '' ? value : undefined;
 }

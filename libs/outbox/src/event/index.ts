@@ -1,6 +1,7 @@
 export { isEventBridgeEvent, isSnsNotification, type SnsNotification, snsAttributes } from './aws-envelope.js';
 export { causationHeaders, isPerEventHeader, runCausedBy } from './causation.js';
 export { cloudEventToReceivedEvent, envelopeToCloudEvent, parseHeaders, parseSequence } from './cloud-event.js';
+export { type CloudEvent, InvalidCloudEventError, isUriReference, requireCloudEvent } from './cloud-event-rules.js';
 export { parseTimestamp } from './declared-dates.js';
 export { declaredType } from './declared-type.js';
 export type { EventEnvelope, EventHeaders } from './envelope.js';

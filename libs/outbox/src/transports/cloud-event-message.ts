@@ -1,4 +1,3 @@
-import type { CloudEvent } from 'cloudevents';
 import { describeError } from '../errors/index.js';
 import { envelopeToCloudEvent } from '../event/index.js';
 import type { CustomMessage, PreparedEvent } from './custom-message.js';
@@ -19,7 +18,7 @@ export interface CloudEventMessage extends CustomMessage {
 export function toCloudEventMessage({ envelope, custom }: PreparedEvent, source: string): CloudEventMessage | Dead {
   if (custom !== undefined) return { ...custom, attributes: { id: envelope.id } };
   return expressed(() => {
-    const { data, datacontenttype: _, ...attributes } = envelopeToCloudEvent(envelope, source).toJSON();
+    const { data, datacontenttype: _, ...attributes } = envelopeToCloudEvent(envelope, source);
     return {
       attributes: Object.fromEntries(
         Object.entries(attributes).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
@@ -40,12 +39,12 @@ export function prefixedHeaders({ headers, attributes }: CloudEventMessage, pref
 
 /** The event in structured mode: the whole event is the body. */
 export function toStructuredCloudEvent({ envelope }: OutgoingEvent, source: string): string | Dead {
-  return expressed(() => envelopeToCloudEvent(envelope, source).toString());
+  return expressed(() => JSON.stringify(envelopeToCloudEvent(envelope, source)));
 }
 
 /** The event as a JSON value, for channels that write JSON by themselves. */
 export function toCloudEventJson({ envelope }: OutgoingEvent, source: string): object | Dead {
-  return expressed((): ReturnType<CloudEvent<unknown>['toJSON']> => envelopeToCloudEvent(envelope, source).toJSON());
+  return expressed(() => envelopeToCloudEvent(envelope, source));
 }
 
 export function isDead(value: unknown): value is Dead {

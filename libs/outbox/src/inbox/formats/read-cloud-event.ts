@@ -1,6 +1,11 @@
-import { CloudEvent, ValidationError } from 'cloudevents';
 import { InboxRefusedError } from '../../errors/index.js';
-import { cloudEventToReceivedEvent, type ReceivedEvent } from '../../event/index.js';
+import {
+  type CloudEvent,
+  cloudEventToReceivedEvent,
+  InvalidCloudEventError,
+  type ReceivedEvent,
+  requireCloudEvent,
+} from '../../event/index.js';
 import { decodeBody, parseBody } from './json-body.js';
 import { isJson, mediaTypeOf } from './media-type.js';
 
@@ -40,9 +45,7 @@ export function readStructuredEvent(event: unknown): ReceivedEvent {
 
 function readAttributes(attributes: Attributes): ReceivedEvent {
   requireIdentity(attributes);
-  const received = cloudEventToReceivedEvent(validate(attributes));
-  // The package fills in the present for a time that is missing, which would be this delivery's and not the event's.
-  return attributes.time ? received : { ...received, createdAt: undefined };
+  return cloudEventToReceivedEvent(validate(attributes));
 }
 
 type Attributes = Record<string, unknown>;
@@ -77,7 +80,6 @@ function binaryModeEvent(message: ReceivedMessage): Attributes {
   return { ...attributes, datacontenttype: mediaType, data: parseBody(body) };
 }
 
-/** The package would make up an id that is missing, and with it a new event at every delivery. */
 function requireIdentity({ id, specversion, data_base64, datacontenttype }: Attributes): void {
   if (typeof id !== 'string' || id === '') {
     throw new InboxRefusedError('the CloudEvent has no "id", or it is not a string.', 400);
@@ -97,23 +99,14 @@ function notJson(): InboxRefusedError {
   return new InboxRefusedError('the data of the CloudEvent is not JSON.', 422);
 }
 
-function validate(attributes: Attributes): CloudEvent<unknown> {
+function validate(attributes: Attributes): CloudEvent {
   try {
-    return new CloudEvent<unknown>(attributes);
+    return requireCloudEvent(attributes);
   } catch (error) {
+    if (!(error instanceof InvalidCloudEventError)) throw error;
     throw new InboxRefusedError('the message does not conform to CloudEvents 1.0.', 400, {
       cause: error,
-      problems: problemsOf(error),
+      problems: [error.message],
     });
   }
-}
-
-/** The package gives the schema's complaints as a list, or one of its own as text. */
-function problemsOf(error: unknown): string[] {
-  if (!(error instanceof ValidationError)) return [];
-  const complaints = (error.errors as unknown[]).map((complaint) => {
-    const { instancePath = '', message = '' } = complaint as { instancePath?: string; message?: string };
-    return `${instancePath.slice(1)} ${message}`.trim();
-  });
-  return complaints.length > 0 ? complaints : error.message.split('\n', 1);
 }
