@@ -1,0 +1,77 @@
+// Bundles the compiled modules in both formats. See docs/decisions/0010-module-formats.md.
+import { readFileSync } from 'node:fs';
+import { isAbsolute, join, posix } from 'node:path';
+import { build } from 'rolldown';
+import { addCommonJsBridges } from './commonjs-bridges.mjs';
+
+const subpaths = Object.values(JSON.parse(readFileSync(new URL('../subpaths.json', import.meta.url), 'utf8')));
+const ENTRIES = ['index', ...subpaths.map(({ folder }) => `${folder}/index`)];
+
+/** Re-exported, not copied: two declarations of a class with private members are incompatible types. */
+const DECLARATIONS = `// @ts-ignore "module": "node16" does not allow this import.\nexport * from './index.js';\n`;
+
+/**
+ * All entries of a format are bundled together, so each module is in one file and each class exists once.
+ *
+ * @returns the content of each file by its path in `dist`.
+ */
+export async function bundle(compiled, dist) {
+  const esm = await bundleEntries(compiled, [...ENTRIES, 'cli/main'], {
+    dir: dist,
+    format: 'esm',
+    sourcemap: true,
+    entryFileNames: '[name].js',
+    chunkFileNames: 'chunks/[name].js',
+  });
+  const commonJs = await bundleEntries(compiled, ENTRIES, {
+    dir: dist,
+    format: 'cjs',
+    strict: true,
+    esModule: true,
+    entryFileNames: '[name].cjs',
+    chunkFileNames: 'chunks/[name].cjs',
+    // Jest rejects import() unless Node runs with --experimental-vm-modules.
+    dynamicImportInCjs: false,
+    plugins: [{ name: 'esm-only-clients', renderChunk: redirectEsmOnlyClients }],
+  });
+  const files = new Map([
+    ...[...esm, ...commonJs].map((file) => [file.fileName, file.code ?? file.source]),
+    ...ENTRIES.map((entry) => [`${entry}.d.cts`, DECLARATIONS]),
+    ['require-esm.cjs', readFileSync(new URL('require-esm.cjs', import.meta.url), 'utf8')],
+  ]);
+  addCommonJsBridges(files);
+  return files;
+}
+
+async function bundleEntries(compiled, entries, outputOptions) {
+  const { output } = await build({
+    input: Object.fromEntries(entries.map((entry) => [entry, join(compiled, `${entry}.js`)])),
+    platform: 'node',
+    external: (id) => !id.startsWith('.') && !isAbsolute(id),
+    treeshake: false,
+    tsconfig: false,
+    write: false,
+    plugins: [{ name: 'compiler-source-maps', load: loadWithSourceMap }],
+    output: {
+      ...outputOptions,
+      comments: false,
+      // Logs, errors and migrations use the names of classes.
+      keepNames: true,
+      // Everything that the root entry reaches is one file.
+      codeSplitting: { groups: [{ name: 'core', test: (path) => path === join(compiled, 'index.js') }] },
+    },
+  });
+  return output;
+}
+
+function loadWithSourceMap(path) {
+  if (!isAbsolute(path)) return null;
+  return { code: readFileSync(path, 'utf8'), map: readFileSync(`${path}.map`, 'utf8') };
+}
+
+function redirectEsmOnlyClients(code, { fileName }) {
+  const loader = posix.relative(posix.dirname(fileName), 'require-esm.cjs');
+  return subpaths
+    .flatMap(({ clients, isEsmOnly }) => (isEsmOnly ? clients : []))
+    .reduce((text, name) => text.replaceAll(`require("${name}")`, `require("./${loader}")("${name}")`), code);
+}
