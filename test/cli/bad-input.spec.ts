@@ -104,6 +104,15 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     expectSentence(err);
   });
 
+  it('a warning about the configuration stays out of the standard output', async () => {
+    const file = join(directory, 'warning.mjs');
+    const memory = new URL('../../libs/outbox/dist/transports/memory/index.js', import.meta.url);
+    await writeFile(file, `import { MemoryTransport } from '${memory}'; new MemoryTransport({ responds: 1 });`);
+    const { out, err } = await outboxProgram(['status', '--config', file]);
+    expect(out).toBe('');
+    expect(err).toContain('warning: MemoryTransport: "responds" is not an option');
+  });
+
   it.each([
     ['an unknown command', ['statsu'], 2, "unknown command 'statsu'"],
     ['no command', [], 2, 'Usage: outbox'],

@@ -1,4 +1,11 @@
-import { ConfigurableModuleBuilder, Inject, type InjectionToken, Module, type Provider } from '@nestjs/common';
+import {
+  ConfigurableModuleBuilder,
+  type DynamicModule,
+  Inject,
+  type InjectionToken,
+  Module,
+  type Provider,
+} from '@nestjs/common';
 import {
   ApplicationConfig,
   DiscoveryModule,
@@ -9,7 +16,15 @@ import {
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
-import { dataSourceAlias, nameOfToken, outboxToken, refuseBareImport, withOptions } from './config/index.js';
+import {
+  dataSourceAlias,
+  nameOfToken,
+  outboxToken,
+  refuseBareImport,
+  warnAboutAsyncOptions,
+  warnAboutModuleOptions,
+  withOptions,
+} from './config/index.js';
 import { CrashGuardModule } from './crash-guard.module.js';
 import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './event/index.js';
 import {
@@ -19,6 +34,7 @@ import {
   FailedMessages,
   HandlerCaller,
   HttpAdapter,
+  INBOX_OPTION_NAMES,
   InboxBacklogService,
   InboxHandlers,
   InboxHealthService,
@@ -51,21 +67,29 @@ export interface InboxOptionsFactory {
   createInboxOptions(): InboxModuleOptions | Promise<InboxModuleOptions>;
 }
 
-const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModuleBuilder<InboxModuleOptions>({
-  moduleName: 'Inbox',
-})
-  .setClassMethodName('forRoot')
-  .setFactoryMethodName('createInboxOptions')
-  .setExtras<InboxModuleExtras>({ isGlobal: true, dataSource: DataSource }, (definition, { isGlobal, dataSource }) => ({
-    ...definition,
-    global: isGlobal,
-    imports: [...(definition.imports ?? []), DiscoveryModule, CrashGuardModule, ...SHUTDOWN_MODULES],
-    providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
-    exports: [InboxService, InboxBacklogService, InboxHealthService, InboxRetentionService, ParkedMessageService].map(
-      (service) => outboxToken(service, dataSource),
-    ),
-  }))
-  .build();
+const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
+  new ConfigurableModuleBuilder<InboxModuleOptions>({
+    moduleName: 'Inbox',
+  })
+    .setClassMethodName('forRoot')
+    .setFactoryMethodName('createInboxOptions')
+    .setExtras<InboxModuleExtras>(
+      { isGlobal: true, dataSource: DataSource },
+      (definition, { isGlobal, dataSource }) => ({
+        ...definition,
+        global: isGlobal,
+        imports: [...(definition.imports ?? []), DiscoveryModule, CrashGuardModule, ...SHUTDOWN_MODULES],
+        providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
+        exports: [
+          InboxService,
+          InboxBacklogService,
+          InboxHealthService,
+          InboxRetentionService,
+          ParkedMessageService,
+        ].map((service) => outboxToken(service, dataSource)),
+      }),
+    )
+    .build();
 
 /**
  * Deduplicates events for handlers that use InboxGuard. Import it once for each DataSource that has an inbox, in a
@@ -74,7 +98,14 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
  * @see InboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
  */
 @Module({ providers: [refuseBareImport('InboxModule')] })
-export class InboxModule extends ConfigurableModuleClass {}
+export class InboxModule extends ConfigurableModuleClass {
+  /** Registers the module with options from a factory or a class. */
+  static override forRootAsync(options: typeof ASYNC_OPTIONS_TYPE): DynamicModule {
+    warnAboutAsyncOptions('InboxModule', options, INBOX_OPTION_NAMES);
+    // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
+    return super.forRootAsync(options);
+  }
+}
 
 /** Injects the InboxService of the DataSource with this token; without one, that of the default DataSource. */
 export function InjectInbox(dataSource?: InjectionToken): ReturnType<typeof Inject> {
@@ -86,7 +117,14 @@ function providersFor(dataSource: InjectionToken): Provider[] {
   const service = outboxToken(InboxService, dataSource);
   return [
     withOptions,
-    { provide: OPTIONS, useFactory: resolveInboxOptions, inject: [MODULE_OPTIONS_TOKEN] },
+    {
+      provide: OPTIONS,
+      useFactory: (options: InboxModuleOptions) => {
+        warnAboutModuleOptions('InboxModule', options, INBOX_OPTION_NAMES);
+        return resolveInboxOptions(options);
+      },
+      inject: [MODULE_OPTIONS_TOKEN],
+    },
     dataSourceAlias(DATA_SOURCE, dataSource),
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {

@@ -29,7 +29,6 @@ export {
   type EmitOptions,
   EmitsEvent,
   type EmitsEventOptions,
-  type EventFields,
   type MappedEvent,
   OutboxService,
 } from './emit/index.js';
@@ -64,9 +63,12 @@ export {
 } from './errors/index.js';
 export {
   AggregateId,
+  createEvent,
   type EventClass,
   type EventEnvelope,
+  type EventFields,
   type EventHeaders,
+  type EventPayload,
   type HandlerAttempt,
   type ListenerAttempt,
   type OnDead,

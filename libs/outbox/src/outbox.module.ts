@@ -17,6 +17,7 @@ import {
   type FeatureRoutes,
   featureModule,
   nameOfToken,
+  OUTBOX_OPTION_NAMES,
   type OutboxFeatureOptions,
   type OutboxModuleExtras,
   type OutboxModuleOptions,
@@ -24,6 +25,8 @@ import {
   type ResolvedOptions,
   refuseBareImport,
   resolveOptions,
+  warnAboutAsyncOptions,
+  warnAboutModuleOptions,
   withOptions,
 } from './config/index.js';
 import { OutboxDispatcher } from './dispatch/index.js';
@@ -62,22 +65,23 @@ export interface OutboxOptionsFactory {
   createOutboxOptions(): OutboxModuleOptions | Promise<OutboxModuleOptions>;
 }
 
-const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModuleBuilder<OutboxModuleOptions>({
-  moduleName: 'Outbox',
-})
-  .setClassMethodName('forRoot')
-  .setFactoryMethodName('createOutboxOptions')
-  .setExtras<OutboxModuleExtras>(
-    { isGlobal: true, dataSource: DataSource },
-    (definition, { isGlobal, dataSource }) => ({
-      ...definition,
-      global: isGlobal ?? true,
-      imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
-      providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource, isGlobal ?? true)],
-      exports: EXPORTED.map((service) => outboxToken<unknown>(service, dataSource)),
-    }),
-  )
-  .build();
+const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
+  new ConfigurableModuleBuilder<OutboxModuleOptions>({
+    moduleName: 'Outbox',
+  })
+    .setClassMethodName('forRoot')
+    .setFactoryMethodName('createOutboxOptions')
+    .setExtras<OutboxModuleExtras>(
+      { isGlobal: true, dataSource: DataSource },
+      (definition, { isGlobal, dataSource }) => ({
+        ...definition,
+        global: isGlobal ?? true,
+        imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
+        providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource, isGlobal ?? true)],
+        exports: EXPORTED.map((service) => outboxToken<unknown>(service, dataSource)),
+      }),
+    )
+    .build();
 
 /**
  * Stores events in the caller's transaction and dispatches them. Import it once for each DataSource that has an outbox.
@@ -86,6 +90,13 @@ const { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN } = new ConfigurableModule
  */
 @Module({ providers: [refuseBareImport('OutboxModule')] })
 export class OutboxModule extends ConfigurableModuleClass {
+  /** Registers the module with options from a factory or a class. */
+  static override forRootAsync(options: typeof ASYNC_OPTIONS_TYPE): DynamicModule {
+    warnAboutAsyncOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
+    // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
+    return super.forRootAsync(options);
+  }
+
   /** Adds the routes of a feature module. Every process that emits these events must import that module. */
   static forFeature(options: OutboxFeatureOptions): DynamicModule {
     return featureModule(options);
@@ -247,7 +258,10 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         options: OutboxModuleOptions,
         features: FeatureRoutes,
         { listeners, unrouted, forms }: ListenerExplorer,
-      ) => resolveOptions(options, { features, listeners, unrouted, forms }),
+      ) => {
+        warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
+        return resolveOptions(options, { features, listeners, unrouted, forms });
+      },
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
     },
   ];

@@ -1,7 +1,16 @@
 import 'reflect-metadata';
+import { ConsoleLogger, Logger } from '@nestjs/common';
 import { runProgram } from './program.js';
 import { processTerminal } from './terminal.js';
 
+/** A configuration file can cause warnings, and the standard output may be JSON. */
+class StandardErrorLogger extends ConsoleLogger {
+  override warn(message: unknown): void {
+    process.stderr.write(`warning: ${String(message)}\n`);
+  }
+}
+
+Logger.overrideLogger(new StandardErrorLogger());
 const exitCode = await runProgram(process.argv.slice(2), processTerminal());
 // What a configuration file has opened must not keep the process; what was written goes out first.
 process.stdout.write('', () => process.exit(exitCode));

@@ -1,8 +1,9 @@
 import type { DynamicModule, InjectionToken } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError, warnAboutUnknownOptions } from '../errors/index.js';
 import type { OutboxFeatureOptions, RouteOptions } from './module-options.js';
+import { FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';
 
 const FEATURE = Symbol('OutboxModule:feature');
@@ -15,6 +16,7 @@ export type FeatureRoutes = readonly (readonly RouteOptions[])[];
 
 /** A module that holds routes as a value, which is readable before any provider is instantiated. */
 export function featureModule(options: OutboxFeatureOptions): DynamicModule {
+  warnAboutUnknownOptions('OutboxModule.forFeature()', options, FEATURE_OPTION_NAMES);
   if (!Array.isArray(options?.routes)) {
     throw new ConfigurationError('OutboxModule.forFeature() needs a list of routes: { routes: [{ events, to }] }.');
   }

@@ -9,12 +9,12 @@ export {
   type OutboxHooks,
   resolveHooks,
 } from './hooks.js';
-export {
-  type DestinationSettings,
-  isDestinationSetting,
-  type ListenerBatchOptions,
-  type ListenerForm,
+export type {
+  DestinationSettings,
+  ListenerBatchOptions,
+  ListenerForm,
 } from './listener-form.js';
+export { warnAboutAsyncOptions, warnAboutModuleOptions } from './module-option-check.js';
 export type {
   Completion,
   DestinationOptions,
@@ -33,6 +33,7 @@ export type {
   WalOptions,
 } from './module-options.js';
 export { wholeNumber } from './number-option.js';
+export { isDestinationSetting, OUTBOX_OPTION_NAMES, SETTING_NAMES } from './option-names.js';
 export { resolveDatabaseTimeout } from './resolve-database-timeout.js';
 export { capabilitiesOf } from './resolve-destination.js';
 export { resolveOptions } from './resolve-options.js';

@@ -23,26 +23,3 @@ export interface ListenerForm {
   readonly batch: (Required<Omit<ListenerBatchOptions, 'groupBy'>> & Pick<ListenerBatchOptions, 'groupBy'>) | undefined;
   readonly settings: DestinationSettings;
 }
-
-/** A record, so that the compiler reports a new option of a destination that is missing here. */
-const SETTINGS: Record<keyof DestinationSettings, true> = {
-  batchSize: true,
-  batchBytes: true,
-  batchesInFlight: true,
-  concurrency: true,
-  rateLimit: true,
-  leaseMs: true,
-  publishTimeoutMs: true,
-  maxAttempts: true,
-  retryBaseMs: true,
-  retryCapMs: true,
-  backoff: true,
-  maxDeferAgeMs: true,
-  maxOutageMs: true,
-  pauseBaseMs: true,
-  pauseCapMs: true,
-};
-
-export function isDestinationSetting(name: string): name is keyof DestinationSettings {
-  return Object.hasOwn(SETTINGS, name);
-}

@@ -1,3 +1,4 @@
+import { type OptionNames } from '../errors/index.js';
 import type { EventHeaders } from '../event/index.js';
 
 /** Headers, due time and dedupe key for the events of one call. */
@@ -15,3 +16,12 @@ export interface EmitOptions {
   /** How long `dedupeKey` stays in use after the emit that stored the events; default 24 hours. It also stays in use while they are scheduled. */
   readonly dedupeWindowMs?: number;
 }
+
+export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
+  headers: 'opaque',
+  delayMs: true,
+  deliverAt: 'opaque',
+  cancelKey: true,
+  dedupeKey: true,
+  dedupeWindowMs: true,
+};

@@ -2,17 +2,17 @@ import 'reflect-metadata';
 import { Inject } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { type EventClass, requireEventDefinition } from '../event/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
+import { type EventClass, type EventFields, requireEventDefinition } from '../event/index.js';
+import { EMIT_OPTION_NAMES } from './emit-options.js';
 import { addSpec, type ComputedEmitsEventOptions, type EmitsEventSpec, specsOf } from './emits-event-metadata.js';
 import { emissionOf } from './map-result.js';
 import { OutboxService } from './outbox.service.js';
 
-/** The fields of an event class, without its methods. */
-export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) => unknown ? never : K]: E[K] };
-
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
+
+const OPTION_NAMES: OptionNames<ComputedEmitsEventOptions<never>> = { ...EMIT_OPTION_NAMES, dataSource: true };
 
 type AsyncMethod<R> = (...args: never[]) => Promise<R>;
 
@@ -58,6 +58,7 @@ export function EmitsEvent(
   return (target, member, descriptor) => {
     const method = requireMethod(target, member, descriptor);
     requireEventDefinition(eventClass);
+    warnAboutUnknownOptions(`@EmitsEvent on ${target.constructor.name}.${String(member)}`, options, OPTION_NAMES);
     const spec: EmitsEventSpec = {
       eventClass,
       map: (map as EmitsEventSpec['map'] | undefined) ?? ((result) => result),

@@ -1,6 +1,6 @@
 export type { CancelTarget } from '../store/event-log/index.js';
 export type { EmitOptions } from './emit-options.js';
-export { attachOutbox, EmitsEvent, type EventFields, type MappedEvent } from './emits-event.decorator.js';
+export { attachOutbox, EmitsEvent, type MappedEvent } from './emits-event.decorator.js';
 export { EmitsEventExplorer } from './emits-event-explorer.js';
 export type { ComputedEmitsEventOptions, EmitsEventOptions } from './emits-event-metadata.js';
 export { isEvents, OutboxService } from './outbox.service.js';

@@ -1,18 +1,11 @@
 import { InvalidEventError } from '../errors/index.js';
 import type { EventClass } from '../event/index.js';
-import type { EmitOptions } from './emit-options.js';
+import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
 import type { EmitsEventSpec } from './emits-event-metadata.js';
 import type { Emission } from './outbox.service.js';
 import { runCallback } from './run-callback.js';
 
-const OPTIONS: readonly (keyof EmitOptions)[] = [
-  'headers',
-  'delayMs',
-  'deliverAt',
-  'cancelKey',
-  'dedupeKey',
-  'dedupeWindowMs',
-];
+const OPTIONS = Object.keys(EMIT_OPTION_NAMES) as (keyof EmitOptions)[]; // Object.keys forgets the type of the keys
 
 /** The events of one declaration with their options. Option functions are not called if there is no event. */
 export function emissionOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): Emission {

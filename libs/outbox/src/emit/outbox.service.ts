@@ -1,6 +1,6 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/index.js';
-import { InvalidEventError, NoActiveTransactionError } from '../errors/index.js';
+import { InvalidEventError, NoActiveTransactionError, UnknownOptions } from '../errors/index.js';
 import { type EventHeaders, findEventDefinition } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
 import {
@@ -28,7 +28,7 @@ import {
   type TransactionContext,
 } from '../transaction/index.js';
 import { cancelTargetOf, storeOptionsOf } from './check-options.js';
-import type { EmitOptions } from './emit-options.js';
+import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 
@@ -39,6 +39,10 @@ import type { SilentChangeDetector } from './silent-change-detector.js';
  */
 export class OutboxService {
   private readonly wakeUps = new Map<string, () => void>();
+  private readonly unknownEmitOptions = new UnknownOptions<EmitOptions>('emit()', EMIT_OPTION_NAMES);
+  private readonly unknownTransactionOptions = new UnknownOptions<TransactionOptions>('transaction()', {
+    isolation: true,
+  });
 
   constructor(
     private readonly context: Pick<
@@ -68,6 +72,7 @@ export class OutboxService {
   emit(...args: unknown[]): Promise<string[]> {
     try {
       const call = readCall(args);
+      this.unknownEmitOptions.warnAbout(call.options);
       return this.context.withTicket(call.manager, 'emit()', (ticket) => this.storeAll(ticket, [call]));
     } catch (error) {
       return Promise.reject(error);
@@ -134,6 +139,7 @@ export class OutboxService {
     work: (manager: EntityManager) => Promise<T>,
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
+    this.unknownTransactionOptions.warnAbout(options);
     return this.context.run(work, { isolation: options.isolation });
   }
 
@@ -244,6 +250,8 @@ export interface EmittingResult<T> {
   readonly result: T;
   readonly emissions: readonly Emission[];
 }
+
+type TransactionOptions = NonNullable<Parameters<OutboxService['transaction']>[1]>;
 
 interface EmitCall extends Emission {
   readonly manager: EntityManager | undefined;

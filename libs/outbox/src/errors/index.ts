@@ -7,6 +7,7 @@ export {
   UnserializablePayloadError,
 } from './event-errors.js';
 export { InboxConflictError, InboxRefusedError, InboxUnavailableError, type RefusalStatus } from './inbox-errors.js';
+export type { OptionNames } from './option-names.js';
 export { OutboxError, type OutboxErrorDetails } from './outbox-error.js';
 export { DestinationUnavailableError, NonRetryableError, RetryLaterError } from './retry-control.js';
 export { ConnectionError, DeliveryError, OutOfRangeError, UnexpectedStateError } from './runtime-errors.js';
@@ -17,4 +18,5 @@ export {
   TransactionEndedError,
   TransactionNotCommittedError,
 } from './transaction-errors.js';
+export { UnknownOptions, warnAboutUnknownOptions } from './unknown-options.js';
 export { RelayNotChangedError, UpkeepPostponedError } from './upkeep-errors.js';

@@ -15,6 +15,7 @@ export {
   requireEventDefinition,
   type Upcast,
 } from './event-definition.js';
+export { createEvent, type EventFields, type EventPayload } from './event-fields.js';
 export {
   type BatchDelivery,
   type BatchOutcome,

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
 import {
   type EventClass,
   type OnDead,
@@ -22,6 +22,14 @@ export interface OutboxEventOptions {
   readonly onDead?: OnDead;
 }
 
+const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
+  aggregate: true,
+  version: true,
+  upcast: 'opaque',
+  ordered: true,
+  onDead: true,
+};
+
 /**
  * Declares a class as an event of the given type.
  *
@@ -30,6 +38,7 @@ export interface OutboxEventOptions {
 export function OutboxEvent(type: string, options: OutboxEventOptions): (target: EventClass) => void {
   return (target) => {
     const where = `@OutboxEvent of ${target.name}`;
+    warnAboutUnknownOptions(where, options, OPTION_NAMES);
     if (type.trim() === '')
       throw new ConfigurationError(`${where}: the type is empty. Specify an event type, for example 'order.placed'.`);
     if (!options?.aggregate?.trim())

@@ -25,6 +25,7 @@ export { type InboxErasureResult, inboxErasure } from './core/inbox-erasure.js';
 export { type InboxHealth, InboxHealthService } from './core/inbox-health.service.js';
 export type { InboxMessage, InboxResult } from './core/inbox-message.js';
 export type { InboxHooks, InboxModuleExtras, InboxModuleOptions, InboxRetentionOptions } from './core/inbox-options.js';
+export { INBOX_OPTION_NAMES } from './core/inbox-options.js';
 export { InboxShutdown } from './core/inbox-shutdown.js';
 export { FailedMessages } from './core/parking/failed-messages.js';
 export {

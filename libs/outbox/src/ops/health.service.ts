@@ -1,4 +1,5 @@
 import { wholeNumber } from '../config/index.js';
+import { UnknownOptions } from '../errors/index.js';
 import { type RelayHealth, relayHealthOf } from '../relay/index.js';
 import type { DestinationBacklog, VitalSignsStore } from '../store/backlog/index.js';
 import type { RelayControl } from '../store/relay/index.js';
@@ -30,6 +31,11 @@ export interface OutboxHealth {
  * dispatcher. Its cost does not grow with the backlog.
  */
 export class OutboxHealthService {
+  private readonly unknownThresholds = new UnknownOptions<HealthThresholds>('The outbox health check', {
+    stalledAfterMs: true,
+    laggingAfterMs: true,
+  });
+
   constructor(
     private readonly store: VitalSignsStore,
     /** Names from the configuration of this application. */
@@ -44,6 +50,7 @@ export class OutboxHealthService {
    * @throws the database's error if the query fails.
    */
   async check(thresholds: HealthThresholds = {}, backlog: readonly DestinationBacklog[] = []): Promise<OutboxHealth> {
+    this.unknownThresholds.warnAbout(thresholds);
     const { stalledAfterMs, laggingAfterMs } = DEFAULT_THRESHOLDS;
     const limits = {
       stalledAfterMs: wholeNumber('stalledAfterMs', thresholds.stalledAfterMs, stalledAfterMs, 1000, DAY_MS),

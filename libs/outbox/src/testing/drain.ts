@@ -1,7 +1,7 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DispatchSummary } from '../dispatch/index.js';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
 import { waitFor } from '../runtime/index.js';
 import type { UnfinishedDelivery } from '../store/testing/index.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
@@ -23,6 +23,8 @@ export interface DrainOptions extends OutboxChoice {
   readonly timeoutMs?: number;
 }
 
+const OPTION_NAMES: OptionNames<DrainOptions> = { dataSource: true, retries: true, timeoutMs: true };
+
 /** The delivery outcomes of `drain()`, and the remaining queue. */
 export interface Drained extends DispatchSummary {
   /** Dead letters and waiting or blocked deliveries, oldest first. Empty if everything was delivered. */
@@ -37,6 +39,7 @@ export interface Drained extends DispatchSummary {
  *   dispatcher is disabled, or if the DataSource has no outbox.
  */
 export async function drain(app: INestApplicationContext, options: DrainOptions = {}): Promise<Drained> {
+  warnAboutUnknownOptions('drain()', options, OPTION_NAMES);
   const { retries = 'wait', timeoutMs = 10_000 } = options;
   const outbox = outboxOf(app, options);
   refuseInTransaction(outbox);

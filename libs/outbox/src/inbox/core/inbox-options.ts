@@ -1,5 +1,6 @@
 import type { InjectionToken } from '@nestjs/common';
 import type { MigrateMode } from '../../config/index.js';
+import { type OptionNames } from '../../errors/index.js';
 import type { CurrentManager, IsolationLevel } from '../../transaction/index.js';
 import type { AroundHandler } from './handler-context.js';
 
@@ -94,6 +95,36 @@ export interface InboxModuleOptions {
   /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
   readonly currentManager?: CurrentManager;
 }
+
+export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
+  schema: true,
+  table: true,
+  migrate: true,
+  secret: 'opaque',
+  requireSignature: true,
+  allowUnsigned: true,
+  signatureToleranceSeconds: true,
+  maxBodyBytes: true,
+  waitMs: true,
+  parkAfter: true,
+  redeliveryBaseMs: true,
+  redeliveryCapMs: true,
+  maxDeferAgeMs: true,
+  stalledAfterMs: true,
+  shutdownGraceMs: true,
+  retryAfterSeconds: true,
+  dedupeWindowMs: true,
+  longestRedeliveryMs: true,
+  retention: { everyMs: true, batchSize: true, lockTimeoutMs: true },
+  preparedStatements: true,
+  globalEnhancers: true,
+  listenerConcurrency: true,
+  isolation: true,
+  databaseTimeoutMs: true,
+  aroundHandler: true,
+  hooks: 'opaque',
+  currentManager: true,
+};
 
 /** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
 export interface InboxModuleExtras {

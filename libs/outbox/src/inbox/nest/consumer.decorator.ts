@@ -2,12 +2,12 @@ import { requireStalePolicy } from '../core/order/stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import { isDestinationSetting, type ListenerForm, wholeNumber } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
 import { MAX_CONSUMER_CHARACTERS } from '../core/processed-entry.js';
 import type { InboxSource, InboxSourceFactory } from '../sources/inbox-source.js';
 import { InboxGuard } from './inbox.guard.js';
-import { type BackgroundOptions, toListenerForm } from './listener-options.js';
+import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
 
 /** Which events a consumer accepts, and how it processes them. */
 export interface InboxConsumerOptions {
@@ -29,6 +29,16 @@ export interface InboxConsumerOptions {
   /** Injection token of the inbox's DataSource. Required only if there are several inboxes. */
   readonly dataSource?: InjectionToken;
 }
+
+const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
+  keepResult: true,
+  source: 'opaque',
+  onStale: true,
+  events: 'opaque',
+  background: BACKGROUND_OPTION_NAMES,
+  maxBodyBytes: true,
+  dataSource: true,
+};
 
 export interface ConsumerDeclaration extends InboxConsumerOptions {
   readonly consumer: string;
@@ -55,6 +65,12 @@ const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
  * @throws ConfigurationError at class definition unless the name has 1 to 100 characters.
  */
 export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
+  warnAboutUnknownOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES);
+  return DeclareConsumer(consumer, options);
+}
+
+/** `@InboxConsumer` for options that another decorator has already checked for unknown names. */
+export function DeclareConsumer(consumer: string, options: InboxConsumerOptions): MethodDecorator & ClassDecorator {
   return (target: object, member?: string | symbol, descriptor?: PropertyDescriptor) => {
     const where = member === undefined ? (target as { name?: string }).name : String(member);
     if (typeof consumer !== 'string' || consumer.trim() === '' || consumer.length > MAX_CONSUMER_CHARACTERS) {

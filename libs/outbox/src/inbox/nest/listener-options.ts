@@ -1,13 +1,13 @@
-import { Logger } from '@nestjs/common';
 import {
   type DestinationSettings,
   isDestinationSetting,
   type ListenerBatchOptions,
   type ListenerForm,
   optionalFunction,
+  SETTING_NAMES,
   wholeNumber,
 } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames } from '../../errors/index.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {
@@ -26,8 +26,8 @@ export interface OnOutboxEventOptions extends BackgroundOptions {
   readonly batch?: ListenerBatchOptions;
 }
 
-/** Earlier versions passed every option on to `@Inbox`, so these two have worked without being declared. */
-const OTHER_OPTIONS: readonly string[] = ['transaction', 'batch', 'onStale', 'dataSource', 'keepResult'];
+export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: true };
+
 const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy'];
 
 /**
@@ -51,10 +51,6 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
     reject('"batch.size" replaces "batchSize". Remove the latter.');
 
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  for (const [name] of given) {
-    if (isDestinationSetting(name) || OTHER_OPTIONS.includes(name)) continue;
-    new Logger('OutboxListeners').warn(`${where}: "${name}" is not an option, and is ignored.`);
-  }
   const settings = Object.fromEntries(given.filter(([name]) => isDestinationSetting(name)));
   return { transaction, settings, batch: batch === undefined ? undefined : resolveBatch(where, batch) };
 }

@@ -1,10 +1,23 @@
 import 'reflect-metadata';
-import { applyDecorators } from '@nestjs/common';
-import { ConfigurationError } from '../../errors/index.js';
+import { applyDecorators, UseGuards } from '@nestjs/common';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import type { EventClass } from '../../event/index.js';
-import { type ConsumerDeclaration, Inbox } from './consumer.decorator.js';
-import { type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
+import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
+import { InboxGuard } from './inbox.guard.js';
+import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 import { addDefaultParameters } from './listener-parameters.js';
+
+/**
+ * Earlier versions passed every option on to `@Inbox`, so two of its options work without being declared.
+ * An unknown name in `batch` is an error.
+ */
+const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions, 'dataSource' | 'keepResult'>> = {
+  ...BACKGROUND_OPTION_NAMES,
+  onStale: true,
+  batch: 'opaque',
+  dataSource: true,
+  keepResult: true,
+};
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
 
@@ -39,10 +52,12 @@ export function Listener(
   options: OnOutboxEventOptions = {},
   events?: readonly EventClass[],
 ): MethodDecorator {
+  warnAboutUnknownOptions(`@OnOutboxEvent('${consumer}')`, options, OPTION_NAMES);
   const form = toListenerForm(`@OnOutboxEvent('${consumer}')`, options);
   const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false };
   return applyDecorators(
-    Inbox(consumer, declaration),
+    UseGuards(InboxGuard),
+    DeclareConsumer(consumer, declaration),
     (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
       Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
     },

@@ -1,4 +1,4 @@
-import { InboxRefusedError } from '../../errors/index.js';
+import { InboxRefusedError, warnAboutUnknownOptions } from '../../errors/index.js';
 import {
   isEventBridgeEvent,
   isSnsNotification,
@@ -9,15 +9,17 @@ import {
 } from '../../event/index.js';
 import { parseSourceBody } from '../formats/json-body.js';
 import type { InboxSource, SourceEvent, SourceMessage, SourceOptions } from './inbox-source.js';
-import { mapped } from './source-options.js';
+import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';
 
 /** SNS notifications in an SQS queue. It verifies no signature: the queue's access policy decides who may send. */
 export function snsSource(options: SourceOptions = {}): InboxSource {
+  warnAboutUnknownOptions('snsSource()', options, SOURCE_OPTION_NAMES);
   return { read: mapped(options, readNotification, notificationType) };
 }
 
 /** EventBridge events in an SQS queue, sent directly or through SNS. The payload is `detail`. */
 export function eventBridgeSource(options: SourceOptions = {}): InboxSource {
+  warnAboutUnknownOptions('eventBridgeSource()', options, SOURCE_OPTION_NAMES);
   return { read: mapped(options, readBridgeEvent, bridgeEventType) };
 }
 

@@ -1,7 +1,8 @@
+import { warnAboutUnknownOptions } from '../../errors/index.js';
 import { isObject, type JsonObject } from '../../event/index.js';
 import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import type { InboxSource, SourceOptions } from './inbox-source.js';
-import { mapped } from './source-options.js';
+import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';
 
 /** These servers pass on only the data of a packet. The origin, which a parked message keeps, names the pattern. */
 const PATTERN_IN_ORIGIN = /^(?:Kafka topic|NATS subject|Redis channel|TCP pattern) "(.*)"/s;
@@ -11,6 +12,7 @@ const PATTERN_IN_ORIGIN = /^(?:Kafka topic|NATS subject|Redis channel|TCP patter
  * `message-id`; use `map` to take it from the data.
  */
 export function nestClientSource(options: SourceOptions = {}): InboxSource {
+  warnAboutUnknownOptions('nestClientSource()', options, SOURCE_OPTION_NAMES);
   return {
     read: mapped(options, ({ headers, json, origin }) => {
       const id = headers[MESSAGE_ID_HEADER] ?? headers['message-id'];

@@ -1,5 +1,5 @@
 import { wholeNumber } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames } from '../../errors/index.js';
 import type {
   InboxSource,
   SignedSourceOptions,
@@ -7,6 +7,13 @@ import type {
   SourceOptions,
   TimestampedSourceOptions,
 } from './inbox-source.js';
+
+export const SOURCE_OPTION_NAMES: OptionNames<SourceOptions> = { map: true };
+export const SIGNED_OPTION_NAMES: OptionNames<SignedSourceOptions> = { ...SOURCE_OPTION_NAMES, secret: 'opaque' };
+export const TIMESTAMPED_OPTION_NAMES: OptionNames<TimestampedSourceOptions> = {
+  ...SIGNED_OPTION_NAMES,
+  toleranceSeconds: true,
+};
 
 export function secretsOf(source: string, options: SignedSourceOptions): readonly string[] {
   const secrets = [options?.secret ?? []].flat();

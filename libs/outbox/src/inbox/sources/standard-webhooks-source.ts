@@ -1,13 +1,15 @@
+import { warnAboutUnknownOptions } from '../../errors/index.js';
 import { parseTimestamp } from '../../event/index.js';
 import { requireSingleId } from '../formats/single-id.js';
 import { WebhookVerifier } from '../formats/webhook-verifier.js';
 import type { InboxSource, SourceEvent, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';
-import { mapped, secretsOf, toleranceSecondsOf } from './source-options.js';
+import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from './source-options.js';
 
 const NAME = 'standardWebhooksSource';
 
 /** JSON webhooks that are signed as Standard Webhooks, with `webhook-*` or `svix-*` headers. The payload is the body. */
 export function standardWebhooksSource(options: TimestampedSourceOptions): InboxSource {
+  warnAboutUnknownOptions('standardWebhooksSource()', options, TIMESTAMPED_OPTION_NAMES);
   const verifier = new WebhookVerifier(
     {
       secrets: secretsOf(NAME, options),

@@ -1,4 +1,5 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
+import { type OptionNames } from '../../errors/index.js';
 
 /** The dashboard's route, access control and thresholds. */
 export interface OutboxDashboardOptions {
@@ -46,6 +47,22 @@ export interface OutboxDashboardOptions {
    */
   readonly stalledAfterMs?: number;
 }
+
+export const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
+  path: true,
+  guards: 'opaque',
+  decorators: 'opaque',
+  login: true,
+  operator: true,
+  imports: 'opaque',
+  dataSource: true,
+  inboxDataSource: true,
+  allowedOrigins: 'opaque',
+  dedupeWindowMs: true,
+  sampleEveryMs: true,
+  laggingAfterMs: true,
+  stalledAfterMs: true,
+};
 
 /** Options with every default applied. */
 export interface ResolvedDashboardOptions {

@@ -36,8 +36,8 @@ export class OutboxDashboardModule {
         servicesOf(options),
         {
           provide: DashboardFigures,
-          useFactory: (services: DashboardServices, limits: ResolvedDashboardOptions) =>
-            new DashboardFigures(services, limits),
+          useFactory: (services: DashboardServices, { laggingAfterMs, stalledAfterMs }: ResolvedDashboardOptions) =>
+            new DashboardFigures(services, { laggingAfterMs, stalledAfterMs }),
           inject: [SERVICES, OPTIONS],
         },
         {

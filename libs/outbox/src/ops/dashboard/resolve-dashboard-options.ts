@@ -1,7 +1,11 @@
 import { wholeNumber } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, warnAboutUnknownOptions } from '../../errors/index.js';
 import { DEFAULT_THRESHOLDS } from '../health-verdict.js';
-import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
+import {
+  DASHBOARD_OPTION_NAMES,
+  type OutboxDashboardOptions,
+  type ResolvedDashboardOptions,
+} from './dashboard-options.js';
 
 const DAY_MS = 86_400_000;
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;
@@ -9,6 +13,7 @@ const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', '
 
 /** @throws ConfigurationError when the page would be open to everybody, or an option makes no sense. */
 export function resolveDashboardOptions(options: OutboxDashboardOptions): ResolvedDashboardOptions {
+  warnAboutUnknownOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
   refuseWithoutGuard(options);
   if (options.login !== undefined && options.login !== 'bearer') {
     throw new ConfigurationError(

@@ -3,9 +3,10 @@ import { DiscoveryModule } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { FEATURE_ROUTES, outboxToken } from '../../config/index.js';
 import { OutboxService } from '../../emit/index.js';
-import { type InboxModuleOptions, InboxService, resolveInboxOptions } from '../../inbox/index.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
+import { INBOX_OPTION_NAMES, type InboxModuleOptions, InboxService, resolveInboxOptions } from '../../inbox/index.js';
 import { memoryInboxProviders } from './memory-inbox-providers.js';
-import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
+import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 import { TestListeners } from './test-listeners.js';
 
 /** Settings of `OutboxTestingModule.forRoot`. */
@@ -15,6 +16,12 @@ export interface OutboxTestingOptions extends RecordingOutboxOptions {
   /** Options of InboxModule. Unsigned requests are accepted unless there is a `secret`. */
   readonly inbox?: InboxModuleOptions;
 }
+
+const OPTION_NAMES: OptionNames<OutboxTestingOptions> = {
+  ...RECORDING_OPTION_NAMES,
+  dataSources: 'opaque',
+  inbox: INBOX_OPTION_NAMES,
+};
 
 /**
  * Replaces OutboxModule and InboxModule in tests without a database. Provides OutboxService, InboxService, RecordingOutbox
@@ -26,11 +33,14 @@ export interface OutboxTestingOptions extends RecordingOutboxOptions {
 export class OutboxTestingModule {
   /** The module with options. Without options, import the class itself. */
   static forRoot(options: OutboxTestingOptions = {}): DynamicModule {
+    warnAboutUnknownOptions('OutboxTestingModule', options, OPTION_NAMES);
     return { module: OutboxTestingModule, ...metadataOf(options) };
   }
 }
 
-function metadataOf({ dataSources = [], inbox, ...outbox }: OutboxTestingOptions): ModuleMetadata {
+function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
+  const { dataSources = [], inbox, manager, maxPayloadBytes, headers } = options;
+  const outbox = { manager, maxPayloadBytes, headers };
   const named = dataSources.filter((token) => token !== DataSource);
   const all = [DataSource, ...named];
   const aliases = [

@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { type OutboxModuleOptions, resolveOptions } from '../../config/index.js';
 import { attachOutbox, type EmitOptions, isEvents, OutboxService } from '../../emit/index.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { Signal } from '../../runtime/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
 import { OutboxTelemetry } from '../../telemetry/index.js';
@@ -17,6 +18,12 @@ export interface RecordingOutboxOptions {
   readonly headers?: OutboxModuleOptions['headers'];
 }
 
+export const RECORDING_OPTION_NAMES: OptionNames<RecordingOutboxOptions> = {
+  manager: 'opaque',
+  maxPayloadBytes: true,
+  headers: true,
+};
+
 /**
  * An OutboxService for unit tests, which keeps events in memory. It validates them as in production and drops those of a
  * call that throws. It needs no routes, and records an event that is emitted outside a transaction immediately.
@@ -26,7 +33,9 @@ export class RecordingOutbox extends OutboxService {
   readonly transactions: MemoryTransactions;
   private readonly log: MemoryEventStore;
 
-  constructor({ manager, maxPayloadBytes, headers }: RecordingOutboxOptions = {}) {
+  constructor(given: RecordingOutboxOptions = {}) {
+    warnAboutUnknownOptions('RecordingOutbox', given, RECORDING_OPTION_NAMES);
+    const { manager, maxPayloadBytes, headers } = given;
     const transactions = new MemoryTransactions(manager);
     const log = new MemoryEventStore(transactions);
     const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes, headers });

@@ -1,5 +1,5 @@
 import type { JobsOptions } from 'bullmq';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { isolated } from '../../runtime/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomValue, invalidEncoding } from '../custom-message.js';
@@ -31,6 +31,17 @@ export interface BullmqTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<BullmqTransportOptions> = {
+  redis: 'opaque',
+  queue: true,
+  prefix: true,
+  jobName: true,
+  jobOptions: 'opaque',
+  encode: true,
+  minReplicas: true,
+  source: true,
+};
+
 export interface ResolvedBullmqOptions {
   readonly createClient: ReturnType<typeof clientFactory>;
   readonly queue: string;
@@ -44,6 +55,7 @@ export interface ResolvedBullmqOptions {
 
 /** @throws ConfigurationError */
 export function resolveBullmqOptions(options: BullmqTransportOptions): ResolvedBullmqOptions {
+  warnAboutUnknownOptions('BullmqTransport', options, OPTION_NAMES);
   const { redis, queue, prefix = 'bull', jobOptions = {} } = options;
   if (typeof queue !== 'string' || !/^[^:]+$/.test(queue)) {
     throw new ConfigurationError('BullmqTransport: "queue" must be a non-empty name without a colon.');

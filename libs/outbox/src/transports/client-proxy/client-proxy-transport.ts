@@ -1,5 +1,5 @@
 import { lastValueFrom, type Observable } from 'rxjs';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, describeError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { runIsolated } from '../../runtime/index.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
@@ -43,6 +43,14 @@ export interface ClientProxyTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<ClientProxyTransportOptions> = {
+  client: 'opaque',
+  pattern: true,
+  method: true,
+  encode: true,
+  source: true,
+};
+
 /**
  * Publishes JSON CloudEvents through a Nest `ClientProxy`. The guarantee of `delivered` depends on the client; see
  * docs/transports/client-proxy.md.
@@ -58,7 +66,9 @@ export class ClientProxyTransport implements Transport {
   readonly #link: Link<EmittingClient>;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
-  constructor({ client, pattern, method = 'emit', encode, source }: ClientProxyTransportOptions) {
+  constructor(options: ClientProxyTransportOptions) {
+    warnAboutUnknownOptions('ClientProxyTransport', options, OPTION_NAMES);
+    const { client, pattern, method = 'emit', encode, source } = options;
     if (typeof client?.emit !== 'function' || typeof client.connect !== 'function') {
       throw new ConfigurationError('ClientProxyTransport: "client" is not a ClientProxy of @nestjs/microservices.');
     }

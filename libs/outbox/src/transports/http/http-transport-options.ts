@@ -1,6 +1,6 @@
 import type { LookupFunction } from 'node:net';
 import type { SecureContext } from 'node:tls';
-import { ConfigurationError, describeError } from '../../errors/index.js';
+import { ConfigurationError, describeError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { isolated } from '../../runtime/index.js';
 import { isDead } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
@@ -77,6 +77,25 @@ export interface HttpTransportOptions {
   readonly lookup?: LookupFunction;
 }
 
+const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
+  url: true,
+  endpoint: true,
+  source: true,
+  secret: 'opaque',
+  headers: 'opaque',
+  encode: true,
+  tls: 'opaque',
+  proxy: true,
+  timeoutMs: true,
+  maxResponseBytes: true,
+  maxRetryAfterMs: true,
+  unreachableDelayMs: true,
+  connections: true,
+  classify: true,
+  ssrfGuard: { allow: 'opaque' },
+  lookup: true,
+};
+
 export interface ResolvedHttpOptions extends CredentialOptions {
   readonly url: URL | ((event: OutgoingEvent) => string | Promise<string>);
   readonly endpoint: HttpTransportOptions['endpoint'];
@@ -98,6 +117,7 @@ export interface ResolvedHttpOptions extends CredentialOptions {
 const MAX_TIMER_MS = 2_147_483_647;
 
 export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpOptions {
+  warnAboutUnknownOptions('HttpTransport', options, OPTION_NAMES);
   const addressPolicy = resolvePolicy(options);
   const isFixed = typeof options.url !== 'function';
   const lookup = options.lookup && isolated(options.lookup);

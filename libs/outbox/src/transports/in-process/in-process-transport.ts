@@ -5,7 +5,9 @@ import {
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
+  type OptionNames,
   RetryLaterError,
+  warnAboutUnknownOptions,
 } from '../../errors/index.js';
 import {
   type BatchOutcome,
@@ -26,6 +28,8 @@ export interface InProcessTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<InProcessTransportOptions> = { source: true };
+
 /**
  * Delivers to the `@OnOutboxEvent` handlers of the same application: the destination's name is that of the consumer.
  * Each consumer is a separate destination with its own attempts, dead letters and order. `delivered` means that the
@@ -40,6 +44,7 @@ export class InProcessTransport implements Transport {
 
   /** @throws ConfigurationError when `source` is not a URI reference. */
   constructor(options: InProcessTransportOptions = {}) {
+    warnAboutUnknownOptions('InProcessTransport', options, OPTION_NAMES);
     this.#source = requireSource('InProcessTransport', options.source);
   }
 

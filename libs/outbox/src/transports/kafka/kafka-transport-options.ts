@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
@@ -26,6 +26,15 @@ export interface KafkaTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<KafkaTransportOptions> = {
+  kafka: 'opaque',
+  topic: true,
+  maxMessageBytes: true,
+  ackTimeoutMs: true,
+  encode: true,
+  source: true,
+};
+
 export interface ResolvedKafkaOptions {
   readonly createProducer: () => KafkaProducer | Promise<KafkaProducer>;
   readonly topic: (event: OutgoingEvent) => string;
@@ -37,6 +46,7 @@ export interface ResolvedKafkaOptions {
 
 /** @throws ConfigurationError */
 export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKafkaOptions {
+  warnAboutUnknownOptions('KafkaTransport', options, OPTION_NAMES);
   return {
     createProducer: producerFactory(options.kafka),
     topic: options.topic ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

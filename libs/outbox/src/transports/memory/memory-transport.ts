@@ -1,3 +1,4 @@
+import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { isolated, waitFor } from '../../runtime/index.js';
 import { orderedKey } from '../ordered-key.js';
 import { isRetryControl, outcomeOfThrown } from '../outcome-of-thrown.js';
@@ -18,6 +19,8 @@ export interface MemoryTransportOptions {
   readonly respond?: (event: OutgoingEvent, attempt: number) => PublishOutcome | Promise<PublishOutcome>;
 }
 
+const OPTION_NAMES: OptionNames<MemoryTransportOptions> = { respond: true };
+
 /**
  * A test transport that records events and returns configurable outcomes. It publishes sequentially; when an ordered
  * event is not delivered, the later ordered events of its aggregate in the same call are `held`.
@@ -30,6 +33,7 @@ export class MemoryTransport implements Transport {
   #accepted: OutgoingEvent[] = [];
 
   constructor(options: MemoryTransportOptions = {}) {
+    warnAboutUnknownOptions('MemoryTransport', options, OPTION_NAMES);
     this.#respond = options.respond && isolated(options.respond);
   }
 

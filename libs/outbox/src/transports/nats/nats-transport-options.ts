@@ -1,5 +1,5 @@
 import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
@@ -23,6 +23,14 @@ export interface NatsTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<NatsTransportOptions> = {
+  nats: 'opaque',
+  subject: true,
+  ackTimeoutMs: true,
+  encode: true,
+  source: true,
+};
+
 export interface ResolvedNatsOptions {
   readonly connect: () => Promise<NatsConnection>;
   readonly subject: (event: OutgoingEvent) => string;
@@ -33,6 +41,7 @@ export interface ResolvedNatsOptions {
 
 /** @throws ConfigurationError */
 export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsOptions {
+  warnAboutUnknownOptions('NatsTransport', options, OPTION_NAMES);
   return {
     connect: connector('NatsTransport', options.nats),
     subject: options.subject ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

@@ -1,5 +1,5 @@
 import type { Channel, Options, SocketOptions } from 'amqplib';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
@@ -34,6 +34,18 @@ export interface RabbitmqTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<RabbitmqTransportOptions> = {
+  url: 'opaque',
+  socketOptions: 'opaque',
+  exchange: true,
+  routingKey: true,
+  topology: true,
+  unroutable: true,
+  maxMessageBytes: true,
+  encode: true,
+  source: true,
+};
+
 export interface ResolvedRabbitmqOptions {
   readonly url: string | Options.Connect;
   readonly socketOptions: SocketOptions;
@@ -55,6 +67,7 @@ const FRAME_MAX = 131_072;
 
 /** @throws ConfigurationError */
 export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): ResolvedRabbitmqOptions {
+  warnAboutUnknownOptions('RabbitmqTransport', options, OPTION_NAMES);
   const { url, exchange = 'outbox', unroutable = 'retry' } = options;
   if (typeof url === 'string' ? !/^amqps?:\/\//.test(url) : typeof url !== 'object' || url === null) {
     throw new ConfigurationError(

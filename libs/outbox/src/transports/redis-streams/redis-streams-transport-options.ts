@@ -1,5 +1,5 @@
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireWhole } from '../require-whole.js';
@@ -28,6 +28,15 @@ export interface RedisStreamsTransportOptions {
   readonly source?: string;
 }
 
+const OPTION_NAMES: OptionNames<RedisStreamsTransportOptions> = {
+  redis: 'opaque',
+  stream: true,
+  maxLength: true,
+  minReplicas: true,
+  encode: true,
+  source: true,
+};
+
 export interface ResolvedRedisStreamsOptions {
   readonly createClient: () => Redis | Cluster;
   readonly stream: (event: OutgoingEvent) => string;
@@ -40,6 +49,7 @@ export interface ResolvedRedisStreamsOptions {
 
 /** @throws ConfigurationError */
 export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions): ResolvedRedisStreamsOptions {
+  warnAboutUnknownOptions('RedisStreamsTransport', options, OPTION_NAMES);
   return {
     createClient: clientFactory('RedisStreamsTransport', options.redis),
     stream: options.stream ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

@@ -1,5 +1,5 @@
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError, type OptionNames } from '../../errors/index.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';
 import { requireSource } from '../source.js';
@@ -21,6 +21,14 @@ export interface SqsTransportOptions {
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
 }
+
+export const OPTION_NAMES: OptionNames<SqsTransportOptions> = {
+  queueUrl: true,
+  sqs: 'opaque',
+  groupId: true,
+  encode: true,
+  source: true,
+};
 
 export interface ResolvedSqsOptions {
   readonly queueUrl: string;

@@ -1,4 +1,5 @@
 import { SendMessageBatchCommand, type SendMessageBatchRequestEntry, type SQSClient } from '@aws-sdk/client-sqs';
+import { warnAboutUnknownOptions } from '../../errors/index.js';
 import { isDead } from '../cloud-event-message.js';
 import { computedName } from '../computed-name.js';
 import { dedupeId } from '../dedupe-id.js';
@@ -11,7 +12,12 @@ import { chunksOf } from './chunks.js';
 import { toGroupId } from './group-id.js';
 import { bytesOf, type SqsContent, toSqsContent } from './sqs-content.js';
 import { entryFailure, maySucceedIndividually, sqsFailure } from './sqs-failure.js';
-import { type ResolvedSqsOptions, resolveSqsOptions, type SqsTransportOptions } from './sqs-transport-options.js';
+import {
+  OPTION_NAMES,
+  type ResolvedSqsOptions,
+  resolveSqsOptions,
+  type SqsTransportOptions,
+} from './sqs-transport-options.js';
 
 /** Amazon's limit for a message and for a request: 1 MiB, attributes included. */
 const MAX_BYTES = 1_048_576;
@@ -35,6 +41,7 @@ export class SqsTransport implements Transport {
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsTransportOptions) {
+    warnAboutUnknownOptions('SqsTransport', options, OPTION_NAMES);
     this.#options = resolveSqsOptions('SqsTransport', options);
     // Of one request some messages may be stored and others not, so an aggregate's next one waits for the answer.
     this.capabilities = { batch: true, keepsOrderPerKey: false, deduplicates: this.#options.isFifo };

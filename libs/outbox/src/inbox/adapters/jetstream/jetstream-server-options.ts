@@ -1,5 +1,6 @@
+import { type OptionNames } from '../../../errors/index.js';
 import type { NatsTransportOptions } from '../../../transports/nats/nats-transport-options.js';
-import type { MessageServerOptions } from '../../nest/message-server/index.js';
+import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../nest/message-server/index.js';
 
 /** The stream and durable consumer of JetStreamServer. */
 export interface JetStreamServerOptions extends MessageServerOptions {
@@ -18,3 +19,14 @@ export interface JetStreamServerOptions extends MessageServerOptions {
   /** Only one process of the durable consumer receives, which keeps order across processes and restarts; default false. */
   readonly activeConsumer?: boolean;
 }
+
+export const OPTION_NAMES: OptionNames<JetStreamServerOptions> = {
+  ...SERVER_OPTION_NAMES,
+  nats: 'opaque',
+  stream: true,
+  durable: true,
+  filterSubject: true,
+  concurrency: true,
+  ackWaitMs: true,
+  activeConsumer: true,
+};

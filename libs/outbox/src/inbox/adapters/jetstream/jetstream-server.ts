@@ -7,7 +7,7 @@ import {
   jetstreamManager,
 } from '@nats-io/jetstream';
 import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
-import { DeliveryError } from '../../../errors/index.js';
+import { DeliveryError, warnAboutUnknownOptions } from '../../../errors/index.js';
 import { waitFor } from '../../../runtime/index.js';
 import { Link } from '../../../transports/link.js';
 import { connector } from '../../../transports/nats/nats-transport-options.js';
@@ -24,7 +24,7 @@ import {
 import { DeliveryGaps } from './delivery-gaps.js';
 import { DurableConsumer } from './durable-consumer.js';
 import { JetStreamLease } from './jetstream-lease.js';
-import type { JetStreamServerOptions } from './jetstream-server-options.js';
+import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
 
 /** The shortest that the client allows. A gap is closed only between pulls. */
 const ACTIVE_PULL_MS = 1000;
@@ -55,6 +55,7 @@ export class JetStreamServer extends MessageServer {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: JetStreamServerOptions) {
     super(resolveLimits('JetStreamServer', options, options.concurrency ?? 1));
+    warnAboutUnknownOptions('JetStreamServer', options, OPTION_NAMES);
     this.durable = new DurableConsumer(options, this.logger);
     const connect = connector('JetStreamServer', options.nats);
     this.link = new Link({

@@ -1,13 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../../errors/index.js';
 import {
   clientFactory,
   type RedisStreamsTransportOptions,
 } from '../../../transports/redis-streams/redis-streams-transport-options.js';
 import { requireWhole } from '../../../transports/require-whole.js';
-import { type MessageServerOptions, wantsActiveConsumer } from '../../nest/message-server/index.js';
+import {
+  type MessageServerOptions,
+  SERVER_OPTION_NAMES,
+  wantsActiveConsumer,
+} from '../../nest/message-server/index.js';
 
 /** The streams and consumer group of RedisStreamsServer. */
 export interface RedisStreamsServerOptions extends MessageServerOptions {
@@ -29,6 +33,18 @@ export interface RedisStreamsServerOptions extends MessageServerOptions {
   readonly activeConsumer?: boolean;
 }
 
+const OPTION_NAMES: OptionNames<RedisStreamsServerOptions> = {
+  ...SERVER_OPTION_NAMES,
+  redis: 'opaque',
+  streams: 'opaque',
+  group: true,
+  consumer: true,
+  startAt: true,
+  concurrency: true,
+  takeOverAfterMs: true,
+  activeConsumer: true,
+};
+
 export interface ResolvedRedisStreamsServerOptions {
   readonly createClient: () => Redis | Cluster;
   readonly streams: readonly string[];
@@ -43,6 +59,7 @@ export interface ResolvedRedisStreamsServerOptions {
 export function resolveRedisStreamsServerOptions(
   options: RedisStreamsServerOptions,
 ): ResolvedRedisStreamsServerOptions {
+  warnAboutUnknownOptions('RedisStreamsServer', options, OPTION_NAMES);
   const { streams, group, startAt = '0' } = options;
   if (!Array.isArray(streams) || streams.length === 0 || streams.some((one) => typeof one !== 'string' || one === '')) {
     throw new ConfigurationError('RedisStreamsServer: "streams" must be a list of at least one name.');

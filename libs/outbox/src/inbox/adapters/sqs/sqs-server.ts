@@ -5,6 +5,7 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
+import { type OptionNames, warnAboutUnknownOptions } from '../../../errors/index.js';
 import { requireWhole } from '../../../transports/require-whole.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../../../transports/sqs/sqs-transport-options.js';
 import { withDeadline } from '../../../transports/with-deadline.js';
@@ -15,6 +16,7 @@ import {
   type MessageServerOptions,
   readParts,
   resolveLimits,
+  SERVER_OPTION_NAMES,
 } from '../../nest/message-server/index.js';
 
 /** The queue, concurrency and polling of SqsServer. */
@@ -26,6 +28,15 @@ export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' |
   /** Long-polling wait time; default 20 seconds. */
   readonly waitSeconds?: number;
 }
+
+const OPTION_NAMES: OptionNames<SqsServerOptions> = {
+  ...SERVER_OPTION_NAMES,
+  queueUrl: true,
+  sqs: 'opaque',
+  concurrency: true,
+  visibilitySeconds: true,
+  waitSeconds: true,
+};
 
 const MAX_VISIBILITY_SECONDS = 43_200;
 /** Most messages that SQS gives for one request. */
@@ -51,6 +62,7 @@ export class SqsServer extends MessageServer {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsServerOptions) {
     super(resolveLimits('SqsServer', options, options.concurrency ?? MAX_BATCH));
+    warnAboutUnknownOptions('SqsServer', options, OPTION_NAMES);
     const { queueUrl, isFifo, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
     this.queueUrl = queueUrl;
     this.queue = new URL(queueUrl).pathname.split('/').at(-1) ?? '';

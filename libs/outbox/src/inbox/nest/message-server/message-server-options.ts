@@ -1,3 +1,4 @@
+import { type OptionNames } from '../../../errors/index.js';
 import { requireWhole } from '../../../transports/require-whole.js';
 
 /** The deadlines of a Redis Streams, JetStream or SQS server. */
@@ -7,6 +8,8 @@ export interface MessageServerOptions {
   /** Health is `down` when handlers are running and none has started or finished for this many ms; default 300,000. */
   readonly stalledAfterMs?: number;
 }
+
+export const SERVER_OPTION_NAMES: OptionNames<MessageServerOptions> = { requestTimeoutMs: true, stalledAfterMs: true };
 
 export interface MessageServerLimits extends Required<MessageServerOptions> {
   readonly concurrency: number;

@@ -1,11 +1,13 @@
 import { verify } from '@octokit/webhooks-methods';
+import { warnAboutUnknownOptions } from '../../../errors/index.js';
 import { memberAt } from '../../../event/index.js';
 import { parseSourceBody } from '../../formats/json-body.js';
 import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../inbox-source.js';
-import { mapped, secretsOf } from '../source-options.js';
+import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../source-options.js';
 
 /** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */
 export function githubSource(options: SignedSourceOptions): InboxSource {
+  warnAboutUnknownOptions('githubSource()', options, SIGNED_OPTION_NAMES);
   const secrets = secretsOf('githubSource', options);
   return {
     async verify({ headers, body }) {

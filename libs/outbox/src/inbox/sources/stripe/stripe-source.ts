@@ -1,11 +1,12 @@
 import Stripe from 'stripe';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError, warnAboutUnknownOptions } from '../../../errors/index.js';
 import { parseTimestamp } from '../../../event/index.js';
 import type { InboxSource, TimestampedSourceOptions } from '../inbox-source.js';
-import { mapped, secretsOf, toleranceSecondsOf } from '../source-options.js';
+import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from '../source-options.js';
 
 /** Stripe webhooks, verified with the `stripe` package. The payload is the whole event, snapshot or thin. */
 export function stripeSource(options: TimestampedSourceOptions): InboxSource {
+  warnAboutUnknownOptions('stripeSource()', options, TIMESTAMPED_OPTION_NAMES);
   const secrets = secretsOf('stripeSource', options);
   const toleranceSeconds = toleranceSecondsOf(options);
   const signature = Stripe.webhooks?.signature;

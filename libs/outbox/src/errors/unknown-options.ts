@@ -1,0 +1,81 @@
+import { Logger } from '@nestjs/common';
+import { nearestOptions } from './nearest-option.js';
+import { isCollection, type NameTree, type OptionNames } from './option-names.js';
+
+/** Bounds the log and the memory if the keys come from data. */
+const MAX_WARNINGS = 100;
+
+/** Advice by the name of an option that belongs to another object. */
+type Misplaced = Readonly<Record<string, string>>;
+
+/** Warns once about each key that is not an option. It never throws, because earlier versions ignored such keys. */
+export class UnknownOptions<Options> {
+  private readonly reported = new Set<string>();
+  private readonly root: NameTree;
+
+  /** @param owner what takes the options, as the user writes it: `HttpTransport`. */
+  constructor(
+    private readonly owner: string,
+    names: OptionNames<Options>,
+    private readonly misplaced: Misplaced = {},
+  ) {
+    this.root = names as NameTree; // the compiler cannot resolve the mapped type of a type parameter
+  }
+
+  warnAbout(options: Options | undefined): void {
+    this.visit(options, this.root, '');
+  }
+
+  private visit(options: unknown, names: NameTree, prefix: string): void {
+    if (!isRecord(options)) return;
+    for (const name of Object.keys(options)) {
+      if (Object.hasOwn(names, name) || mayHaveOtherMembers(options) || options[name] === undefined) continue;
+      this.report(name, names, prefix);
+    }
+    for (const name in names) {
+      const nested = names[name];
+      if (typeof nested !== 'object') continue;
+      if (isCollection(nested)) this.visitEach(options[name], nested[0], `${prefix}${name}.`);
+      else this.visit(options[name], nested, `${prefix}${name}.`);
+    }
+  }
+
+  private visitEach(collection: unknown, names: NameTree, prefix: string): void {
+    if (!isRecord(collection)) return;
+    for (const [key, member] of Object.entries(collection)) this.visit(member, names, `${prefix}${key}.`);
+  }
+
+  private report(name: string, beside: NameTree, prefix: string): void {
+    const path = prefix + name;
+    if (this.reported.has(path) || this.reported.size >= MAX_WARNINGS) return;
+    this.reported.add(path);
+    const advice = this.adviceOn(name, beside, prefix);
+    new Logger('Outbox').warn(`${this.owner}: ${JSON.stringify(path)} is not an option, and is ignored. ${advice}`);
+  }
+
+  private adviceOn(name: string, beside: NameTree, prefix: string): string | undefined {
+    if (Object.hasOwn(this.misplaced, name)) return this.misplaced[name];
+    const nearest = nearestOptions(name, beside, prefix, this.root);
+    if (nearest.length === 0) return `The options at this level are: ${Object.keys(beside).join(', ')}.`;
+    return `Did you mean ${nearest.map((path) => JSON.stringify(path)).join(' or ')}?`;
+  }
+}
+
+/** For options that are read once. Keep an `UnknownOptions` for those of a method. */
+export function warnAboutUnknownOptions<Options>(
+  owner: string,
+  options: Options | undefined,
+  names: NoInfer<OptionNames<Options>>,
+  misplaced?: Misplaced,
+): void {
+  new UnknownOptions<Options>(owner, names, misplaced).warnAbout(options);
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+/** An instance of a class can have fields of its own, such as injected services. By name, because Jest has its own `Object`. */
+function mayHaveOtherMembers(options: object): boolean {
+  return (Object.getPrototypeOf(options)?.constructor?.name ?? 'Object') !== 'Object';
+}

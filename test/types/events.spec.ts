@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest';
+import { compileSnippets } from './compiled-snippets.js';
+
+const IMPORTS = `
+import { createEvent, type EventPayload, OutboxEvent } from 'nestjs-transactional-outbox';
+class Price {
+  cents: number;
+  note?: string;
+  inEuros(): number { return this.cents / 100; }
+}
+`;
+
+/** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
+const snippets = {
+  'createEvent() takes the fields of the class and returns an instance': `${IMPORTS}
+export const euros: number = createEvent(Price, { cents: 5 }).inEuros();
+createEvent(Price, { cents: 5, note: 'sale' });
+createEvent(Price, { cent: 5 }); // error 2561
+createEvent(Price, { cents: 5, notes: 'sale' }); // error 2561
+createEvent(Price, {}); // error 2741
+createEvent(Price, { cents: '5' }); // error 2322
+createEvent(class { constructor(readonly cents: number) {} }, { cents: 5 }); // error 2345`,
+  'an upcast that returns EventPayload must give the fields of the class': `${IMPORTS}
+interface V1 { readonly euros: number }
+@OutboxEvent('price.set', { aggregate: 'item', version: 5, upcast: {
+  1: ({ euros }: V1): EventPayload<PriceSet> => ({ cents: euros * 100 }),
+  2: ({ euros }: V1): EventPayload<PriceSet> => ({ cent: euros * 100 }), // error 2561
+  3: ({ euros }: V1): EventPayload<PriceSet> => ({ cents: euros * 100, notes: 'sale' }), // error 2561
+  4: ({ euro }: V1): EventPayload<PriceSet> => ({ cents: euro * 100 }), // error 2339
+} })
+export class PriceSet extends Price {}`,
+  'a payload has dates as strings and no methods, at every depth': `${IMPORTS}
+class Sale { at: Date; until: Date | null; prices: Price[]; }
+export const right: EventPayload<Sale> = { at: '2026-01-01T00:00:00Z', until: null, prices: [{ cents: 5 }] };
+export const date: EventPayload<Sale> = { ...right, at: new Date() }; // error 2322
+export const nested: EventPayload<Sale> = { ...right, prices: [{ cent: 5 }] }; // error 2561`,
+  'an upcast without types still compiles': `${IMPORTS}
+@OutboxEvent('price.set', { aggregate: 'item', version: 2, upcast: { 1: ({ euros }) => ({ cents: euros * 100 }) } })
+export class PriceSet extends Price {}`,
+  'a list of option names must be complete at every depth': `
+import type { OptionNames } from '../../../../libs/outbox/src/errors/index.js';
+interface Options { size?: number; retry?: { limit: number; waitMs?: number } }
+export const complete: OptionNames<Options> = { size: true, retry: { limit: true, waitMs: true } };
+export const top: OptionNames<Options> = { retry: { limit: true, waitMs: true } }; // error 2741
+export const nested: OptionNames<Options> = { size: true, retry: { limit: true } }; // error 2322
+export const undecided: OptionNames<Options> = { size: true, retry: true }; // error 2322`,
+};
+
+describe('the types of events and options', () => {
+  it.each(Object.entries(compileSnippets(snippets)))('%s', (_title, { found, announced, texts }) => {
+    expect(found, texts.join('\n')).toEqual(announced);
+  });
+});
