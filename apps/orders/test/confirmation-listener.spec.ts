@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Test } from '@nestjs/testing';
+import { createEvent } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { OrderPlaced } from 'order-events';
 import { expect, it, vi } from 'vitest';
@@ -15,7 +16,7 @@ it('an order is confirmed once, even if its event is delivered twice', async () 
     .setLogger({ log, warn: log, error: log })
     .compile();
   const [orderId, id] = [randomUUID(), randomUUID()];
-  const event = Object.assign(new OrderPlaced(), { orderId, sku: 'LAMP-1', quantity: 2, amountCents: 4200 });
+  const event = createEvent(OrderPlaced, { orderId, sku: 'LAMP-1', quantity: 2, amountCents: 4200 });
 
   await module.get(TestListeners).deliver(event, { id });
   await module.get(TestListeners).deliver(event, { id });

@@ -1,4 +1,4 @@
-import type { OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, type OutboxService } from 'nestjs-transactional-outbox';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 
 const EVENT_CLASSES: Readonly<Record<string, new () => object>> = { OrderPlaced, OrderPaid, OrderCancelled };
@@ -28,5 +28,5 @@ function eventOf({ id, type, payload }: OldRow): object {
   const Event = EVENT_CLASSES[type];
   if (Event === undefined)
     throw new Error(`Row ${id} of the old outbox has the type ${type}, which has no event class.`);
-  return Object.assign(new Event(), payload);
+  return createEvent(Event, payload);
 }

@@ -1,4 +1,4 @@
-import type { OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, type OutboxService } from 'nestjs-transactional-outbox';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 
 const EVENT_CLASSES: Readonly<Record<string, new () => object>> = {
@@ -42,5 +42,5 @@ export function moveMessages(outbox: OutboxService, limit = 500): Promise<number
 function eventOf({ id, topic, payload }: OldMessage): object {
   const Event = EVENT_CLASSES[topic];
   if (Event === undefined) throw new Error(`Message ${id} has the topic ${topic}, which has no event class.`);
-  return Object.assign(new Event(), payload);
+  return createEvent(Event, payload);
 }

@@ -1,5 +1,5 @@
 import { NestFactory } from '@nestjs/core';
-import { OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { OrderPlaced } from 'order-events';
 import { appModule, Environment, outboxOptions } from 'orders-app';
 import { readEnvironment } from 'sample-support';
@@ -33,7 +33,7 @@ async function placeOrder(manager: EntityManager): Promise<void> {
     order.quantity,
     order.amountCents,
   ]);
-  await outbox.emit(Object.assign(new OrderPlaced(), { ...order, orderId: ORDER_ID }));
+  await outbox.emit(createEvent(OrderPlaced, { ...order, orderId: ORDER_ID }));
   if (path === 'crash-after-send') await crash();
   if (path === 'rollback-after-send') throw new Error('changed my mind');
 }

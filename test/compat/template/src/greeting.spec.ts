@@ -1,5 +1,6 @@
 import { APP_GUARD } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
+import { createEvent } from 'nestjs-transactional-outbox';
 import {
   expectEmitted,
   OutboxTestingModule,
@@ -35,7 +36,7 @@ it('a global guard applies to a listener unless the application opts out', async
       imports: [OutboxTestingModule.forRoot({ inbox }), OutboxExampleModule],
       providers: [{ provide: APP_GUARD, useValue: { canActivate: () => false } }],
     }).compile();
-    return module.get(TestListeners).deliver(Object.assign(new GreetingSent(), { name: 'ada' }));
+    return module.get(TestListeners).deliver(createEvent(GreetingSent, { name: 'ada' }));
   };
   await expect(deliver({})).rejects.toThrow('global guard');
   expect(await deliver({ globalEnhancers: false })).toEqual({ 'greeting-log': 'processed' });
