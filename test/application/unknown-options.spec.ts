@@ -31,7 +31,7 @@ import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/se
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
-import { OutboxTestingModule, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DashboardFigures } from '../../libs/outbox/src/ops/dashboard/dashboard-figures.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
@@ -214,6 +214,20 @@ describe('the options of a call', () => {
       warning('emit()', 'delay', 'Did you mean "delayMs"?'),
       warning('The outbox health check', 'stalledAfter', 'Did you mean "stalledAfterMs"?'),
     ]);
+  });
+
+  it('the id that a test gives to an event causes no warning', async () => {
+    class Mail {
+      @OnOutboxEvent('mail', OrderNoted)
+      send(event: OrderNoted): string {
+        return event.orderId;
+      }
+    }
+    const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Mail] }).compile();
+    onTestFinished(() => module.close());
+    await module.init();
+    await module.get(TestListeners).deliver(noted(randomUUID()), { id: 'first' });
+    expect(warnings).toEqual([]);
   });
 
   it("the dashboard's own health checks cause no warning", async () => {

@@ -67,12 +67,15 @@ export class TestListeners {
     });
   }
 
-  private async receive(event: object, options: EmitOptions & { readonly id?: string }): Promise<ReceivedEvent[]> {
+  private async receive(
+    event: object,
+    { id, ...options }: EmitOptions & { readonly id?: string },
+  ): Promise<ReceivedEvent[]> {
     const sender = new RecordingOutbox(this.options);
     const recorded = isRecorded(event) ? [event] : await sender.emit([event], options).then(() => sender.events);
     return recorded.map(({ destinations: _destinations, deliverAt: _deliverAt, ...envelope }) => ({
       ...envelope,
-      id: options.id ?? envelope.id,
+      id: id ?? envelope.id,
       source: '/nestjs-transactional-outbox',
     }));
   }
