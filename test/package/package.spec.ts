@@ -72,7 +72,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
 
   it('has source maps that hold the sources', () => {
     const maps = paths.filter((path) => path.endsWith('.js.map'));
-    expect(maps.length).toBeGreaterThan(100);
+    expect(maps).toContain('dist/chunks/core.js.map');
     const without = maps.filter((path) => {
       const { sources, sourcesContent = [] } = JSON.parse(readFileSync(join(UNPACKED, path), 'utf8'));
       return sourcesContent.length !== sources.length || sourcesContent.includes(null);
@@ -82,7 +82,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
 
   it('the CommonJS copy contains neither import() nor import.meta, which Jest rejects', () => {
     const files = paths.filter((path) => path.endsWith('.cjs'));
-    expect(files.length).toBeGreaterThan(100);
+    expect(files).toContain('dist/chunks/core.cjs');
     expect(files.filter((path) => /\bimport(\(|\.meta)/.test(readFileSync(join(UNPACKED, path), 'utf8')))).toEqual([]);
   });
 
@@ -145,6 +145,16 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       expect(Object.values(JSON.parse(stdout))).toEqual(
         Object.values(exported).map((names) => ({ names, isShared: true })),
       );
+    });
+
+    it('the root entry is a few files, because Node spends more time on finding a module than on running it', () => {
+      const modules = new Set([pathToFileURL(join(UNPACKED, library.main)).href]);
+      for (const module of modules) {
+        for (const imported of graph.get(module) ?? [])
+          if (imported.includes(`/${library.name}/dist/`)) modules.add(imported);
+      }
+      expect(modules.size).toBeGreaterThan(1);
+      expect(modules.size).toBeLessThan(10);
     });
 
     it('a client library is loaded by the subpaths that are for it, and none by the root entry', () => {
