@@ -3,7 +3,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Application } from './application.mjs';
-import { measureImport } from './import-cost.mjs';
 import { applications, rows } from './matrix.mjs';
 import { compatibilityPage, rowsTable } from './page.mjs';
 import { placeOrder } from './round.mjs';
@@ -36,7 +35,7 @@ try {
   }
   process.stdout.write(`${rowsTable(results)}\n`);
   if (results.some(({ problem }) => problem)) process.exitCode = 1;
-  else if (page) await writePage(results, await pack());
+  else if (page) await writePage(results);
 } finally {
   await servers.close();
   await workshop.close();
@@ -125,9 +124,8 @@ async function tryOut(row) {
   }
 }
 
-async function writePage(results, packed) {
-  say('measures the import');
-  await writeFile(PAGE, compatibilityPage(results, packed, await measureImport(workshop, nodeOf('24'))));
+async function writePage(results) {
+  await writeFile(PAGE, compatibilityPage(results));
   await run('npx', ['biome', 'format', '--write', PAGE], {});
 }
 
