@@ -32,6 +32,7 @@ export interface DashboardAppOptions {
   readonly platform?: Platform;
   readonly dashboard?: Partial<OutboxDashboardOptions>;
   readonly destinations?: OutboxModuleOptions['destinations'];
+  readonly listeners?: OutboxModuleOptions['listeners'];
   readonly imports?: ModuleMetadata['imports'];
   readonly providers?: ModuleMetadata['providers'];
   /** Called after the application is created and before it listens. */
@@ -56,6 +57,7 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
       }),
       OutboxModule.forRoot({
         destinations,
+        listeners: options.listeners,
         routes: [{ events: [OrderNoted, OrderStep, SkippableStep], to: Object.keys(destinations) }],
         migrate: 'auto',
         dispatcher: { schedule: false },

@@ -63,23 +63,6 @@ describe('the event log during an incident', () => {
     expect(ids).toEqual(await found({}));
   });
 
-  it('reports the time bound, which a start time, a queue state or the index lifts', async () => {
-    await age();
-    const filter = { aggregateId: 'B-7' };
-    expect((await app.cli('events', 'list', '--aggregate-id', 'B-7')).out).toMatch(
-      /No events match.*last 24 hours.*events index/s,
-    );
-    expect(await found({ ...filter, emittedAfter: new Date(0) })).toEqual([app.ids.dead]);
-    expect(await found({ ...filter, state: 'dead' })).toEqual([app.ids.dead]);
-    expect((await app.events.timeline(app.ids.dead))?.notes[0]).toContain('24 hours');
-    await app.events.createIndex();
-    expect(await app.events.search(filter)).toMatchObject({
-      events: [{ id: app.ids.dead }],
-      searchedFrom: undefined,
-      notes: [],
-    });
-  });
-
   it('shows attempts, the next retry, blockers and caused events, and the payload only on request', async () => {
     const { retrying, waiting, caused } = app.ids;
     await app.app.get(DestinationService).pause('billing', CHANGE);
@@ -182,6 +165,7 @@ describe('the event log during an incident', () => {
   it('rejects bad input by name and changes nothing', async () => {
     for (const [message, args] of Object.entries({
       'not a state': ['list', '--state', 'failed'],
+      'time-budget': ['list', '--time-budget', 'soon'],
       'not a cursor': ['list', '--after', `2030-02-30T00:00:00.000000Z_${randomUUID()}`],
       'not a cause id': ['retry', '--cause', '', ...CONFIRMED],
       'range is empty': ['list', '--emitted-after', '2030-01-02', '--emitted-before', '2030-01-01'],

@@ -34,7 +34,7 @@ describe('the search index', { timeout: 120_000 }, () => {
       { causationId: 'c' },
     ]) {
       await log.search(filter);
-      const [text = '', values] = query.mock.lastCall ?? [];
+      const [text = '', values] = query.mock.calls.findLast(([sql]) => sql.includes('e.sequence, e.wal_xid')) ?? [];
       expect(text).toContain('with found');
       expect((await explain(app.database.url, text, Object.values(values ?? []))).buffers).toBeLessThan(100);
     }
@@ -71,7 +71,7 @@ describe('the search index', { timeout: 120_000 }, () => {
       } finally {
         await writer.end();
       }
-      expect((await log.search({ aggregateId: 'A' })).searchedFrom).toBeDefined();
+      expect((await log.search({ aggregateId: 'A' }, { timeBudgetMs: 1 })).searchedFrom).toBeDefined();
       expect(await log.createIndex()).toBe(true);
       expect(await app.database.query('select from pg_index where not indisvalid')).toEqual([]);
       expect(await indexesOf('outbox_event')).toBe(3);

@@ -193,7 +193,10 @@ export type { DestinationTally, LostEvents, RelayState } from './store/relay/ind
 export type { ReplayFilter, ReplayPreview } from './store/replay/index.js';
 export type { PrunedRows } from './store/retention/index.js';
 export type {
+  ConsumerOutcome,
+  ConsumerStep,
   DiscardedPending,
+  EventCancellation,
   EventDelivery,
   EventFilter,
   EventPage,

@@ -12,7 +12,7 @@ import { outboxTables, TableRecovery } from '../store/recovery/index.js';
 import { PostgresRelayControl } from '../store/relay/index.js';
 import { PostgresReplayStore } from '../store/replay/index.js';
 import { PostgresRetentionStore } from '../store/retention/index.js';
-import { PostgresSearchStore, SearchIndex, withoutJit } from '../store/search/index.js';
+import { PostgresSearchStore, SearchIndex } from '../store/search/index.js';
 import { BacklogService } from './backlog.service.js';
 import { BlockedKeyService } from './blocked-key.service.js';
 import { DeadLetterService } from './dead-letter.service.js';
@@ -77,7 +77,7 @@ export function createOutboxOperations(
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
     destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
     events: new EventLogService(
-      new PostgresSearchStore(withoutJit(dataSource), names),
+      new PostgresSearchStore(dataSource, names),
       new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
       emitted,
     ),

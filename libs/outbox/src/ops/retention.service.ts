@@ -52,6 +52,7 @@ export class RetentionService {
     const rows = new RemovedRows(requestOf(options.olderThanMs, options), signal);
     await rows.removeDeliveries(this.store);
     await rows.removeEvents(this.store, { includeDays: true });
+    await rows.removeCancellations(this.store);
     return rows;
   }
 
@@ -67,6 +68,7 @@ export class RetentionService {
     await rows.removeDeliveries(this.store);
     const partitions = await this.partitions.maintain(policy, signal);
     await rows.removeEvents(this.store, { includeDays: false });
+    await rows.removeCancellations(this.store);
     return {
       deliveries: rows.deliveries,
       events: rows.events,
@@ -101,6 +103,13 @@ class RemovedRows implements PrunedRows {
       const pruned = this.#ours(await store.pruneDeliveries(this.#request)) ?? 0;
       if (pruned === 0) return;
       this.deliveries += pruned;
+    }
+  }
+
+  async removeCancellations(store: RetentionStore): Promise<void> {
+    while (this.#mayGoOn()) {
+      const pruned = this.#ours(await store.pruneCancellations(this.#request)) ?? 0;
+      if (pruned === 0) return;
     }
   }
 

@@ -1,22 +1,30 @@
-import type { EventPage, EventTimeline, FoundEvent } from '../../store/search/index.js';
+import type {
+  ConsumerOutcome,
+  EventDelivery,
+  EventPage,
+  EventTimeline,
+  FoundEvent,
+  TimelineStep,
+} from '../../store/search/index.js';
 import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 
-export function eventPageText({ events, next, notes }: EventPage): string {
-  return paragraphs([
-    events.length === 0 ? 'No events match.' : eventTable(events),
-    next && `Next page: --after ${next}`,
-    notes.join('\n'),
-  ]);
+export function eventPageText({ events, next, searchedFrom, notes }: EventPage): string {
+  const isComplete = searchedFrom === undefined;
+  const none = isComplete ? 'No events match.' : `No events match since ${when(searchedFrom)}.`;
+  const more = isComplete ? `Next page: --after ${next}` : `Continue with --after ${next}, or raise --time-budget.`;
+  return paragraphs([events.length === 0 ? none : eventTable(events), notes.join('\n'), next && more]);
 }
 
 export function timelineText(event: EventTimeline & { readonly payload?: string; readonly headers?: object }): string {
-  const deliveries = event.deliveries.map(({ destination, endpoint, state }) => {
-    const steps = event.steps
-      .filter((step) => step.destination === destination)
-      .map(({ at, text, error }) => `  ${(when(at) ?? '').padEnd(20)}  ${text}${error ? `: ${error}` : ''}`);
-    return [`${receiverText(destination, endpoint)}: ${state}`, ...steps].map(visible).join('\n');
-  });
+  const { cancellation } = event;
+  const deliveries = event.deliveries.map(({ destination, endpoint, state }) =>
+    sectionText(
+      `${receiverText(destination, endpoint)}: ${state}`,
+      event.steps.filter((step) => step.destination === destination),
+    ),
+  );
+  const consumers = event.consumerSteps.map((step) => sectionText(`consumer ${step.consumer}: ${step.state}`, [step]));
   return paragraphs([
     facts([
       ['id', event.id],
@@ -24,13 +32,16 @@ export function timelineText(event: EventTimeline & { readonly payload?: string;
       ['aggregate', `${event.aggregateType} ${event.aggregateId}`],
       ['sequence', event.sequence?.toString()],
       ['emitted', when(event.emittedAt)],
-      ['due', when(event.dueAt)],
+      ['due', when(event.dueAt ?? cancellation?.dueAt)],
+      ['canceled', cancellation && `${when(cancellation.at)} by ${cancellation.by}`],
+      ['reason', cancellation?.reason],
       ['correlation id', event.correlationId],
       ['caused by', event.causationId],
       ['headers', event.headers && JSON.stringify(event.headers)],
       ['payload', event.payload],
     ]),
     ...deliveries,
+    ...consumers,
     event.caused.length === 0 ? 'No caused events found in this outbox.' : `Caused events\n${eventTable(event.caused)}`,
     event.notes.join('\n'),
   ]);
@@ -40,7 +51,14 @@ export function receiverText(destination: string, endpoint: string | undefined):
   return endpoint === undefined ? destination : `${destination} (${endpoint})`;
 }
 
-/** One line per event and destination. */
+function sectionText(title: string, steps: readonly Omit<TimelineStep, 'destination'>[]): string {
+  const lines = steps.map(
+    ({ at, text, error }) => `  ${(when(at) ?? '').padEnd(20)}  ${text}${error ? `: ${error}` : ''}`,
+  );
+  return [title, ...lines].map(visible).join('\n');
+}
+
+/** One line per event and destination. Consumers that have not processed the event are named in each. */
 function eventTable(events: readonly FoundEvent[]): string {
   const rows = events.flatMap((event) =>
     (event.deliveries.length === 0 ? [undefined] : event.deliveries).map((delivery) => ({ event, delivery })),
@@ -52,9 +70,19 @@ function eventTable(events: readonly FoundEvent[]): string {
     ['aggregate', ({ event }) => `${event.aggregateType} ${event.aggregateId}`],
     ['destination', ({ delivery }) => delivery?.destination],
     ...unlessEmpty(rows, ['endpoint', ({ delivery }) => delivery?.endpoint]),
-    ['state', ({ delivery }) => delivery?.state],
-    ['error', ({ delivery }) => delivery?.error],
+    ['state', ({ event, delivery }) => stateText(event, delivery)],
+    ['error', ({ event, delivery }) => delivery?.error ?? unprocessed(event)[0]?.error],
   ]);
+}
+
+function stateText(event: FoundEvent, delivery: EventDelivery | undefined): string {
+  const own = delivery?.state ?? (event.cancellation && 'canceled');
+  const consumers = unprocessed(event).map(({ consumer, state }) => `${state} at ${consumer}`);
+  return [own, ...consumers].filter(Boolean).join(', ');
+}
+
+function unprocessed({ consumers = [] }: FoundEvent): ConsumerOutcome[] {
+  return consumers.filter(({ state }) => state !== 'processed');
 }
 
 function paragraphs(texts: readonly (string | undefined)[]): string {

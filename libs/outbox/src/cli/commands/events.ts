@@ -3,6 +3,7 @@ import { EVENT_NOT_FOUND, PENDING_STATES, parseId } from '../../ops/index.js';
 import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../store/search/index.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions, changeBy, type RecordedChangeOptions } from '../approve.js';
+import { durationMs } from '../arguments.js';
 import { Failure, UsageError } from '../cli-error.js';
 import {
   addCommand,
@@ -27,7 +28,8 @@ export function addEvents(shelf: Shelf): void {
   const group = shelf.program.command('events').description('search events and show what happened to them');
   withLimit(withEventFilter(addCommand(shelf, group, 'list', 'search, newest first', list)))
     .option('--state <state>', EVENT_STATES.join(', '))
-    .option('--after <cursor>', 'continue after the previous page');
+    .option('--after <cursor>', 'continue after the previous page')
+    .option('--time-budget <duration>', 'how long to search the event log (default: 5s)', durationMs);
   addCommand(shelf, group, 'show <id>', 'show the timeline of an event', show).option(
     '--payload',
     'include the payload and headers, which may be confidential',
@@ -54,9 +56,11 @@ function withEventFilter(command: Command): Command {
 async function list({
   session,
   options,
-}: Call<EventFilter & { readonly limit: number; readonly after?: string }>): Promise<Answer> {
+}: Call<
+  EventFilter & { readonly limit: number; readonly after?: string; readonly timeBudget?: number }
+>): Promise<Answer> {
   const services = await session.outbox();
-  const page = await services.events.search(options, options);
+  const page = await services.events.search(options, { ...options, timeBudgetMs: options.timeBudget });
   // The log may name a destination that has been removed since.
   if (page.events.length === 0) await requireKnownDestination(options.destination, session, services);
   return { data: page, text: eventPageText(page) };

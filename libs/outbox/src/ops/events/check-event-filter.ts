@@ -6,7 +6,7 @@ import { checkEventIds } from '../check-change.js';
 const CURSOR = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)_[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 /** Reads a state as it is typed, such as `In flight`. @throws ConfigurationError for an unknown state. */
-export function eventState(text: string): EventState {
+export function eventState(text: string): EventState | 'parked' {
   const name = text.trim().toLowerCase().replaceAll(/[ _]/g, '-');
   const state = EVENT_STATES.find((known) => known === name);
   if (state !== undefined) return state;

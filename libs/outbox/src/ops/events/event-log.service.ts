@@ -16,72 +16,63 @@ import {
   type PostgresSearchStore,
   type RetryFilter,
   type SearchIndex,
-  startOf,
   type TimelineStep,
 } from '../../store/search/index.js';
 import { checkChange, checkCondition, checkEventIds } from '../check-change.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';
 import { checkedPendingFilter } from './check-pending-filter.js';
-import { timelineSteps } from './timeline-steps.js';
+import { EventSearch, hasKey } from './event-search.js';
+import { consumerStep, timelineSteps } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
-  'This outbox has no such event. It may be uncommitted, canceled, erased, removed by retention, or from another service.';
+  'This outbox has no such event. It may be uncommitted, erased, removed by retention, or from another service.';
 
-const RECENT_MS = 300_000;
+const TIME_BUDGET_MS = 5000;
+/** A timeline should open quickly, and few events are caused more than a day later. */
+const LATE_CAUSED_BUDGET_MS = 1000;
+const MOST_CAUSED = 50;
+const MOST_COUNTED = 10_000;
 /** PostgreSQL's largest integer. */
 const NO_LIMIT = 2_147_483_647;
-const INDEX_ADVICE = 'Run "outbox events index" once to search the whole log.';
+const INDEX_ADVICE = 'Run "outbox events index" to make this search fast.';
 
 /** Finds events, shows what happened to them, and retries, discards or cancels them. Changes are recorded in the audit log. */
 export class EventLogService {
+  private readonly searches: EventSearch;
+
   constructor(
     private readonly store: PostgresSearchStore,
     private readonly index: SearchIndex,
     /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
-  ) {}
+  ) {
+    this.searches = new EventSearch(store, index);
+  }
 
   /**
-   * Returns the matching entries, newest first. Without `emittedAfter`, a filter that no index serves covers 24 hours; `searchedFrom` is then set.
+   * Returns the matching entries, newest first. If no index serves the filter and it has no `emittedAfter`, the search goes
+   * back as far as the time budget allows. If that runs out, `searchedFrom` says where it stopped, and `next` continues there.
    *
    * @param options.limit 1 to 10,000, default 50.
    * @param options.after `next` of the previous page.
+   * @param options.timeBudgetMs 1 to a day, default 5,000.
    */
   async search(
     given: EventFilter = {},
-    options: { readonly limit?: number; readonly after?: string } = {},
+    options: { readonly limit?: number; readonly after?: string; readonly timeBudgetMs?: number } = {},
   ): Promise<EventPage> {
     const filter = checkedFilter(given);
     const limit = wholeNumber('limit', options.limit, 50, 1, 10_000);
+    const budgetMs = wholeNumber('timeBudgetMs', options.timeBudgetMs, TIME_BUDGET_MS, 1, DAY_MS);
     checkCursor(options.after);
-    const hasKey = (filter.aggregateId ?? filter.correlationId ?? filter.causationId) !== undefined;
-    const isScan =
-      filter.eventId === undefined && startOf(filter) === 'log' && !(hasKey && (await this.index.exists()));
-    const endMs = Math.min(filter.emittedBefore?.getTime() ?? Number.POSITIVE_INFINITY, wallClockMs());
-    const from = isScan && filter.emittedAfter === undefined ? new Date(endMs - DAY_MS) : undefined;
-    const { isGranted, isUsed } = await this.store.scheduledAccess();
-    const request = { limit: limit + 1, after: options.after, from, readsScheduled: isGranted };
-
-    // On a busy log, the last minutes fill the page, which saves sorting the whole day.
-    const recent =
-      from !== undefined && !hasKey
-        ? await this.store.search({ ...filter, emittedAfter: new Date(endMs - RECENT_MS) }, request)
-        : [];
-    const rows = recent.length > limit ? recent : await this.store.search(filter, request);
-
-    const notes: string[] = [];
-    if (from !== undefined) {
-      const range = filter.emittedBefore === undefined ? 'the last 24 hours' : 'the last 24 hours of the range';
-      notes.push(`Only ${range} were searched. Set a start time to include older events.`);
-      if (hasKey) notes.push(INDEX_ADVICE);
-    }
-    if (isUsed && !isGranted)
-      notes.push('Scheduled events were not searched: this database role has no grant on them.');
-    const next = rows.length > limit ? rows[limit - 1]?.cursor : undefined;
-    return { events: rows.slice(0, limit).map(({ event }) => event), next, searchedFrom: from, notes };
+    const timeBudgetMs = filter.emittedAfter === undefined ? budgetMs : undefined;
+    const page = await this.searches.page(filter, { limit, after: options.after, timeBudgetMs });
+    if (page.searchedFrom === undefined) return page;
+    const stop = `The search ran out of time at ${inSeconds(page.searchedFrom)}. Earlier events have not been searched yet.`;
+    return { ...page, notes: [stop, ...(hasKey(filter) ? [INDEX_ADVICE] : []), ...page.notes] };
   }
 
-  /** Returns the timeline of an event, or undefined if it is neither logged nor scheduled. */
+  /** Returns the timeline of an event, or undefined if it is not logged, scheduled or recorded as canceled. */
   async timeline(eventId: string): Promise<EventTimeline | undefined> {
     const event = await this.find(eventId);
     if (event === undefined) return undefined;
@@ -90,18 +81,20 @@ export class EventLogService {
       const head = delivery.waitsBehind === undefined ? undefined : await this.find(delivery.waitsBehind);
       steps.push(...timelineSteps(event, delivery, head));
     }
-    const endMs = event.emittedAt.getTime() + DAY_MS;
-    const range = (await this.index.exists())
-      ? undefined
-      : { emittedAfter: event.emittedAt, emittedBefore: new Date(endMs) };
-    const caused = await this.search({ causationId: event.id, ...range });
-    const notes = [...caused.notes];
-    if (range !== undefined && endMs < wallClockMs())
-      notes.push('Caused events were searched only in the 24 hours after this event.', INDEX_ADVICE);
-    if (caused.next !== undefined) notes.push('More events were caused. Search by causation id to list them all.');
-    if (steps.length === 0)
+    const { caused, notes } = await this.causedBy(event);
+    if (steps.length === 0 && event.cancellation === undefined)
       notes.push('The event has no destination. Deliveries by an external relay are not recorded.');
-    return { ...event, steps, caused: caused.events, notes };
+    return { ...event, steps, consumerSteps: (event.consumers ?? []).map(consumerStep), caused, notes };
+  }
+
+  /** How many events are scheduled; 10,000 stands for that many or more. Undefined if the role has no grant on them. */
+  countScheduled(): Promise<number | undefined> {
+    return this.store.countScheduled(MOST_COUNTED);
+  }
+
+  /** How many messages the inboxes in this database have parked, up to 10,000. Undefined if the role can read no inbox. */
+  async countParked(): Promise<number | undefined> {
+    return (await this.store.inboxes()).countParked(MOST_COUNTED);
   }
 
   /** The payload as JSON text, with sensitive fields masked, and the headers. No other method returns them. */
@@ -184,10 +177,33 @@ export class EventLogService {
     return true;
   }
 
+  /** The day after the event is always searched, and the time since then as far as the budget allows. */
+  private async causedBy({ id, emittedAt }: FoundEvent): Promise<{ caused: FoundEvent[]; notes: string[] }> {
+    const dayLater = new Date(emittedAt.getTime() + DAY_MS);
+    const isOld = dayLater.getTime() < wallClockMs();
+    const lateRequest = { limit: MOST_CAUSED, timeBudgetMs: LATE_CAUSED_BUDGET_MS };
+    const late = isOld ? await this.searches.page({ causationId: id, emittedAfter: dayLater }, lateRequest) : undefined;
+    const firstDay = { causationId: id, emittedAfter: emittedAt, emittedBefore: dayLater };
+    const early = await this.searches.page(firstDay, { limit: MOST_CAUSED });
+
+    const notes = [...new Set([...early.notes, ...(late?.notes ?? [])])];
+    if (late?.searchedFrom !== undefined && late.searchedFrom > dayLater) {
+      const gap = `${inSeconds(dayLater)} and ${inSeconds(late.searchedFrom)}`;
+      notes.push(`Events that it caused between ${gap} were not searched.`, INDEX_ADVICE);
+    }
+    if (early.next !== undefined || (late?.next !== undefined && late.searchedFrom === undefined))
+      notes.push('More events were caused. Search by causation id to list them all.');
+    return { caused: [...(late?.events ?? []), ...early.events], notes };
+  }
+
   private async find(eventId: string): Promise<FoundEvent | undefined> {
     checkEventIds([eventId]);
     return (await this.search({ eventId }, { limit: 1 })).events[0];
   }
+}
+
+function inSeconds(time: Date): string {
+  return time.toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
 /** A search filter is assignable to a retry filter. Ignoring its other conditions would widen the change. */

@@ -1,4 +1,10 @@
-import type { EventDelivery, FoundEvent, TimelineStep } from '../../store/search/index.js';
+import type {
+  ConsumerOutcome,
+  ConsumerStep,
+  EventDelivery,
+  FoundEvent,
+  TimelineStep,
+} from '../../store/search/index.js';
 
 type Step = Omit<TimelineStep, 'destination'>;
 
@@ -20,17 +26,33 @@ export function timelineSteps(event: FoundEvent, delivery: EventDelivery, head?:
   return steps.map((step) => ({ destination, ...step }));
 }
 
+/** What a consumer did, as the CLI and the dashboard show it. */
+export function consumerStep({ consumer, state, at, attempts = 0, error, parkedId }: ConsumerOutcome): ConsumerStep {
+  const failures = `${attempts} failed ${attempts === 1 ? 'attempt' : 'attempts'}`;
+  const after = attempts === 0 ? '' : ` after ${failures}`;
+  const text = {
+    processed: `Processed${after}`,
+    parked: `Parked as message ${parkedId}${after}`,
+    retrying: `Waits for a redelivery${after}`,
+  }[state];
+  return { consumer, state, at, text, error };
+}
+
 /** Deferrals and outages use no attempt and leave no history. The history also truncates long errors. */
 function unrecordedError({ error, history = [] }: EventDelivery): Step[] {
   const recorded = history.findLast((entry) => entry.error !== undefined)?.error;
   return error === undefined || error === recorded ? [] : [{ text: 'Last error', error }];
 }
 
-function currentStep({ dueAt }: FoundEvent, delivery: EventDelivery, head: FoundEvent | undefined): Step {
+function currentStep({ dueAt, cancellation }: FoundEvent, delivery: EventDelivery, head: FoundEvent | undefined): Step {
   const { state, attempts, nextAttemptAt, finishedAt, history } = delivery;
   switch (state) {
     case 'scheduled':
       return { at: dueAt, text: 'Due' };
+    case 'canceled': {
+      const reason = cancellation?.reason === undefined ? '' : `: ${cancellation.reason}`;
+      return { at: cancellation?.at, text: `Canceled by ${cancellation?.by}${reason}` };
+    }
     case 'unread':
       return { text: 'The relay has not yet confirmed reading it from the WAL' };
     case 'pending':

@@ -1,3 +1,4 @@
+import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../db/cancellations.js';
 import type { OutboxNames } from '../table-names.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
@@ -23,6 +24,8 @@ on conflict (digest) do update set expires_at = excluded.expires_at where d.expi
  * Deletes the scheduled events with id $1 or cancel key $2, by their indexes, and frees their dedupe keys. The row lock
  * decides a race with a dispatcher. Returns no row in a transaction other than $3.
  *
+ * `details` is for recordCancellationsSql, and null if nothing was canceled or the role may not write to the audit log.
+ *
  * Must follow lockCancelKeySql as a separate statement: only a new snapshot has the events of the key's last holder.
  */
 export function cancelEventsSql(names: OutboxNames): string {
@@ -30,7 +33,32 @@ export function cancelEventsSql(names: OutboxNames): string {
   select where ${IN_TRANSACTION}
 ), canceled as (
   delete from ${names.scheduled} where (id = $1::uuid or cancel_key = $2::text) and exists (select from bound)
-  returning id, due_at, dedupe_digest
+  returning ${CANCELED_COLUMNS}
 ), ${releaseDedupeKeys(names, 'canceled')}
-select exists (select from canceled) as is_canceled from bound`;
+select exists (select from canceled) as is_canceled,
+  (select jsonb_agg(${CANCELLATION_DETAILS})::text from canceled c where ${mayInsertInto(names.operation)}) as details
+from bound`;
+}
+
+/**
+ * Writes an audit entry for each element of the JSON array $1, unless the transaction is other than $2. Returns no rows.
+ *
+ * It is a statement of its own, because PostgreSQL checks the grants on all tables of a statement, and a role may cancel
+ * events without one on the audit log. An id that is taken, as after logical replication, must not fail the caller either.
+ */
+export function recordCancellationsSql(names: OutboxNames): string {
+  return `insert into ${names.operation} (actor, action, reason, details, affected)
+select 'the application', ${APPLICATION_CANCEL}, '', details, 1 from jsonb_array_elements($1::jsonb) as details
+where $2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8
+on conflict do nothing`;
+}
+
+/** An expression. Under row-level security, the role needs a policy that allows every row, and none that restricts it. */
+function mayInsertInto(table: string): string {
+  const oid = `to_regclass('${table.replaceAll("'", "''")}')`;
+  const allowsAll = `pg_get_expr(coalesce(polwithcheck, polqual), polrelid) = 'true'`;
+  return `has_table_privilege(${oid}, 'insert') and (not row_security_active(${oid}) or (
+    select bool_or(polpermissive and ${allowsAll}) and bool_and(polpermissive) from pg_policy
+    where polrelid = ${oid} and polcmd in ('*', 'a')
+      and exists (select from unnest(polroles) as role where case when role = 0 then true else pg_has_role(role, 'usage') end)))`;
 }

@@ -3,7 +3,7 @@ import { byteaText } from '../db/pg-native.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import type { OutboxNames } from '../table-names.js';
-import { cancelEventsSql, lockCancelKeySql } from './cancel-events.sql.js';
+import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
 import { toEventRows } from './event-rows.js';
@@ -20,6 +20,7 @@ export class PostgresEventStore implements EventStore {
   private readonly scheduling: Statement;
   private readonly lockCancelKeySql: string;
   private readonly cancelSql: string;
+  private readonly recordCancellationsSql: string;
   /** The takeover that was last seen, if any. Each statement checks the current one itself. */
   private takeover: Takeover | undefined;
 
@@ -40,6 +41,7 @@ export class PostgresEventStore implements EventStore {
     this.scheduling = statement(scheduleEventsSql(names));
     this.lockCancelKeySql = lockCancelKeySql(names);
     this.cancelSql = cancelEventsSql(names);
+    this.recordCancellationsSql = recordCancellationsSql(names);
   }
 
   async insert(
@@ -74,7 +76,11 @@ export class PostgresEventStore implements EventStore {
       ticket.query((transactionId) => ({ text, values: [id, key, transactionId] }));
     // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
     const [, { rows }] = await Promise.all([execute(this.lockCancelKeySql), execute(this.cancelSql)]);
-    return (rows[0] ?? throwEnded()).is_canceled === true;
+    const { is_canceled: isCanceled, details } = rows[0] ?? throwEnded();
+    if (typeof details === 'string') {
+      await ticket.query((transactionId) => ({ text: this.recordCancellationsSql, values: [details, transactionId] }));
+    }
+    return isCanceled === true;
   }
 
   /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */

@@ -3,7 +3,7 @@ import { sqlStateOf } from '../db/sql-state.js';
 import type { Turn, Turns } from '../db/turns.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import type { OutboxNames } from '../table-names.js';
-import { pruneDeliveriesSql, pruneEventsSql } from './prune.sql.js';
+import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './prune.sql.js';
 import type { PrunedBatch, PruneRequest, RetentionStore } from './retention-store.js';
 
 const START = '(0,0)';
@@ -25,6 +25,15 @@ export class PostgresRetentionStore implements RetentionStore {
   pruneDeliveries({ olderThanMs, batchSize, lockTimeoutMs }: PruneRequest): Promise<Turn<number>> {
     return this.turns.take(lockTimeoutMs, async (client) => {
       const { rows } = await client.query(pruneDeliveriesSql(this.names), [olderThanMs, batchSize]);
+      return Number(rows[0]?.pruned);
+    });
+  }
+
+  pruneCancellations({ olderThanMs, batchSize, lockTimeoutMs }: PruneRequest): Promise<Turn<number>> {
+    return this.turns.take(lockTimeoutMs, async (client) => {
+      const [access] = (await client.query(MAY_PRUNE_SQL, [this.names.operation])).rows;
+      if (access?.is_granted !== true) return 0;
+      const { rows } = await client.query(pruneCancellationsSql(this.names), [olderThanMs, batchSize]);
       return Number(rows[0]?.pruned);
     });
   }

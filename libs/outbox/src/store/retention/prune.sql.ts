@@ -1,3 +1,4 @@
+import { APPLICATION_CANCEL } from '../db/cancellations.js';
 import { DONE } from '../db/delivery-state.js';
 import { isUnread } from '../db/unread.js';
 import type { OutboxNames } from '../table-names.js';
@@ -23,6 +24,20 @@ export function pruneDeliveriesSql(names: OutboxNames): string {
   returning id
 )
 select ((select count(*) from kept) + (select count(*) from archived))::int as pruned`;
+}
+
+/** Whether the role may prune the table $1. One row. */
+export const MAY_PRUNE_SQL = `select has_table_privilege(t, 'select') and has_table_privilege(t, 'delete') as is_granted from to_regclass($1) t`;
+
+/** Removes at most $2 records of events that the application canceled more than $1 ms ago. Zero means that none is left. */
+export function pruneCancellationsSql(names: OutboxNames): string {
+  return `with pruned as (
+  delete from ${names.operation} where id = any (array(
+    select id from ${names.operation} where action = ${APPLICATION_CANCEL} and at < now() - $1 * interval '1 millisecond'
+    order by id limit $2))
+  returning id
+)
+select count(*)::int as pruned from pruned`;
 }
 
 /**

@@ -35,6 +35,8 @@ export interface RetentionStore {
   eventTables(options: { readonly includeDays: boolean }): Promise<readonly string[]>;
   /** @returns how many deliveries were removed. */
   pruneDeliveries(request: PruneRequest): Promise<Turn<number>>;
+  /** Removes one batch of the records of events that the application canceled; none if the role has no grant on them. */
+  pruneCancellations(request: PruneRequest): Promise<Turn<number>>;
   /** @param after where the batch before ended; undefined for the first. */
   pruneEvents(table: string, after: string | undefined, request: PruneRequest): Promise<Turn<PrunedBatch>>;
 }

@@ -1,4 +1,5 @@
 import { operationId, recordOperation } from '../audit/record-operation.js';
+import { CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../db/cancellations.js';
 import { DEAD, PENDING } from '../db/delivery-state.js';
 import { causeOf, hasCause, patternOf } from '../db/failure-cause.js';
 import { releaseDedupeKeys } from '../scheduled/index.js';
@@ -48,9 +49,9 @@ select destination, count(*)::int as count from changed group by destination`;
 
 /** Deletes the scheduled event $4 and frees its dedupe key. The row lock decides a race with a dispatcher; no row if that won. */
 export function cancelScheduledSql(names: OutboxNames): string {
-  const details = `($3::jsonb || (select jsonb_build_object('type', c.type, 'aggregateType', c.aggregatetype, 'aggregateId', c.aggregateid) from changed c))`;
+  const details = `($3::jsonb || (select ${CANCELLATION_DETAILS} from changed c))`;
   return `with ${operationId(names)}, changed as (
-  delete from ${names.scheduled} where id = $4 returning id, due_at, dedupe_digest, type, aggregatetype, aggregateid
+  delete from ${names.scheduled} where id = $4 returning ${CANCELED_COLUMNS}
 ), ${releaseDedupeKeys(names, 'changed')}, ${recordOperation(names, 'cancel', { ...OPERATION, details })}
 select id from changed`;
 }

@@ -1,8 +1,10 @@
 import type { FailureCause } from '../db/failure-cause.js';
 import type { AttemptRecord } from '../dead-letters/dead-letter-store.js';
 
-export const EVENT_STATES: readonly EventState[] = [
+/** The states that a search accepts. */
+export const EVENT_STATES: readonly (EventState | 'parked')[] = [
   'scheduled',
+  'canceled',
   'unread',
   'pending',
   'waiting',
@@ -11,11 +13,13 @@ export const EVENT_STATES: readonly EventState[] = [
   'dead',
   'discarded',
   'delivered',
+  'parked',
 ];
 
 /** The state of an event at one destination. */
 export type EventState =
   | 'scheduled'
+  | 'canceled'
   | 'unread'
   | 'pending'
   | 'waiting'
@@ -34,8 +38,8 @@ export interface EventFilter {
   readonly destination?: string;
   /** The label of an endpoint. Only undelivered events that have failed, or were deferred or postponed, match it. */
   readonly endpoint?: string;
-  /** At `destination`, or at any destination if none is given. */
-  readonly state?: EventState;
+  /** At `destination`, or at any destination if none is given. `parked` means by any consumer in this database. */
+  readonly state?: EventState | 'parked';
   /** The cause of a failure group. */
   readonly cause?: string;
   /** Also matches the event with this id, which started the chain. */
@@ -71,7 +75,32 @@ export interface EventDelivery {
   readonly heldBecause?: string;
 }
 
-/** A logged or scheduled event, without its payload and headers. */
+/** What a consumer whose inbox is in the outbox's database did with an event. */
+export interface ConsumerOutcome {
+  readonly consumer: string;
+  readonly state: 'processed' | 'retrying' | 'parked';
+  /** When it was processed or parked, or when it last failed. */
+  readonly at: Date;
+  /** Failed attempts. Undefined if the inbox has no record of a failure. */
+  readonly attempts?: number;
+  /** The last error, even if a later attempt succeeded. */
+  readonly error?: string;
+  /** The id of the parked message, by which it is redriven. */
+  readonly parkedId?: string;
+}
+
+/** Who canceled a scheduled event. */
+export interface EventCancellation {
+  readonly at: Date;
+  /** An operator, or `the application`. */
+  readonly by: string;
+  /** Undefined if the application canceled it. */
+  readonly reason?: string;
+  /** When the event would have been due. Undefined if it was not kept. */
+  readonly dueAt?: Date;
+}
+
+/** A logged, scheduled or canceled event, without its payload and headers. */
 export interface FoundEvent {
   readonly id: string;
   readonly type: string;
@@ -84,14 +113,18 @@ export interface FoundEvent {
   readonly correlationId?: string;
   readonly causationId?: string;
   readonly deliveries: readonly EventDelivery[];
+  /** Set if the event was canceled. Its payload is gone. */
+  readonly cancellation?: EventCancellation;
+  /** Undefined if no inbox in this database has a record of the event. */
+  readonly consumers?: readonly ConsumerOutcome[];
 }
 
 /** One page of a search, newest first. */
 export interface EventPage {
   readonly events: readonly FoundEvent[];
-  /** Pass it as `after` to get the next page. */
+  /** Pass it as `after` to get the next page, or to continue a search that ran out of time. */
   readonly next?: string;
-  /** Set if the search was limited to 24 hours because no index serves the filter. */
+  /** Set if the time budget ran out. Events emitted before this time have not been searched. */
   readonly searchedFrom?: Date;
   /** What the search did not cover. */
   readonly notes: readonly string[];
@@ -106,9 +139,17 @@ export interface TimelineStep {
   readonly error?: string;
 }
 
+/** The line of a timeline that says what a consumer did. */
+export interface ConsumerStep extends Omit<TimelineStep, 'destination'> {
+  readonly consumer: string;
+  readonly state: ConsumerOutcome['state'];
+}
+
 /** An event with its history and the events that its handlers emitted. */
 export interface EventTimeline extends FoundEvent {
   readonly steps: readonly TimelineStep[];
+  /** One for each of `consumers`. */
+  readonly consumerSteps: readonly ConsumerStep[];
   readonly caused: readonly FoundEvent[];
   /** What the timeline does not cover. */
   readonly notes: readonly string[];

@@ -1,6 +1,10 @@
+export { cursorBefore, timeOfCursor } from './cursor.js';
 export {
+  type ConsumerOutcome,
+  type ConsumerStep,
   type DiscardedPending,
   EVENT_STATES,
+  type EventCancellation,
   type EventDelivery,
   type EventFilter,
   type EventPage,
@@ -13,6 +17,6 @@ export {
   type RetryFilter,
   type TimelineStep,
 } from './event-views.js';
-export { PostgresSearchStore, startOf } from './postgres-search-store.js';
+export { type InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
+export { type FoundRow, PostgresSearchStore, type SearchRequest, startOf } from './postgres-search-store.js';
 export { SearchIndex } from './search-index.js';
-export { withoutJit } from './without-jit.js';

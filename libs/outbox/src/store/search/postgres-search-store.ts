@@ -1,3 +1,4 @@
+import type { DataSource } from 'typeorm';
 import type { EventHeaders } from '../../event/index.js';
 import { type ChangedDeliveries, changedIn, type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient } from '../db/sql-client.js';
@@ -14,7 +15,9 @@ import type {
   PendingFilter,
   RetryFilter,
 } from './event-views.js';
-import { readPayloadSql, type SearchScope, searchEventsSql } from './search-events.sql.js';
+import { InboxOutcomes } from './inbox-outcomes.js';
+import { countScheduledSql, readPayloadSql, type SearchStart, searchEventsSql } from './search-events.sql.js';
+import { withoutJit } from './without-jit.js';
 
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
@@ -23,14 +26,21 @@ export interface SearchRequest {
   readonly limit: number;
   /** The cursor of the last event of the previous page: its time and id, joined by `_`. */
   readonly after?: string;
-  /** Bounds the log, but not the scheduled events. */
+  /** The earliest emit time, in addition to that of the filter. */
   readonly from?: Date;
-  readonly readsScheduled: boolean;
+  /** The candidates for the state `parked`. */
+  readonly parkedIds?: readonly string[];
+  readonly timeoutMs?: number;
+}
+
+export interface FoundRow {
+  readonly cursor: string;
+  readonly event: FoundEvent;
 }
 
 /** The table that a search starts from. Only the log needs an index or a time bound. */
-export function startOf({ state, cause, endpoint }: EventFilter): SearchScope['start'] {
-  if (state === 'scheduled') return 'scheduled';
+export function startOf({ state, cause, endpoint }: EventFilter): SearchStart {
+  if (state === 'scheduled' || state === 'canceled' || state === 'parked') return state;
   if (state === 'discarded') return 'archive';
   if (state === 'delivered' || state === 'unread') return 'log';
   return (state ?? cause ?? endpoint) === undefined ? 'log' : 'queue';
@@ -38,19 +48,36 @@ export function startOf({ state, cause, endpoint }: EventFilter): SearchScope['s
 
 /** An operator's reads of events across the log, the queue and the schedule, and the actions on what they find. */
 export class PostgresSearchStore {
+  private readonly client: SqlClient;
+
   constructor(
-    private readonly client: SqlClient,
+    private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
-  ) {}
+  ) {
+    this.client = withoutJit(dataSource);
+  }
+
+  inboxes(): Promise<InboxOutcomes> {
+    return InboxOutcomes.find(this.client, this.names);
+  }
+
+  /** Stops at `limit`. Undefined if the role has no grant on scheduled events and there may be some. */
+  async countScheduled(limit: number): Promise<number | undefined> {
+    const { isGranted, isUsed } = await this.scheduledAccess();
+    if (!isUsed) return 0;
+    if (!isGranted) return undefined;
+    return Number((await this.client.query(countScheduledSql(this.names), [limit])).rows[0]?.total);
+  }
 
   scheduledAccess(): Promise<{ isGranted: boolean; isUsed: boolean }> {
     return readAccess(this.client, this.names);
   }
 
   async search(
+    start: SearchStart,
     filter: EventFilter,
-    { limit, after, from, readsScheduled }: SearchRequest,
-  ): Promise<{ cursor: string; event: FoundEvent }[]> {
+    { limit, after, from, parkedIds, timeoutMs }: SearchRequest,
+  ): Promise<FoundRow[]> {
     const [afterTime, afterId] = after?.split('_') ?? [];
     const values = [
       filter.eventId,
@@ -70,11 +97,9 @@ export class PostgresSearchStore {
       limit,
       from,
       filter.endpoint,
+      parkedIds,
     ];
-    const { rows } = await this.client.query(
-      searchEventsSql(this.names, { start: startOf(filter), readsScheduled }),
-      values,
-    );
+    const { rows } = await withoutJit(this.dataSource, timeoutMs).query(searchEventsSql(this.names, start), values);
     return rows.map((row) => ({ cursor: String(row.cursor), event: JSON.parse(String(row.event), revive) }));
   }
 
