@@ -12,13 +12,14 @@ export interface OpenPage {
 export interface OpenOptions {
   readonly colorScheme?: 'light' | 'dark';
   readonly width?: number;
+  readonly height?: number;
   /** Behind `#`. */
   readonly section?: string;
 }
 
 /** Opens the dashboard in a page that is used again and again: a new one takes a process, and half a second. */
 export async function openPage(page: Page, app: DashboardApp, options: OpenOptions = {}): Promise<OpenPage> {
-  const { colorScheme = 'light', width = 1280, section = '' } = options;
+  const { colorScheme = 'light', width = 1280, height = 900, section = '' } = options;
   const requests: string[] = [];
   const faults: string[] = [];
   // Leaves the page before, of which nothing may be kept, and ends its listeners.
@@ -26,7 +27,7 @@ export async function openPage(page: Page, app: DashboardApp, options: OpenOptio
   page.removeAllListeners();
   page.setDefaultTimeout(15_000);
   await page.emulateMedia({ colorScheme });
-  await page.setViewportSize({ width, height: 900 });
+  await page.setViewportSize({ width, height });
   page.on('request', (request) => requests.push(request.url()));
   page.on('pageerror', (error) => faults.push(error.message));
   page.on('console', (message) => message.type() === 'error' && faults.push(message.text()));
@@ -54,6 +55,16 @@ export async function confirm(page: Page, verb: string, reason = 'the receiver w
 }
 
 export const card = (page: Page, name: string): Locator => page.getByRole('article', { name: `Destination ${name}` });
+
+/** Opens the row of a destination on the overview. */
+export async function openCard(page: Page, name: string): Promise<Locator> {
+  await page.getByRole('button', { name, exact: true }).click();
+  return card(page, name);
+}
+
+/** The row of a destination, with its card if it is open. */
+export const destinationRow = (page: Page, name: string): Locator =>
+  page.getByRole('rowgroup').filter({ has: page.getByRole('button', { name, exact: true }) });
 
 /** Presses Tab until the element with this name has the focus. */
 export async function tabTo(page: Page, name: string): Promise<void> {

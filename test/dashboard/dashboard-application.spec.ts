@@ -15,7 +15,7 @@ import {
   wrapResponses,
 } from '../application/enhancers.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
-import { card, confirm, openPage } from './browser-scene.js';
+import { confirm, openCard, openPage } from './browser-scene.js';
 import { type DashboardAppOptions, PLATFORMS, startDashboardApp } from './dashboard-app.js';
 
 const onlyAnna: CanActivate = { canActivate: (context) => context.switchToHttp().getRequest().user.sub === 'anna' };
@@ -73,7 +73,7 @@ it.skipIf(mayLackChromium)(
     const page = await browser.newPage({ httpCredentials: { username: '', password: tokenOf('anna') } });
     await app.dispatcher.drain();
     await openPage(page, app);
-    await card(page, 'shipping').getByRole('button', { name: 'Pause' }).click();
+    await (await openCard(page, 'shipping')).getByRole('button', { name: 'Pause' }).click();
     await confirm(page, 'Pause');
     expect(await app.database.query('select 1 from outbox_destination where paused_at is not null')).toHaveLength(1);
   },

@@ -8,10 +8,12 @@ import { noted, step } from '../support/outbox-app.js';
 import {
   card,
   confirm,
+  destinationRow,
   focusedName,
   lookAgain,
   type OpenOptions,
   type OpenPage,
+  openCard,
   openPage,
   pallidTexts,
   tabTo,
@@ -117,7 +119,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await arrange();
       const page = await open();
       expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe(headline);
-      const text = (await card(page, 'shipping').textContent()) ?? '';
+      const text = (await destinationRow(page, 'shipping').textContent()) ?? '';
       expect(text).toContain(word);
       if (word === 'Paused') expect(text).toMatch(/by ben: it moves/);
       if (word === 'Unreachable') expect(text).toContain('3 probes in a row failed. ECONNREFUSED');
@@ -135,7 +137,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
         '0 of 1 destination healthy; 1 dead letter to resolve.',
       );
       expect(
-        await card(page, 'shipping')
+        await (await openCard(page, 'shipping'))
           .getByText('Dead', { exact: true })
           .locator('xpath=following-sibling::dd')
           .textContent(),
@@ -144,6 +146,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
 
     it('how much flows, as a figure and a curve', async () => {
       const page = await open();
+      await openCard(page, 'shipping');
       await app.emit(...Array.from({ length: 40 }, () => noted(randomUUID())));
       await app.dispatcher.drain();
       await expect
@@ -164,7 +167,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
   describe('does what the button says, and writes it down:', () => {
     it('redrives what is selected', async () => {
       await emitDead(noted(randomUUID()), noted(randomUUID()), noted(randomUUID()));
-      const page = await open();
+      const page = await open({ section: 'dead-letters' });
       for (const index of [0, 1])
         await page
           .getByRole('checkbox', { name: /^Select dead letter/ })
@@ -184,7 +187,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
 
     it('discards all that match a filter, no more than were shown', async () => {
       await emitDead(noted(randomUUID()), step(randomUUID(), 1), step(randomUUID(), 1));
-      const page = await open();
+      const page = await open({ section: 'dead-letters' });
       expect(await page.getByRole('button', { name: 'Discard all that match' }).isDisabled()).toBe(true);
       await page.locator('summary').click();
       await page.getByLabel('Event type').fill('order.step');
@@ -201,7 +204,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     it('shows a dead letter with its attempts, and redrives that one with a pace', async () => {
       await emitDead(noted(randomUUID()), noted(randomUUID()));
       await change(`set history = '[{"at":"2030-01-31T12:00:00Z","attempt":3,"error":"HTTP 500"}]'`);
-      const page = await open();
+      const page = await open({ section: 'dead-letters' });
       await page
         .getByRole('button', { name: /^Show dead letter/ })
         .first()
@@ -286,6 +289,8 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
 
   it('can be used with the keyboard alone', async () => {
     const page = await open();
+    await tabTo(page, 'shipping');
+    await page.keyboard.press('Enter');
     await tabTo(page, 'Pause shipping');
     await page.keyboard.press('Enter');
     expect(await focusedName(page)).toBe('Your name');
@@ -307,6 +312,8 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     await tabTo(page, 'Audit log');
     await page.keyboard.press('Enter');
     await page.getByRole('table', { name: 'Audit log' }).waitFor();
+    await tabTo(page, 'Overview');
+    await page.keyboard.press('Enter');
     await tabTo(page, 'Resume shipping');
     await page.keyboard.press('Enter');
     await tabTo(page, 'Reason');
@@ -322,6 +329,10 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     await app.database.query('update outbox_destination set failures = 3');
     for (const width of [1280, 390]) {
       const page = await open({ colorScheme, width });
+      await openCard(page, 'shipping');
+      expect(await pallidTexts(page), `overview, ${width} px`).toEqual([]);
+      await page.getByRole('link', { name: 'Dead letters' }).click();
+      await page.getByRole('table', { name: 'Dead letters' }).waitFor();
       expect(await pallidTexts(page), `${width} px`).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${width} px`).toBe(true);
       const ground = await page.evaluate('getComputedStyle(document.body).backgroundColor');
@@ -351,7 +362,9 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     await app.database.query('update outbox_destination set failures = 1, last_error = $1', [markup]);
     await app.post('destinations/pause', { destination: 'shipping', by: markup, reason: markup });
     const page = await open();
-    await page.getByText(`order ${markup}`).or(page.getByText(markup)).first().waitFor();
+    await (await openCard(page, 'shipping')).getByText(markup).waitFor();
+    expect(await page.locator('body img, body script').count()).toBe(0);
+    await page.getByRole('link', { name: 'Dead letters' }).click();
     await page.getByRole('button', { name: /^Show dead letter/ }).click();
     await page.getByRole('button', { name: 'Show payload' }).click();
     expect(JSON.parse((await page.getByLabel('Payload', { exact: true }).textContent()) ?? '')).toEqual({
@@ -365,7 +378,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
 
   it('asks nobody but the application, and for a payload only when somebody wants to see it', async () => {
     await emitDead(noted(randomUUID(), 4711));
-    const page = await open();
+    const page = await open({ section: 'dead-letters' });
     const [{ requests }] = opened as [OpenPage];
     await page.getByRole('button', { name: /^Show dead letter/ }).click();
     await page.getByRole('button', { name: 'Show payload' }).waitFor();
@@ -389,7 +402,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       insert into outbox_delivery (event_id, destination, payload_bytes, status, last_error) select id, 'shipping', 2, 1, 'x' from events`);
     await app.database.query('analyze outbox_event, outbox_delivery');
     const query = vi.spyOn(app.app.get(DataSource), 'query');
-    const page = await open();
+    const page = await open({ section: 'dead-letters' });
     expect(await page.locator('nav .badge:not(:empty)').textContent()).toBe('100,000');
     const shown = async (): Promise<number[]> =>
       (await page.getByRole('button', { name: /^Show dead letter/ }).allTextContents()).map(Number);
@@ -431,7 +444,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     try {
       await fastify.emit(noted(randomUUID()));
       await fastify.database.query('update outbox_delivery set status = 1');
-      const page = await open({}, fastify);
+      const page = await open({ section: 'dead-letters' }, fastify);
       await page.getByRole('checkbox', { name: /^Select dead letter/ }).check();
       await page.getByRole('button', { name: 'Redrive selected (1)' }).click();
       await confirm(page, 'Redrive');

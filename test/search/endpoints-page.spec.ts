@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { addFailingReceiver } from '../backlog/failing-receivers.js';
-import { card, confirm, lookAgain, openPage, pallidTexts } from '../dashboard/browser-scene.js';
+import { confirm, destinationRow, lookAgain, openPage, pallidTexts } from '../dashboard/browser-scene.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
 import { startWebhooks, type Webhooks } from './webhooks.js';
 
@@ -71,10 +71,10 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     expect(app.shipping.accepted.map(({ envelope }) => envelope.id)).toEqual([app.ids.globexRetrying]);
   });
 
-  it('tells failing endpoints, undecided failures and an outage apart on the card', async () => {
+  it("tells failing endpoints, undecided failures and an outage apart in the destination's row", async () => {
     await addFailingReceiver(app.database, { name: 'acme', failures: 1, delivery: 'postponed' });
     await open('');
-    const shipping = card(page, 'shipping');
+    const shipping = destinationRow(page, 'shipping');
     await shipping.getByText('1 endpoint or host is failing: acme').waitFor();
 
     await app.database.query(`insert into outbox_destination (destination) values ('shipping') on conflict do nothing;

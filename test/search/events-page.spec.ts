@@ -50,12 +50,12 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     expect(await page.getByLabel('Aggregate id').inputValue()).toBe('A-1042');
   });
 
-  it('scrolls to a linked search, and names the time zone', async () => {
+  it('shows a linked search on the first screen, and names the time zone', async () => {
     await open('events?aggregateId=A-1042');
     await page.setViewportSize({ width: 400, height: 400 });
     await page.reload();
     await page.locator('body[data-ready]').waitFor();
-    expect((await page.locator('#section-title').boundingBox())?.y).toBeLessThan(200);
+    expect((await page.locator('#section-title').boundingBox())?.y).toBeLessThan(300);
     expect(await page.locator('#freshness').textContent()).toContain('GMT+5:30');
   });
 
@@ -88,8 +88,10 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByText('9007199254740993').waitFor();
     await page.getByRole('button', { name: 'Cancel event' }).click();
     await confirm(page, 'Cancel event');
-    await page.getByText('Only the last 24 hours').waitFor();
-    expect(await app.events.timeline(app.ids.scheduled)).toBeUndefined();
+    await page.getByText('Canceled by anna: the receiver was mended').first().waitFor();
+    expect(await page.getByRole('button', { name: /Show payload|Cancel event/ }).count()).toBe(0);
+    await page.getByRole('link', { name: 'order A-1042' }).click();
+    await page.getByRole('row', { name: app.ids.scheduled }).getByText('Canceled').first().waitFor();
   });
 
   it('redrives groups after a dedupe warning, and lists that in the audit log', async () => {

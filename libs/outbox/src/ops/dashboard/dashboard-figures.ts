@@ -41,14 +41,22 @@ export class DashboardFigures {
    * @param options.maxAgeMs a count of the queue this old will do; default 0, because whoever has acted wants to see it.
    */
   async read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationFigures[]> {
+    return (await this.readWithDatabase(options)).destinations;
+  }
+
+  /** The same, with the `database` problem of the health check. */
+  async readWithDatabase(
+    options: { readonly maxAgeMs?: number } = {},
+  ): Promise<{ destinations: readonly DestinationFigures[]; database: string | undefined }> {
     const { destinations, backlog, health } = this.services;
     const [states, backlogs] = await Promise.all([destinations.list(), backlog.read(options)]);
-    const { destinations: checked } = await health.check(this.limits, backlogs);
+    const { destinations: checked, database } = await health.check(this.limits, backlogs);
     const names = new Set([...states, ...backlogs, ...checked].map(({ destination }) => destination));
-    return [...names].sort().map((name) => {
+    const figures = [...names].sort().map((name) => {
       const isIt = (one: { readonly destination: string }): boolean => one.destination === name;
       return this.figuresOf(name, checked.find(isIt), states.find(isIt), backlogs.find(isIt));
     });
+    return { destinations: figures, database };
   }
 
   private figuresOf(

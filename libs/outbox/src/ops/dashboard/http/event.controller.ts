@@ -7,6 +7,7 @@ import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 
 const MOST_GROUPS = 100;
+const LONGEST_SEARCH_MS = 60_000;
 
 /** Search, timelines and failure groups. A payload is sent only when it is requested by its event id. */
 export class EventController {
@@ -18,10 +19,11 @@ export class EventController {
 
   @Get()
   async search(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(query, [...EVENT_FILTER, 'after']);
+    const fields = Fields.of(query, [...EVENT_FILTER, 'after', 'timeBudgetMs']);
+    const timeBudgetMs = fields.wholeNumber('timeBudgetMs', 1, LONGEST_SEARCH_MS);
     this.replies.json(
       response,
-      await this.services.events.search(eventFilter(fields), { after: fields.text('after') }),
+      await this.services.events.search(eventFilter(fields), { after: fields.text('after'), timeBudgetMs }),
     );
   }
 

@@ -2,6 +2,7 @@ import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nest
 import { relayHealthOf } from '../../../relay/index.js';
 import { wallClockMs } from '../../../runtime/index.js';
 import { mergeOperations } from '../../index.js';
+import { readCounts } from '../dashboard-counts.js';
 import { DashboardFigures } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
@@ -23,17 +24,20 @@ export class OverviewController {
 
   @Get('overview')
   async overview(@Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const [destinations, relay] = await Promise.all([this.figures.read(), this.services.relay.status()]).catch(
-      (error: unknown) => {
-        throw new ServiceUnavailableException('The database is unavailable.', { cause: error });
-      },
-    );
+    const [{ destinations, database }, relay] = await Promise.all([
+      this.figures.readWithDatabase(),
+      this.services.relay.status(),
+    ]).catch((error: unknown) => {
+      throw new ServiceUnavailableException('The database is unavailable.', { cause: error });
+    });
     this.replies.json(response, {
       at: new Date(wallClockMs()),
       operator: this.operator.nameOf(request),
       hasInbox: this.services.inbox !== undefined,
       replay: this.replay.current(),
       destinations,
+      counts: await readCounts(this.services, destinations),
+      database,
       relay: relay.slot === undefined ? undefined : relayHealthOf(relay),
     });
   }

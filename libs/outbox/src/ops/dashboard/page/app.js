@@ -33,13 +33,12 @@ await look();
 drawNavigation();
 addEventListener('hashchange', () => open(true));
 await open(false);
-if (location.hash.includes('?')) nav.scrollIntoView();
 document.body.dataset.ready = 'true';
 keepLooking();
 
 async function look() {
   try {
-    await overview.refresh();
+    await overview.load();
     showTrouble();
     setText(freshness, `as of ${new Date(state.at).toLocaleTimeString('en-GB', { timeZoneName: 'short' })}`);
     for (const [name, { badge }] of links) if (name === 'dead-letters') setText(badge, deadCount());
@@ -68,9 +67,11 @@ function deadCount() {
 }
 
 function drawNavigation() {
-  for (const [name, Section] of Object.entries(SECTIONS)) {
-    if (name === 'inbox' && !state.hasInbox) continue;
-    const section = new Section(afterChange);
+  const names = Object.keys(SECTIONS).filter((name) => name !== 'inbox' || state.hasInbox);
+  for (const [name, section] of [
+    ['overview', overview],
+    ...names.map((name) => [name, new SECTIONS[name](afterChange)]),
+  ]) {
     const badge = el('span', { class: 'badge' }, name === 'dead-letters' ? deadCount() : '');
     const link = el('a', { href: `#${name}` }, section.title, badge);
     links.set(name, { section, link, badge });
@@ -80,19 +81,22 @@ function drawNavigation() {
 
 async function open(byHand) {
   const [asked] = location.hash.slice(1).split('?');
-  const name = links.has(asked) ? asked : 'dead-letters';
+  const name = links.has(asked) ? asked : 'overview';
   const { section, link } = links.get(name);
   for (const other of links.values()) other.link.removeAttribute('aria-current');
   link.setAttribute('aria-current', 'page');
   shown = section;
-  place.replaceChildren(el('h2', { id: 'section-title', tabindex: -1 }, section.title), section.element);
+  place.replaceChildren(
+    el('h2', { id: 'section-title', tabindex: -1, class: section === overview && 'hidden' }, section.title),
+    section.element,
+  );
   if (byHand) document.getElementById('section-title').focus();
   await refreshShown();
 }
 
 async function refreshShown() {
   try {
-    await shown.refresh();
+    await shown.refresh?.();
   } catch (error) {
     showTrouble(error.message);
   }

@@ -4,15 +4,12 @@ import { Chart } from './chart.js';
 import { button, el, setText } from './dom.js';
 import { briefDuration, count, rate, several } from './format.js';
 import { age, because } from './sentences.js';
-import { drawSign, sign, WORDS } from './signs.js';
 
-/** One destination. It is made once and then only changed, so that a button keeps the focus while figures come in. */
+/** The details of one destination. It is made once and then only changed, so that a button keeps the focus while figures come in. */
 export class DestinationCard {
   #name;
   #figures;
-  #shape = sign('unknown');
-  #word = el('strong', {});
-  #why = el('p', { class: 'why' });
+  #why = el('p', {});
   #age = el('dd', { class: 'big' });
   #rate = el('dd', { class: 'big' });
   #numbers = {};
@@ -31,13 +28,7 @@ export class DestinationCard {
     this.element = el(
       'article',
       { class: 'card', 'aria-label': `Destination ${name}` },
-      el(
-        'header',
-        {},
-        el('div', {}, el('h3', {}, name), el('p', { class: 'status' }, this.#shape, this.#word)),
-        this.#toggle,
-      ),
-      this.#why,
+      el('header', {}, this.#why, this.#toggle),
       el(
         'dl',
         { class: 'headline-figures' },
@@ -60,11 +51,6 @@ export class DestinationCard {
   show(figures, samples, nowMs) {
     this.#figures = figures;
     const { status } = figures;
-    if (this.element.dataset.status !== status) {
-      this.element.dataset.status = status;
-      drawSign(this.#shape, status);
-    }
-    setText(this.#word, WORDS[status]);
     setText(this.#why, because(figures));
     setText(this.#age, age(figures.oldestUndeliveredMs));
     for (const [key, element] of Object.entries(this.#numbers)) {

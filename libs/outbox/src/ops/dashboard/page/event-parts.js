@@ -3,16 +3,17 @@ import { el } from './dom.js';
 import { moment } from './format.js';
 import { table } from './table.js';
 
-/** @import { EventState, FoundEvent } from '../../../store/search/event-views.js' */
+/** @import { ConsumerOutcome, EventState, FoundEvent } from '../../../store/search/event-views.js' */
 /**
  * A value of the server after JSON serialization.
  * @template T
  * @typedef {T extends Date | bigint ? string : T extends object ? { [K in keyof T]: Json<T[K]> } : T} Json
  */
 
-/** @type {Record<EventState, string>} */
+/** @type {Record<EventState | 'parked', string>} */
 export const STATE_LABELS = {
   scheduled: 'Scheduled',
+  canceled: 'Canceled',
   unread: 'Unread',
   pending: 'Pending',
   waiting: 'Waiting',
@@ -21,11 +22,12 @@ export const STATE_LABELS = {
   dead: 'Dead',
   discarded: 'Discarded',
   delivered: 'Delivered',
+  parked: 'Parked',
 };
 
-/** @param {EventState | 'parked'} state */
+/** @param {EventState | ConsumerOutcome['state']} state */
 export const stateTag = (state) =>
-  el('span', { class: 'state', 'data-state': state }, state === 'parked' ? 'Parked' : STATE_LABELS[state]);
+  el('span', { class: 'state', 'data-state': state }, state === 'processed' ? 'Processed' : STATE_LABELS[state]);
 
 /** @param {string} at */
 export const time = (at) => el('time', { datetime: at, title: at }, moment(at));
@@ -73,8 +75,15 @@ export function eventTable(label, events) {
             error && el('div', { class: 'minor error-text' }, error),
           ),
         ),
+        event.deliveries.length === 0 && event.cancellation && el('div', {}, stateTag('canceled')),
+        ...(event.consumers ?? []).filter(({ state }) => state !== 'processed').map(consumerLine),
       ),
     ],
   }));
   return table(label, ['Emitted', 'Event', 'Aggregate', 'Destinations'], rows);
+}
+
+/** @param {Json<ConsumerOutcome>} outcome */
+function consumerLine({ consumer, state, error }) {
+  return el('div', {}, stateTag(state), ` consumer ${consumer}`, el('div', { class: 'minor error-text' }, error));
 }

@@ -4,6 +4,7 @@ import { button, el } from './dom.js';
 import { openCancel, openDiscard, openRetry } from './event-actions.js';
 import { aggregateLink, endpointLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
 import { hiddenPayload } from './payload.js';
+import { state as page } from './state.js';
 
 /** @typedef {import('./event-parts.js').Json<import('../../../store/search/event-views.js').EventTimeline>} Timeline */
 
@@ -13,19 +14,21 @@ import { hiddenPayload } from './payload.js';
  * @returns {(Node | string)[]}
  */
 export function timeline(event, onDone) {
-  const { id, correlationId = id, causationId } = event;
-  const aggregate = aggregateLink(event);
+  const { id, correlationId = id, causationId, cancellation } = event;
   /** @type {[string, Node | string | undefined][]} */
   const facts = [
     ['Type', event.type],
     ['Event id', id],
-    ['Aggregate', aggregate],
+    ['Aggregate', aggregateLink(event)],
     ['Sequence', event.sequence],
     ['Emitted', time(event.emittedAt)],
+    ['Was due', cancellation?.dueAt && time(cancellation.dueAt)],
+    ['Canceled', cancellation && el('span', {}, time(cancellation.at), ` by ${cancellation.by}`)],
+    ['Reason', cancellation?.reason],
     ['Correlation id', eventsLink(correlationId, { correlationId })],
     ['Caused by', causationId && eventsLink(causationId, { show: causationId })],
   ];
-  const cancel = () => openCancel(event, () => location.replace(aggregate.href));
+  const cancel = () => openCancel(event, onDone);
   return [
     el(
       'dl',
@@ -40,12 +43,15 @@ export function timeline(event, onDone) {
     ),
     notice(event.notes),
     ...event.deliveries.map((delivery) => deliverySection(event, delivery, onDone)),
+    ...event.consumerSteps.map(consumerSection),
     el('h3', {}, 'Caused events'),
     event.caused.length === 0
       ? el('p', { class: 'minor' }, 'None found in this outbox.')
       : eventTable('Caused events', event.caused),
     el('h3', {}, 'Payload and headers'),
-    hiddenPayload(`events/${id}/payload`, 'It may be confidential'),
+    cancellation
+      ? el('p', { class: 'minor' }, 'They were deleted with the event.')
+      : hiddenPayload(`events/${id}/payload`, 'It may be confidential'),
   ];
 }
 
@@ -55,16 +61,7 @@ export function timeline(event, onDone) {
  * @param {() => unknown} onDone
  */
 function deliverySection(event, { id, destination, endpoint, state, waitsBehind }, onDone) {
-  const steps = event.steps
-    .filter((step) => step.destination === destination)
-    .map(({ at, text, error }) =>
-      el(
-        'li',
-        {},
-        el('span', { class: 'minor' }, at && time(at)),
-        el('div', {}, text, error && el('p', { class: 'problem' }, error)),
-      ),
-    );
+  const steps = event.steps.filter((step) => step.destination === destination).map(stepItem);
   return el(
     'section',
     { class: 'timeline', 'aria-label': `Delivery to ${destination}` },
@@ -82,5 +79,32 @@ function deliverySection(event, { id, destination, endpoint, state, waitsBehind 
       waitsBehind && eventsLink('Show the blocking event', { show: waitsBehind }),
     ),
     el('ol', {}, ...steps),
+  );
+}
+
+/** @param {Timeline['consumerSteps'][number]} step */
+function consumerSection(step) {
+  const { consumer, state } = step;
+  return el(
+    'section',
+    { class: 'timeline', 'aria-label': `Consumer ${consumer}` },
+    el(
+      'header',
+      {},
+      el('strong', {}, `Consumer ${consumer}`),
+      stateTag(state),
+      state === 'parked' && page.hasInbox && el('a', { href: '#inbox' }, 'Show parked messages'),
+    ),
+    el('ol', {}, stepItem(step)),
+  );
+}
+
+/** @param {{ at?: string, text: string, error?: string }} step */
+function stepItem({ at, text, error }) {
+  return el(
+    'li',
+    {},
+    el('span', { class: 'minor' }, at && time(at)),
+    el('div', {}, text, error && el('p', { class: 'problem' }, error)),
   );
 }

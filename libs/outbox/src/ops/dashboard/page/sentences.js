@@ -61,8 +61,7 @@ function cause(destination) {
     case 'lagging':
       return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;
     default:
-      if (pending + processing === 0)
-        return progressedAt === undefined ? 'Nothing to deliver yet.' : `The queue is empty; ${last}.`;
+      if (pending + processing === 0) return `The queue is empty; ${last}.`;
       return `${several(pending + processing, 'event')} pending or in flight; ${last}.`;
   }
 }

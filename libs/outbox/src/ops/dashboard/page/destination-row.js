@@ -1,0 +1,87 @@
+// @ts-check
+import { DestinationCard } from './destination-card.js';
+import { button, el, setText } from './dom.js';
+import { briefDuration, count } from './format.js';
+import { because } from './sentences.js';
+import { drawSign, sign, WORDS } from './signs.js';
+
+/** @typedef {import('./event-parts.js').Json<import('../dashboard-figures.js').DestinationFigures>} Figures */
+/** @typedef {{ samples: readonly import('../dashboard-history.js').Sample[], nowMs: number }} History */
+
+/** @type {{ title: string, text: (figures: Figures) => string, isDetail?: boolean }[]} */
+export const NUMBER_COLUMNS = [
+  { title: 'Queued', text: ({ pending }) => count(pending) },
+  { title: 'Retrying', text: ({ retrying }) => count(retrying), isDetail: true },
+  { title: 'Dead', text: ({ dead }) => count(dead) },
+  {
+    title: 'Oldest',
+    text: ({ oldestUndeliveredMs }) => (oldestUndeliveredMs === undefined ? '–' : briefDuration(oldestUndeliveredMs)),
+    isDetail: true,
+  },
+];
+
+/** One line of the table, and below it the destination's card while it is open. A closed row draws no charts. */
+export class DestinationRow {
+  #shape = sign('unknown');
+  #word = el('strong', {});
+  #why = el('div', { class: 'why' });
+  #numbers = NUMBER_COLUMNS.map((column) => ({
+    column,
+    cell: el('td', { role: 'cell', class: column.isDetail ? 'number detail' : 'number' }),
+  }));
+  #details = el('td', { role: 'cell', colspan: 3 + NUMBER_COLUMNS.length });
+  #detailsRow = el('tr', { role: 'row', class: 'opened', hidden: true }, this.#details);
+  #opener;
+  #createCard;
+  /** @type {DestinationCard | undefined} */
+  #card;
+  /** @type {{ figures: Figures, history: History } | undefined} */
+  #last;
+
+  /**
+   * @param {string} name
+   * @param {() => unknown} onDone
+   */
+  constructor(name, onDone) {
+    this.#createCard = () => new DestinationCard(name, onDone);
+    // Its click reaches the row, so the keyboard works too.
+    this.#opener = button(name, { class: 'opener', 'aria-expanded': 'false' });
+    const line = el(
+      'tr',
+      { role: 'row', class: 'line', onclick: () => this.#toggle() },
+      el('td', { role: 'cell' }, this.#opener),
+      el('td', { role: 'cell' }, el('span', { class: 'status' }, this.#shape, this.#word)),
+      el('td', { role: 'cell', class: 'reason' }, this.#why),
+      ...this.#numbers.map(({ cell }) => cell),
+    );
+    this.element = el('tbody', { role: 'rowgroup' }, line, this.#detailsRow);
+  }
+
+  /**
+   * @param {Figures} figures
+   * @param {History} history
+   */
+  show(figures, history) {
+    this.#last = { figures, history };
+    if (this.element.dataset.status !== figures.status) {
+      this.element.dataset.status = figures.status;
+      drawSign(this.#shape, figures.status);
+    }
+    setText(this.#word, WORDS[figures.status]);
+    setText(this.#why, because(figures));
+    for (const { column, cell } of this.#numbers) {
+      const text = column.text(figures);
+      setText(cell, text);
+      cell.classList.toggle('zero', text === '0' || text === '–');
+    }
+    this.#card?.show(figures, history.samples, history.nowMs);
+  }
+
+  #toggle() {
+    this.#card = this.#card === undefined ? this.#createCard() : undefined;
+    this.#details.replaceChildren(this.#card?.element ?? '');
+    this.#detailsRow.hidden = this.#card === undefined;
+    this.#opener.setAttribute('aria-expanded', String(this.#card !== undefined));
+    if (this.#last !== undefined) this.show(this.#last.figures, this.#last.history);
+  }
+}
