@@ -5,7 +5,7 @@ export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) 
  * The JSON form of an event: its fields, with each `Date` as a string. As the return type of an `upcast` function, it makes a missing
  * or misspelled field a compile error.
  */
-export type EventPayload<E> = E extends { toJSON(): infer Json }
+export type EventPayload<E> = E extends Record<'toJSON', () => infer Json>
   ? Json
   : E extends readonly (infer Item)[]
     ? readonly EventPayload<Item>[]
