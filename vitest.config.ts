@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { LongestFirst } from './test/support/longest-first.js';
 
@@ -34,6 +34,18 @@ const ours = {
 };
 const PATIENCE = { setupFiles: ['test/support/setup.ts'], testTimeout: 30_000, hookTimeout: 60_000 };
 
+export const shared = {
+  ...ours,
+  test: {
+    ...PATIENCE,
+    name: 'shared',
+    // Loading Nest and TypeORM for each file took longer than many a file's tests.
+    isolate: false,
+    include: TESTS,
+    exclude: [...NO_TESTS, PATCHES_TYPEORM],
+  },
+} satisfies UserWorkspaceConfig;
+
 export default defineConfig({
   test: {
     // Here and not in a project, each of which would start a server of its own.
@@ -44,17 +56,7 @@ export default defineConfig({
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
     projects: [
-      {
-        ...ours,
-        test: {
-          ...PATIENCE,
-          name: 'shared',
-          // Loading Nest and TypeORM for each file took longer than many a file's tests.
-          isolate: false,
-          include: TESTS,
-          exclude: [...NO_TESTS, PATCHES_TYPEORM],
-        },
-      },
+      shared,
       { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM] } },
       {
         ...ours,

@@ -7,7 +7,7 @@ export interface InstalledServer {
   folder(): string;
 }
 
-/** A server that `npm test` installs before the tests start. */
+/** A server that the runner installs before the tests start. Pass a literal: the runner finds the name in the source. */
 export function installedServer(name: ServerName): InstalledServer {
   const folder = findServer(name);
   const advice = `Install ${prerequisitesOf(name)}, then run npm test.`;
