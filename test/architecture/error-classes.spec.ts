@@ -2,9 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { ConnectionError, OutOfRangeError, RetryLaterError } from '../../libs/outbox/src/index.js';
+import { lazySource } from '../../libs/outbox/src/inbox/sources/resolve-source.js';
+import {
+  ConnectionError,
+  OutOfRangeError,
+  RetryLaterError,
+  UnexpectedStateError,
+} from '../../libs/outbox/src/index.js';
 import { within } from '../../libs/outbox/src/runtime/index.js';
 import { FaultyTransport } from '../../libs/outbox/src/testing/index.js';
+import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/transports/http/index.js';
+import { parseTarget } from '../../libs/outbox/src/transports/http/target.js';
 import { MemoryTransport } from '../../libs/outbox/src/transports/memory/index.js';
 import { ROOT } from '../docs/pages.js';
 import { PublicApi } from '../docs/reference/public-api.js';
@@ -27,6 +35,15 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'transports/http/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',
   'transports/http/guarded-lookup.ts: new Error': 'Implements dns.lookup(), so it is a Node error with code ENODATA.',
 };
+
+/** Folders of `test/` with a node_modules of their own. */
+const SEPARATE_PACKAGES = ['bench', 'nest-11'];
+
+function specsIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.spec.ts'))
+    .map((file) => readFileSync(join(folder, file), 'utf8'));
+}
 
 function builtInUses(source: string): string[] {
   const uses: string[] = [];
@@ -61,6 +78,28 @@ describe('error classes', () => {
     const names = api.errorClasses().map(({ name }) => name?.text ?? '');
     expect(names).toEqual(expect.arrayContaining(['RetryLaterError', 'OutOfRangeError']));
     expect(names.filter((name) => !exported.includes(name))).toEqual([]);
+  });
+
+  it('every class that defines a code is expected or thrown by a spec', () => {
+    const specs = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory() && !SEPARATE_PACKAGES.includes(entry.name))
+      .flatMap(({ name }) => specsIn(join(ROOT, 'test', name)))
+      .join('\n');
+    const names = new PublicApi().errorClasses().map(({ name }) => name?.text ?? '');
+    const isTested = (name: string): boolean =>
+      new RegExp(`(toThrow\\(|toBeInstanceOf\\(|expect\\.any\\(|throw new )${name}\\b`).test(specs);
+    expect(names.filter((name) => !isTested(name))).toEqual([]);
+  });
+
+  it('an asynchronous source factory is reported with an UnexpectedStateError as the cause', () => {
+    const factory = { useFactory: async () => ({ read: () => undefined }) };
+    const source = lazySource('Payments.onPaid', factory as never, () => undefined); // as JavaScript would pass it
+    expect(source).toThrow(expect.objectContaining({ cause: expect.any(UnexpectedStateError) }));
+  });
+
+  it('a relative URL causes a TargetRefusedError, whose message HttpTransport reports', () => {
+    expect(() => parseTarget('/events', undefined)).toThrow(TargetRefusedError);
+    expect(() => new HttpTransport({ url: '/events' })).toThrow('it is not an absolute URL');
   });
 
   it('a connection timeout is a retryable ConnectionError', async () => {

@@ -1,4 +1,9 @@
-import type { DestinationOptions, OutboxHooks, PublishOutcome } from 'nestjs-transactional-outbox';
+import {
+  DeliveryError,
+  type DestinationOptions,
+  type OutboxHooks,
+  type PublishOutcome,
+} from 'nestjs-transactional-outbox';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -41,6 +46,19 @@ it('hooks get each failure and the dead letter, with the original error', async 
   ]);
   expect(hooks.onDeadLettered.mock.lastCall?.[0].error).toBe(error);
   expect(hooks.onDelivered).not.toHaveBeenCalled();
+});
+
+it('hooks get a DeliveryError if the transport reports only a text', async () => {
+  const hooks = spies();
+  const transport = new MemoryTransport({
+    respond: (): PublishOutcome => ({ kind: 'dead', error: 'unknown account' }),
+  });
+  const queue = await start({ transport }, hooks);
+  await queue.emitUnordered(1);
+  await queue.drainUntil(() => expect(hooks.onDeadLettered).toHaveBeenCalledOnce());
+  const reported: unknown = hooks.onDeadLettered.mock.lastCall?.[0].error;
+  expect(reported).toBeInstanceOf(DeliveryError);
+  expect(reported).toMatchObject({ code: 'OUTBOX_DELIVERY', message: 'unknown account' });
 });
 
 it('hooks get one opening and one closing per outage, and the delivery', async () => {

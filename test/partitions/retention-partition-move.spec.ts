@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { PartitionService, RetentionService } from 'nestjs-transactional-outbox';
+import { PartitionService, RetentionService, UpkeepPostponedError } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DataSourceClient, Turns } from '../../libs/outbox/src/store/db/index.js';
@@ -76,7 +76,9 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     const client = new pg.Client(app.database.url);
     await client.connect();
     await client.query('begin; lock table outbox_event in row exclusive mode');
-    await expect(partitions.partition({ lockTimeoutMs: 20, attempts: 2 })).rejects.toMatchObject({
+    const postponed = partitions.partition({ lockTimeoutMs: 20, attempts: 2 });
+    await expect(postponed).rejects.toThrow(UpkeepPostponedError);
+    await expect(postponed).rejects.toMatchObject({
       code: 'OUTBOX_UPKEEP_POSTPONED',
       retryable: true,
     });

@@ -6,8 +6,14 @@ import {
   OutboxService,
   TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
-import { DataSource, type EntityManager } from 'typeorm';
+import {
+  DataSource,
+  type EntityManager,
+  QueryRunnerAlreadyReleasedError,
+  QueryRunnerProviderAlreadyReleasedError,
+} from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { eventually } from '../support/eventually.js';
 import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
 const order = (id: string = randomUUID()) => ({ id, amountCents: 100 });
@@ -52,6 +58,13 @@ describe('a transaction that cannot commit', () => {
         (select count(*)::int from orders) as orders, (select count(*)::int from outbox_event) as events,
         (select count(*)::int from outbox_delivery) as deliveries, (select count(*)::int from label) as labels`),
     ).toEqual([{ orders: 0, events: 0, deliveries: 0, labels: 1 }]);
+  }
+
+  /** Waits until TypeORM has noticed the loss, because a statement that is sent earlier fails with another error. */
+  async function terminateBackendOf(manager: EntityManager): Promise<void> {
+    const [backend] = await manager.query<{ pid: number }[]>('select pg_backend_pid() as pid');
+    await app.database.query('select pg_terminate_backend($1)', [backend?.pid]);
+    await eventually(() => expect(manager.queryRunner?.isReleased).toBe(true));
   }
 
   it('outbox.transaction rejects when a database error was swallowed, and nothing is stored', async () => {
@@ -136,21 +149,19 @@ describe('a transaction that cannot commit', () => {
     const transaction = app.outbox.transaction(async (manager) => {
       await app.orders.insert(order());
       await app.outbox.emit(noted(randomUUID()));
-      const [backend] = await manager.query<{ pid: number }[]>('select pg_backend_pid() as pid');
-      await app.database.query('select pg_terminate_backend($1)', [backend?.pid]);
+      await terminateBackendOf(manager);
       await manager.query('select 1');
     });
-    await expect(transaction).rejects.toThrow();
+    await expect(transaction).rejects.toThrow(QueryRunnerProviderAlreadyReleasedError);
     await expectNothingLeft();
   });
 
   it('a backend that is lost after the last statement rejects the transaction', async () => {
     const transaction = app.outbox.transaction(async (manager) => {
       await app.outbox.emit(noted(randomUUID()));
-      const [backend] = await manager.query<{ pid: number }[]>('select pg_backend_pid() as pid');
-      await app.database.query('select pg_terminate_backend($1)', [backend?.pid]);
+      await terminateBackendOf(manager);
     });
-    await expect(transaction).rejects.toThrow();
+    await expect(transaction).rejects.toThrow(QueryRunnerAlreadyReleasedError);
     await expectNothingLeft();
   });
 });

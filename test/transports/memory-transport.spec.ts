@@ -1,4 +1,4 @@
-import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { MemoryTransport, MemoryWaitTimedOutError } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
 import { OutboxError } from '../../libs/outbox/src/errors/index.js';
 import { eventually } from '../support/eventually.js';
@@ -127,6 +127,7 @@ describe('MemoryTransport', () => {
       const transport = new MemoryTransport();
       await publishOne(transport);
       const failure = transport.waitForCount(2, 10);
+      await expect(failure).rejects.toThrow(MemoryWaitTimedOutError);
       await expect(failure).rejects.toThrow(OutboxError);
       await expect(failure).rejects.toThrow('1 of 2 events were accepted within 10 ms');
     });
