@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type ClaimWatch, watchClaims } from '../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -16,7 +17,9 @@ describe('a dispatcher whose listening connection dies without a word', () => {
   let proxy: TcpProxy;
   let emitter: OutboxApp;
   let dispatching: OutboxApp;
+  let watch: ClaimWatch;
   beforeEach(async () => {
+    watch = watchClaims();
     database = await createMigratedDatabase();
     proxy = await startTcpProxy(database.url);
     emitter = await startOutboxApp({ database, outbox: { dispatcher: { enabled: false } } });
@@ -26,6 +29,7 @@ describe('a dispatcher whose listening connection dies without a word', () => {
     await emitter.close();
     await proxy.close();
     await database.drop();
+    watch.stop();
   });
 
   const start = async (dispatcher: { pollIntervalMs?: number }): Promise<void> => {
@@ -44,7 +48,7 @@ describe('a dispatcher whose listening connection dies without a word', () => {
     await start({});
     proxy.swallow(LISTENING, 'dead');
     for (let count = 2; count <= 3; count += 1) {
-      await database.query('select pg_sleep(0.2)'); // the looks that the one before gave rise to are over
+      await watch.quiet(); // otherwise a claim for the previous event could find this one
       await emit();
       await dispatching.memory.waitForCount(count, 8000);
     }
@@ -54,7 +58,7 @@ describe('a dispatcher whose listening connection dies without a word', () => {
     await start({ pollIntervalMs: HOUR_MS });
     const [before] = await database.query<{ pid: number }>(LISTENERS);
     proxy.swallow(LISTENING);
-    await database.query('select pg_sleep(0.1)'); // the second looks at what came before are over by then
+    await watch.quiet();
     await emit();
     const replaced = async (): Promise<void> => {
       const now = await database.query<{ pid: number }>(LISTENERS);

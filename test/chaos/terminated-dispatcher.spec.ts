@@ -6,6 +6,8 @@ import { mustClaim, type OutboxQueue, startOutboxQueue } from '../support/outbox
 import { type RecordedAnswer, type RecordingServer, startRecordingServer } from '../support/recording-server.js';
 
 const OK: RecordedAnswer = { status: 204 };
+/** A process that waited this long would fail the test by its timeout. */
+const LONGER_THAN_THE_TEST_MS = 600_000;
 
 describe('a dispatcher process that is told to end with SIGTERM', () => {
   let queue: OutboxQueue;
@@ -31,15 +33,13 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
     await eventually(() => expect(receiver.requests).toHaveLength(2));
     return child;
   };
-  it('finishes and records what it is sending, gives back the rest at once, unspent, and ends within the grace', async () => {
+  it('finishes and records what it is sending, gives back the rest at once, unspent, and ends before the grace does', async () => {
     await queue.emitUnordered(10);
-    const child = await startSending(20_000);
+    const child = await startSending(LONGER_THAN_THE_TEST_MS);
     process.kill(child.pid, 'SIGTERM');
     await child.waitForLine(/^closing$/);
-    const toldAt = performance.now();
     answer(OK);
     await child.exited;
-    expect(performance.now() - toldAt).toBeLessThan(10_000);
 
     const left = await queue.deliveries();
     const sent = new Set(receivedIds(receiver));
@@ -52,7 +52,7 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
 
   it('claims nothing more, while another process goes on', async () => {
     await queue.emitUnordered(2);
-    const child = await startSending(20_000, 4);
+    const child = await startSending(LONGER_THAN_THE_TEST_MS, 4);
     process.kill(child.pid, 'SIGTERM');
     await child.waitForLine(/^closing$/);
     const [late] = await queue.emitUnordered(1);
@@ -67,10 +67,8 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
   it('with a grace shorter than a send ends in time; only what it was sending is sent again', async () => {
     const emitted = await queue.emitUnordered(10);
     const child = await startSending(300);
-    const toldAt = performance.now();
     process.kill(child.pid, 'SIGTERM');
     await child.exited;
-    expect(performance.now() - toldAt).toBeLessThan(10_000);
 
     const left = await queue.deliveries();
     const uncertain = new Set(receivedIds(receiver));

@@ -1,5 +1,4 @@
-import { setTimeout } from 'node:timers/promises';
-import { RelayService } from 'nestjs-transactional-outbox';
+import { RelayNotChangedError, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { PostgresReadingStore, PostgresRelayControl } from '../../libs/outbox/src/store/relay/index.js';
 import { eventually } from '../support/eventually.js';
@@ -85,8 +84,16 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await expectEachQueuedOnceInOrder(2);
   });
 
-  it('to polling reads to the end, and gives no slot up, however much others write', async () => {
-    await setTimeout(1500); // a reader that has nothing to read notes its position twice, and no more for some time
+  it('to polling reads to the end and keeps the slot while unrelated tables are written', async () => {
+    // After an event, an idle reader stores its position twice. From then on it only renews its lease.
+    const queue = vi.spyOn(PostgresReadingStore.prototype, 'queue');
+    await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', 1)));
+    await hasQueued(app, 1);
+    const positionUpdates = (): number => {
+      const lastEvent = queue.mock.calls.findLastIndex(([, { events }]) => events.length > 0);
+      return queue.mock.settledResults.slice(lastEvent + 1).filter(({ type }) => type === 'fulfilled').length;
+    };
+    await eventually(() => expect(positionUpdates()).toBeGreaterThanOrEqual(2), { timeoutMs: 45_000 });
     const { epoch } = await relayRow(app);
     await app.database.query(
       'create table other as select g, repeat(md5(g::text), 30) from generate_series(1, 2000) g',
@@ -101,6 +108,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, step('a', 1));
     const refused = relay.switchTo('poll', CHANGE, { catchUpMs: 100, lockTimeoutMs: 50 });
+    await expect(refused).rejects.toThrow(RelayNotChangedError);
     await expect(refused).rejects.toThrow('an emitting transaction did not end in time');
     hanging.mockRestore();
     await runner.commitTransaction();

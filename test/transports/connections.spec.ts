@@ -7,6 +7,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Transport } from '../../libs/outbox/src/transports/index.js';
 import { ACCOUNT, type BrokerChoice, transportOf } from '../processes/broker-choice.js';
+import { beforeTimer } from '../support/before-timer.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';
 import { mayLackKafka, startKafkaCluster } from '../support/kafka-cluster.js';
 import { startLocalFauxqs } from '../support/sqs-emulators.js';
@@ -137,9 +138,8 @@ for (const { kind, isSkipped, open } of BROKERS) {
     it('on one that answers nothing any more, it comes back when its time is over, and goes on over another', async () => {
       const transport = await openTransport();
       proxy.swallow(ANY);
-      const startedAt = performance.now();
-      const outcome = await publishOne(transport, outgoingEvent(), AbortSignal.timeout(TIMEOUT_MS));
-      expect(performance.now() - startedAt).toBeLessThan(TIMEOUT_MS + PROMPT_MS);
+      const publishing = publishOne(transport, outgoingEvent(), AbortSignal.timeout(TIMEOUT_MS));
+      const outcome = await beforeTimer(TIMEOUT_MS + PROMPT_MS, publishing);
       expect(outcome.kind, 'the broker may have the event').toBe('retry');
       const again = () => publishOne(transport, outgoingEvent(), AbortSignal.timeout(2000));
       await expect.poll(async () => (await again()).kind, { timeout: 10_000 }).toBe('delivered');
@@ -150,9 +150,7 @@ for (const { kind, isSkipped, open } of BROKERS) {
     it('on one that answers nothing any more it can be closed', async () => {
       const transport = await openTransport();
       proxy.swallow(ANY);
-      const closingAt = performance.now();
-      await transport.close?.();
-      expect(performance.now() - closingAt).toBeLessThan(5000);
+      await beforeTimer(5000, transport.close?.());
       await expect.poll(() => proxy.open(ANY), { timeout: 10_000 }).toBe(0);
     });
 

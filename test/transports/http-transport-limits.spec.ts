@@ -3,6 +3,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Socket } from 'node:net';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeTimer } from '../support/before-timer.js';
 import { eventually } from '../support/eventually.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 
@@ -74,12 +75,11 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     async (_, listener) => {
       respond = listener;
       const startedAt = performance.now();
-      const outcome = await publishOne(createTransport());
+      const outcome = await beforeTimer(TIMEOUT_MS * 3, publishOne(createTransport()));
       const elapsedMs = performance.now() - startedAt;
 
       expect(outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('the request timed out') });
       expect(elapsedMs).toBeGreaterThanOrEqual(TIMEOUT_MS - 5);
-      expect(elapsedMs).toBeLessThan(TIMEOUT_MS * 3);
       await expectSocketsClosed();
     },
   );

@@ -3,11 +3,12 @@ import type { Provider } from '@nestjs/common';
 import type { DispatcherOptions, Transport } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { resolveTables } from '../../libs/outbox/src/config/index.js';
 import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
 import { SCHEDULED_WAKE_UP } from '../../libs/outbox/src/store/scheduled/index.js';
 import { wakeUpChannel } from '../../libs/outbox/src/store/wake-up/index.js';
+import { watchClaims } from '../support/claim-watch.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 
@@ -91,13 +92,15 @@ describe('a dispatcher that would poll once an hour', () => {
     ['without a loop', { enabled: false }],
     ['with a loop', { schedule: 'loop' }],
   ] as const)('delivers at once what a process %s commits while it ends', async (_, options) => {
+    const watch = watchClaims();
+    onTestFinished(() => watch.stop());
     await start();
     await eventually(async () => expect(await emitter.database.query(LISTENERS)).toHaveLength(1));
     let ending: OutboxApp;
     const lateRequest = {
       // The dispatcher has left already, and requests are still being answered.
       beforeApplicationShutdown: async () => {
-        await ending.dataSource.query('select pg_sleep(0.1)'); // what its end made others look for is over
+        await watch.quiet(); // otherwise a claim caused by the shutdown could find the event
         await ending.outbox.transaction(() => ending.outbox.emit(noted(randomUUID())));
       },
     };

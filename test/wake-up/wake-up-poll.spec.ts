@@ -165,7 +165,9 @@ describe('a dispatcher at its defaults', () => {
       database: { ...database, url: proxy.through(database.url) },
       outbox: { dispatcher: { schedule: 'loop' } },
     });
-    expect(Math.max(...(await waitsBetweenLooks(4)))).toBeLessThan(2000);
+    // The median, because a stalled machine can lengthen one wait.
+    const [, , median] = (await waitsBetweenLooks(5)).toSorted((one, other) => one - other);
+    expect(median).toBeLessThan(2000);
     const said = vi.spyOn(Logger.prototype, 'log');
     proxy.refuse(undefined);
     await eventually(() => expect(said).toHaveBeenCalledWith('wake-up connection restored'));

@@ -11,6 +11,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
 import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
 import { wakeUpChannel } from '../../libs/outbox/src/store/wake-up/index.js';
+import { type ClaimWatch, watchClaims } from '../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -62,7 +63,9 @@ describe('the trigger for writers outside the library', () => {
 
   describe('with a dispatcher that would poll once an hour', () => {
     let app: OutboxApp;
+    let watch: ClaimWatch;
     beforeEach(async () => {
+      watch = watchClaims();
       app = await startOutboxApp({
         database,
         memory: new MemoryTransport(),
@@ -70,12 +73,15 @@ describe('the trigger for writers outside the library', () => {
       });
       await eventually(async () => expect(await database.query(LISTENERS)).toHaveLength(1));
     });
-    afterEach(() => app.close());
+    afterEach(async () => {
+      await app.close();
+      watch.stop();
+    });
 
     it('has what plain SQL inserts delivered at once', async () => {
       for (let count = 1; count <= 3; count += 1) {
         const id = randomUUID();
-        await database.query('select pg_sleep(0.2)'); // the looks that the one before gave rise to are over
+        await watch.quiet(); // otherwise a claim for the previous event could find this one
         await database.query(INSERT_EVENT, [id]);
         const received = await app.memory.waitForCount(count, 10_000);
         expect(received.at(-1)?.envelope).toMatchObject({ id, type: 'order.noted', payload: { orderId: '42' } });

@@ -1,7 +1,7 @@
-import { setTimeout } from 'node:timers/promises';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ListenerSlots } from '../../../libs/outbox/src/inbox/adapters/in-process/listener-slots.js';
 import { eventually } from '../../support/eventually.js';
 import { Mail, routedTo, Stock, sell, useApplications } from './listener-app.js';
 
@@ -53,9 +53,11 @@ describe('slow listeners', () => {
   });
 
   it('keep their slot after a timeout, and waiting events spend no attempt', async () => {
-    const publishTimeoutMs = 2000;
+    const onFailed = vi.fn();
+    const acquire = vi.spyOn(ListenerSlots.prototype, 'acquire');
+    onTestFinished(() => acquire.mockRestore());
     const app = await start({
-      outbox: routedTo(['stock'], { publishTimeoutMs }),
+      outbox: { ...routedTo(['stock'], { publishTimeoutMs: 2000 }), hooks: { onFailed } },
       inbox: { listenerConcurrency: 1 },
       providers: [Stock],
     });
@@ -63,12 +65,15 @@ describe('slow listeners', () => {
     await sell(app, 3);
     const drained = drain(app, { retries: 'now', timeoutMs: 25_000 });
     await eventually(() => expect(blocked.entered).toBeGreaterThan(0));
-    // This timer fires after that of the publish, which started earlier in this process.
-    await setTimeout(publishTimeoutMs + 300);
+    // The hook runs after the timeout is stored. A slot that the timeout had freed would be taken by then.
+    await eventually(() => expect(onFailed).toHaveBeenCalled());
+    const granted = acquire.mock.settledResults.filter(
+      ({ type, value }) => type === 'fulfilled' && value !== undefined,
+    );
     const { entered } = blocked;
     blocked.release();
     // The first timeout may be the start of an outage, so that event alone is claimed again.
     expect(await drained).toMatchObject({ claimed: 4, delivered: 3, dead: 0, left: [] });
-    expect(entered).toBe(1);
+    expect({ slots: granted.length, entered }).toEqual({ slots: 1, entered: 1 });
   });
 });
