@@ -42,14 +42,13 @@ describe('the needs of test files', () => {
 });
 
 describe('the quick tests', () => {
-  it('include files of every core folder, and of listeners', () => {
+  it('include files of every core folder', () => {
     const files = quickTests();
-    const folders = [...CORE, 'test/inbox/listeners'];
-    expect(folders.filter((folder) => !files.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
+    expect(CORE.filter((folder) => !files.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
   });
 
   it('refuse an exclusion that names no file', () => {
-    expect(() => quickTests(['test/emit/renamed.spec.ts'])).toThrow('missing paths: test/emit/renamed.spec.ts');
+    expect(() => quickTests(['emit/renamed'])).toThrow('entries of quick.ts: emit/renamed');
   });
 });
 
