@@ -1,75 +1,61 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import {
   DeadLetterService,
   DestinationService,
-  InboxModule,
   InboxService,
   OperationLogService,
   ParkedMessageService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Faults, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
 import { Shipment } from '../inbox/inbox-app.js';
-import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { step } from '../support/outbox-app.js';
-import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
+import type { OutboxQueue } from '../support/outbox-queue.js';
 import { readPublicSurface } from './public-surface.js';
+import { CHANGE, RELEASES, releasedFile, sent, upgradeFrom } from './released-files.js';
 
-// The files in 0.1.0/ were written by that release (commit e96790f). Never regenerate them with later code.
-const released = (name: string) => readFileSync(new URL(`0.1.0/${name}`, import.meta.url), 'utf8');
-const CHANGE = { by: 'operator', reason: 'upgrade' };
-
-it('every public name, member, CLI flag and dashboard route of 0.1.0 still exists', { timeout: 90_000 }, async () => {
+describe('the public surface', () => {
   const entriesOf = (line: string) => {
     const [owner, names = ''] = line.split(': ');
     return names.split(' ').map((name) => `${owner}: ${name}`);
   };
-  const current = new Set((await readPublicSurface()).flatMap(entriesOf));
-  const expected = released('surface.txt').trim().split('\n').flatMap(entriesOf);
-  expect(expected.filter((entry) => !current.has(entry))).toEqual([]);
+  let current: ReadonlySet<string>;
+  beforeAll(async () => {
+    current = new Set((await readPublicSurface()).flatMap(entriesOf));
+  }, 90_000);
+
+  it.each(RELEASES)('has every name, member, option, CLI flag and dashboard route of %s', (release) => {
+    const expected = releasedFile(release, 'surface.txt').trim().split('\n').flatMap(entriesOf);
+    expect(expected.filter((entry) => !current.has(entry))).toEqual([]);
+  });
 });
 
 // test/migrations/released-catalog.spec.ts compares today's migrations with these scripts.
-it.each(['outbox', 'inbox'])('the recorded %s script begins with the migrations of 0.1.0', (component) => {
-  const { length, sha256 } = JSON.parse(released('migrations.json'))[component];
-  const script = released(`../1187aa8/${component}.sql`);
-  expect(createHash('sha256').update(script.slice(0, length)).digest('hex')).toBe(sha256);
+describe.each(['outbox', 'inbox'])('the recorded %s script', (component) => {
+  it.each(RELEASES)('begins with the migrations of %s', (release) => {
+    const { length, sha256 } = JSON.parse(releasedFile(release, 'migrations.json'))[component];
+    const script = releasedFile(RELEASES.at(-1) ?? release, `${component}.sql`);
+    expect(createHash('sha256').update(script.slice(0, length)).digest('hex')).toBe(sha256);
+  });
 });
 
-describe('a database written by 0.1.0, after migration', () => {
+// The data of 0.1.0/write-database.mjs.
+describe.each(RELEASES)('a database written by %s, after migration', (release) => {
   const [memory, other] = [new MemoryTransport(), new MemoryTransport()];
-  let database: TestDatabase;
   let app: OutboxQueue;
   beforeAll(async () => {
-    database = await createTestDatabase();
-    await database.query(released('database.sql'));
-    app = await startOutboxQueue({
-      database,
-      entities: [Shipment],
-      outbox: { destinations: { memory: { transport: memory }, other: { transport: other } } },
-      imports: [
-        InboxModule.forRoot({ migrate: 'auto' }),
-        { module: class Shipping {}, controllers: [ShippingHandlers], providers: [Faults] },
-      ],
-    });
-    await app.dataSource.synchronize();
+    app = await upgradeFrom(release, { destinations: { memory: { transport: memory }, other: { transport: other } } });
   });
-  afterAll(async () => {
-    await app.close();
-    await database.drop();
-  });
+  afterAll(() => app.close());
 
   it('keeps its audit log and its dead letter', async () => {
-    const operations = await app.module.get(OperationLogService).list();
-    expect(operations.map(({ action }) => action).sort()).toEqual(['discard', 'pause', 'redrive']);
-    expect(await app.module.get(DeadLetterService).list()).toMatchObject([{ aggregateId: 'dead' }]);
+    const oldest = (await app.module.get(OperationLogService).list()).slice(-3);
+    expect(oldest.map(({ action }) => action)).toEqual(['redrive', 'pause', 'discard']);
+    const letters = await app.module.get(DeadLetterService).list({ destination: 'memory' });
+    expect(letters).toMatchObject([{ aggregateId: 'dead' }]);
   });
 
   it('delivers each unfinished event once, unchanged and in order, and no finished one', async () => {
-    const sent = ({ accepted }: MemoryTransport) =>
-      accepted.map(({ envelope: one }) => `${one.aggregateId} ${one.sequence ?? '-'}`);
     await app.emit(step('pending', 3), step('dead', 3));
     expect(await app.module.get(DestinationService).resume('other', CHANGE), 'it was paused').toBe(true);
     await app.expireLeases();
@@ -96,9 +82,11 @@ describe('a database written by 0.1.0, after migration', () => {
   });
 
   it('redrives a parked message, and keeps the failure count of another', async () => {
-    await app.module.get(ParkedMessageService).redrive();
+    await app.module.get(ParkedMessageService).redrive({ consumer: 'shipping' });
     expect(await app.dataSource.manager.count(Shipment)).toBe(1);
-    const failures = await database.query('select message_id, attempts from processed_events_failed');
+    const failures = await app.database.query(
+      `select message_id, attempts from processed_events_failed where consumer_name = 'shipping'`,
+    );
     expect(failures).toEqual([{ message_id: 'failing', attempts: 1 }]);
   });
 });

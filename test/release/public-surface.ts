@@ -5,14 +5,15 @@ import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import ts from 'typescript';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { PublicApi } from '../docs/reference/public-api.js';
+import { optionNames } from './option-names.js';
 
-/** One line for each export with its members, each CLI command with its flags, and each dashboard route. */
+/** One line for each export with its members and options, each CLI command with its flags, and each dashboard route. */
 export async function readPublicSurface(): Promise<string[]> {
-  return [...exportedNames(), ...(await commandFlags([])), ...dashboardRoutes()];
+  const api = new PublicApi();
+  return [...exportedNames(api), ...optionNames(api), ...(await commandFlags([])), ...dashboardRoutes()];
 }
 
-function exportedNames(): string[] {
-  const { subpaths, checker } = new PublicApi();
+function exportedNames({ subpaths, checker }: PublicApi): string[] {
   const isPublic = ({ name, valueDeclaration }: ts.Symbol) =>
     /^[a-z]/i.test(name) &&
     valueDeclaration?.getSourceFile().isDeclarationFile === false &&

@@ -9,11 +9,12 @@ import { gate } from '../support/gate.js';
 import { step } from '../support/outbox-app.js';
 import { startOutboxQueue } from '../support/outbox-queue.js';
 import { startRecordingServer } from '../support/recording-server.js';
+import releases from './releases.json' with { type: 'json' };
 
 const AGGREGATES = Array.from({ length: 40 }, (_, index) => `o${index}`);
 const PATIENT = { timeoutMs: 90_000 };
 
-it.for(['0.1.0', '1187aa8'])(
+it.for(releases)(
   'dispatchers of %s and current ones keep order side by side, in an upgrade and a downgrade',
   {
     timeout: 300_000,

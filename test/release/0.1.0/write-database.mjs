@@ -1,13 +1,11 @@
-// Wrote database.sql. It runs in a built checkout of the release, with DATABASE_URL naming an empty database:
-//   node test/release/0.1.0/write-database.mjs
-//   pg_dump --inserts --no-owner "$DATABASE_URL" | grep -Ev '^(--|\\|SET |SELECT pg_catalog.set_config|$)'
+// Stores data in every state of outbox schemas 1 to 3 and inbox schema 1. ../write-fixtures.mjs runs it.
 import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import * as library from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
+import { failedMessageStore } from '../failed-message-store.mjs';
 
-const store = await import(new URL('store/index.js', import.meta.resolve('nestjs-transactional-outbox')));
 const CHANGE = { by: 'operator', reason: 'fixture' };
 const OUTCOMES = {
   retrying: { kind: 'retry', error: 'responded 500' },
@@ -76,7 +74,7 @@ await app.get(library.DestinationService).pause('other', CHANGE);
 
 const event = { id: 'processed', type: 'order.placed', payload: { b: 1, a: 'é' } };
 await app.get(library.InboxService).process({ consumer: 'shipping', event, keepResult: true }, async () => 42);
-const { failed } = store.inboxDatabaseOf(app.get(DataSource), {}, {});
+const failed = await failedMessageStore(app.get(DataSource));
 const failure = { consumer: 'shipping', eventType: 'order.placed', error: 'the handler failed' };
 const data = { orderId: '0198c0de-0000-7000-8000-000000000001', amountCents: 100 };
 const body = Buffer.from(JSON.stringify({ specversion: '1.0', id: 'parked', source: '/o', type: event.type, data }));

@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { InboxModule } from 'nestjs-transactional-outbox';
+import type { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { Faults, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
+import { Shipment } from '../inbox/inbox-app.js';
+import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import type { OutboxAppOptions } from '../support/outbox-app.js';
+import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
+import releases from './releases.json' with { type: 'json' };
+
+/** Oldest first. Each has a folder of files that its own code wrote. Never regenerate them with later code. */
+export const RELEASES: readonly string[] = releases;
+export const CHANGE = { by: 'operator', reason: 'upgrade' };
+
+/** The releases whose databases have the data of this release's `write-database.mjs`. */
+export function releasesSince(release: string): readonly string[] {
+  return RELEASES.slice(RELEASES.indexOf(release));
+}
+
+export function releasedFile(release: string, name: string): string {
+  return readFileSync(new URL(`${release}/${name}`, import.meta.url), 'utf8');
+}
+
+export async function restoreDatabase(release: string): Promise<TestDatabase> {
+  const database = await createTestDatabase();
+  await database.query(releasedFile(release, 'database.sql'));
+  return database;
+}
+
+/** Starts today's library on the release's database, which it migrates. Closing it drops the database. */
+export async function upgradeFrom(release: string, outbox: OutboxAppOptions['outbox']): Promise<OutboxQueue> {
+  const database = await restoreDatabase(release);
+  const app = await startOutboxQueue({
+    database,
+    entities: [Shipment],
+    outbox,
+    imports: [
+      InboxModule.forRoot({ migrate: 'auto' }),
+      { module: class Shipping {}, controllers: [ShippingHandlers], providers: [Faults] },
+    ],
+  });
+  await app.dataSource.synchronize();
+  return {
+    ...app,
+    async close() {
+      await app.close();
+      await database.drop();
+    },
+  };
+}
+
+/** The aggregate id and sequence of each event that the transport accepted. */
+export function sent({ accepted }: MemoryTransport): string[] {
+  return accepted.map(({ envelope }) => `${envelope.aggregateId} ${envelope.sequence ?? '-'}`);
+}

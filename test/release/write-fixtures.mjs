@@ -1,0 +1,46 @@
+// Writes the fixtures of the last release in releases.json. It runs in a built checkout of that release, with
+// DATABASE_URL naming an empty database and pg_dump on the path:
+//   node test/release/write-fixtures.mjs
+import 'reflect-metadata';
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { inboxSchemaSql, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { createVitest } from 'vitest/node';
+import releases from './releases.json' with { type: 'json' };
+
+/** Comments, psql commands and session settings. */
+const NOT_DATA = /^(--|\\|SET |SELECT pg_catalog\.set_config|$)/;
+const pathOf = (name) => fileURLToPath(new URL(name, import.meta.url));
+
+function databaseDump() {
+  for (const writer of releases.map((release) => pathOf(`${release}/write-database.mjs`)).filter(existsSync)) {
+    execFileSync(process.execPath, [writer], { stdio: 'inherit' });
+  }
+  const dump = execFileSync('pg_dump', ['--inserts', '--no-owner', process.env.DATABASE_URL], { encoding: 'utf8' });
+  return dump.split('\n').filter((line) => !NOT_DATA.test(line));
+}
+
+/** Vitest compiles the TypeScript, and resolves the library to its sources. */
+async function publicSurface() {
+  const vitest = await createVitest('test', { watch: false });
+  const { readPublicSurface } = await vitest.projects[0].import(pathOf('public-surface.ts'));
+  return readPublicSurface().finally(() => vitest.close());
+}
+
+function hashOf(script) {
+  return { length: script.length, sha256: createHash('sha256').update(script).digest('hex') };
+}
+
+const folder = pathOf(releases.at(-1));
+const [outbox, inbox] = [outboxSchemaSql(), inboxSchemaSql()];
+const files = {
+  'outbox.sql': outbox,
+  'inbox.sql': inbox,
+  'migrations.json': `${JSON.stringify({ outbox: hashOf(outbox), inbox: hashOf(inbox) }, null, 2)}\n`,
+  'database.sql': `${databaseDump().join('\n')}\n`,
+  'surface.txt': `${(await publicSurface()).join('\n')}\n`,
+};
+mkdirSync(folder, { recursive: true });
+for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
