@@ -11,6 +11,7 @@ import {
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { CHANGE, releasesSince, sent, upgradeFrom } from './released-files.js';
 
@@ -48,7 +49,7 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     app = await upgradeFrom(release, {
       destinations: Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
       routes: [
-        { events: [Chained], to: ['chained'] },
+        { events: [Chained, OrderNoted], to: ['chained'] },
         { events: [Later], to: ['later'] },
       ],
     });
@@ -141,16 +142,14 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
   it('the inbox skips an event that is older than the applied sequence', async () => {
     const aggregate = { type: 'order.step', source: '/o', aggregateType: 'order', aggregateId: 'applied' };
     const process = (sequence: bigint) =>
-      app.module
-        .get(InboxService)
-        .process(
-          {
-            consumer: 'billing',
-            event: { ...aggregate, id: `event-${sequence}`, sequence, payload: {} },
-            onStale: 'skip',
-          },
-          async () => 'applied',
-        );
+      app.module.get(InboxService).process(
+        {
+          consumer: 'billing',
+          event: { ...aggregate, id: `event-${sequence}`, sequence, payload: {} },
+          onStale: 'skip',
+        },
+        async () => 'applied',
+      );
     expect(await process(4n)).toMatchObject({ outcome: 'duplicate', isStale: true });
     expect(await process(6n)).toEqual({ outcome: 'processed', result: 'applied' });
   });

@@ -1,0 +1,74 @@
+import type { EventPage } from 'nestjs-transactional-outbox';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
+import type { TestDatabase } from '../support/database.js';
+import { RELEASES, releasesSince, restoreDatabase } from './released-files.js';
+
+/** The deliveries that each release's `write-database.mjs` adds, by aggregate id. */
+const STATES = {
+  '0.1.0': {
+    'done-delete': ['delivered'],
+    'done-keep': ['delivered'],
+    'done-archive': ['delivered'],
+    retrying: ['retrying'],
+    deferred: ['retrying'],
+    unreachable: ['retrying'],
+    dead: ['dead', 'waiting'],
+    discarded: ['discarded'],
+    redriven: ['pending'],
+    leased: ['in-flight'],
+    pending: ['pending', 'waiting'],
+    paused: ['pending'],
+  },
+  '1187aa8': {
+    'behind-retrying': ['retrying', 'waiting', 'waiting'],
+    'behind-dead': ['dead', 'waiting', 'waiting'],
+    released: ['dead'],
+    replayed: ['pending'],
+    deduplicated: ['delivered'],
+    limited: ['delivered', 'pending'],
+    down: ['retrying'],
+    suspect: ['in-flight'],
+    overdue: ['scheduled'],
+    future: ['scheduled', 'scheduled'],
+    cancelable: ['scheduled'],
+  },
+};
+
+describe.each(RELEASES)('the CLI migrates a database written by %s', (release) => {
+  let database: TestDatabase;
+  const run = async (...args: string[]) => {
+    const { code, out, err } = await outboxHere([...args, '--json', '--url', database.url]);
+    expect(code, err).toBe(0);
+    return JSON.parse(out);
+  };
+  beforeAll(async () => {
+    database = await restoreDatabase(release);
+    // As at the time of the dump, no lease has ended.
+    await database.query(`update outbox_delivery set lease_until = now() + '1 hour' where lease_until is not null`);
+    await run('migrate', '--inbox', '--yes');
+  });
+  afterAll(() => database.drop());
+
+  it('and lists every event in its state', async () => {
+    const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01');
+    const states: Record<string, string[]> = {};
+    for (const { aggregateId, deliveries } of events) {
+      states[aggregateId] = [...(states[aggregateId] ?? []), ...deliveries.map(({ state }) => state)].sort();
+    }
+    const written = Object.entries(STATES).filter(([writer]) => releasesSince(writer).includes(release));
+    expect(states).toEqual(Object.assign({}, ...written.map(([, added]) => added)));
+  });
+
+  it('and shows its parked message and audit log', async () => {
+    expect(await run('inbox', 'parked', '--consumer', 'shipping')).toMatchObject({ parked: [{ messageId: 'parked' }] });
+    const { operations } = await run('operations');
+    expect(operations.at(-1)).toMatchObject({ action: 'discard', by: 'operator', reason: 'fixture', affected: 1 });
+  });
+
+  it('and redrives its dead letter', async () => {
+    await run('dead-letters', 'redrive', '--aggregate-id', 'dead', '--yes', '--reason', 'upgrade');
+    const { events } = await run('events', 'list', '--aggregate-id', 'dead', '--emitted-after', '2000-01-01');
+    expect(events).toMatchObject([{ deliveries: [{ state: 'waiting' }] }, { deliveries: [{ state: 'pending' }] }]);
+  });
+});
