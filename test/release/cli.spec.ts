@@ -2,7 +2,7 @@ import type { EventPage } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import type { TestDatabase } from '../support/database.js';
-import { RELEASES, releasesSince, restoreDatabase } from './released-files.js';
+import { DATABASES, releasesSince, restoreDatabase } from './released-files.js';
 
 /** The deliveries that each release's `write-database.mjs` adds, by aggregate id. */
 const STATES = {
@@ -35,7 +35,7 @@ const STATES = {
   },
 };
 
-describe.each(RELEASES)('the CLI migrates a database written by %s', (release) => {
+describe.each(DATABASES)('the CLI migrates $dump of $release', (released) => {
   let database: TestDatabase;
   const run = async (...args: string[]) => {
     const { code, out, err } = await outboxHere([...args, '--json', '--url', database.url]);
@@ -43,7 +43,7 @@ describe.each(RELEASES)('the CLI migrates a database written by %s', (release) =
     return JSON.parse(out);
   };
   beforeAll(async () => {
-    database = await restoreDatabase(release);
+    database = await restoreDatabase(released);
     // As at the time of the dump, no lease has ended.
     await database.query(`update outbox_delivery set lease_until = now() + '1 hour' where lease_until is not null`);
     await run('migrate', '--inbox', '--yes');
@@ -56,7 +56,7 @@ describe.each(RELEASES)('the CLI migrates a database written by %s', (release) =
     for (const { aggregateId, deliveries } of events) {
       states[aggregateId] = [...(states[aggregateId] ?? []), ...deliveries.map(({ state }) => state)].sort();
     }
-    const written = Object.entries(STATES).filter(([writer]) => releasesSince(writer).includes(release));
+    const written = Object.entries(STATES).filter(([writer]) => releasesSince(writer).includes(released.release));
     expect(states).toEqual(Object.assign({}, ...written.map(([, added]) => added)));
   });
 

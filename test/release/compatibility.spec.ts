@@ -12,7 +12,7 @@ import { Shipment } from '../inbox/inbox-app.js';
 import { step } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { readPublicSurface } from './public-surface.js';
-import { CHANGE, RELEASES, releasedFile, sent, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, RELEASES, releasedFile, sent, upgradeFrom } from './released-files.js';
 
 describe('the public surface', () => {
   const entriesOf = (line: string) => {
@@ -40,11 +40,11 @@ describe.each(['outbox', 'inbox'])('the recorded %s script', (component) => {
 });
 
 // The data of 0.1.0/write-database.mjs.
-describe.each(RELEASES)('a database written by %s, after migration', (release) => {
+describe.each(DATABASES)('$dump of $release, after migration', (released) => {
   const [memory, other] = [new MemoryTransport(), new MemoryTransport()];
   let app: OutboxQueue;
   beforeAll(async () => {
-    app = await upgradeFrom(release, { destinations: { memory: { transport: memory }, other: { transport: other } } });
+    app = await upgradeFrom(released, { destinations: { memory: { transport: memory }, other: { transport: other } } });
   });
   afterAll(() => app.close());
 

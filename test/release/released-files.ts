@@ -8,8 +8,18 @@ import type { OutboxAppOptions } from '../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
 import releases from './releases.json' with { type: 'json' };
 
+export interface ReleasedDatabase {
+  readonly release: string;
+  readonly dump: string;
+}
+
 /** Oldest first. Each has a folder of files that its own code wrote. Never regenerate them with later code. */
 export const RELEASES: readonly string[] = releases;
+/** Each release with each of its dumps. Those of one release have the same data. */
+export const DATABASES: readonly ReleasedDatabase[] = [
+  ...RELEASES.map((release) => ({ release, dump: 'database.sql' })),
+  ...releasesSince('1187aa8').map((release) => ({ release, dump: 'partitioned.sql' })),
+];
 export const CHANGE = { by: 'operator', reason: 'upgrade' };
 
 /** The releases whose databases have the data of this release's `write-database.mjs`. */
@@ -21,15 +31,18 @@ export function releasedFile(release: string, name: string): string {
   return readFileSync(new URL(`${release}/${name}`, import.meta.url), 'utf8');
 }
 
-export async function restoreDatabase(release: string): Promise<TestDatabase> {
+export async function restoreDatabase({ release, dump }: ReleasedDatabase): Promise<TestDatabase> {
   const database = await createTestDatabase();
-  await database.query(releasedFile(release, 'database.sql'));
+  await database.query(releasedFile(release, dump));
   return database;
 }
 
 /** Starts today's library on the release's database, which it migrates. Closing it drops the database. */
-export async function upgradeFrom(release: string, outbox: OutboxAppOptions['outbox']): Promise<OutboxQueue> {
-  const database = await restoreDatabase(release);
+export async function upgradeFrom(
+  released: ReleasedDatabase,
+  outbox: OutboxAppOptions['outbox'],
+): Promise<OutboxQueue> {
+  const database = await restoreDatabase(released);
   const app = await startOutboxQueue({
     database,
     entities: [Shipment],

@@ -46,13 +46,16 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
       down: transport(),
       crashing: transport(),
     };
-    app = await upgradeFrom(release, {
-      destinations: Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
-      routes: [
-        { events: [Chained, OrderNoted], to: ['chained'] },
-        { events: [Later], to: ['later'] },
-      ],
-    });
+    app = await upgradeFrom(
+      { release, dump: 'database.sql' },
+      {
+        destinations: Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
+        routes: [
+          { events: [Chained, OrderNoted], to: ['chained'] },
+          { events: [Later], to: ['later'] },
+        ],
+      },
+    );
   });
   afterEach(() => app.close());
 

@@ -4,7 +4,7 @@
 import 'reflect-metadata';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { inboxSchemaSql, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { createVitest } from 'vitest/node';
@@ -14,12 +14,11 @@ import releases from './releases.json' with { type: 'json' };
 const NOT_DATA = /^(--|\\|SET |SELECT pg_catalog\.set_config|$)/;
 const pathOf = (name) => fileURLToPath(new URL(name, import.meta.url));
 
-function databaseDump() {
-  for (const writer of releases.map((release) => pathOf(`${release}/write-database.mjs`)).filter(existsSync)) {
-    execFileSync(process.execPath, [writer], { stdio: 'inherit' });
-  }
+function dumpAfter(scripts) {
+  for (const script of scripts) execFileSync(process.execPath, [script], { stdio: 'inherit' });
   const dump = execFileSync('pg_dump', ['--inserts', '--no-owner', process.env.DATABASE_URL], { encoding: 'utf8' });
-  return dump.split('\n').filter((line) => !NOT_DATA.test(line));
+  const lines = dump.split('\n').filter((line) => !NOT_DATA.test(line));
+  return `${lines.join('\n')}\n`;
 }
 
 /** Vitest compiles the TypeScript, and resolves the library to its sources. */
@@ -34,13 +33,14 @@ function hashOf(script) {
 }
 
 const folder = pathOf(releases.at(-1));
+const writers = releases.map((release) => pathOf(`${release}/write-database.mjs`)).filter(existsSync);
 const [outbox, inbox] = [outboxSchemaSql(), inboxSchemaSql()];
 const files = {
   'outbox.sql': outbox,
   'inbox.sql': inbox,
   'migrations.json': `${JSON.stringify({ outbox: hashOf(outbox), inbox: hashOf(inbox) }, null, 2)}\n`,
-  'database.sql': `${databaseDump().join('\n')}\n`,
+  'database.sql': dumpAfter(writers),
+  'partitioned.sql': dumpAfter([pathOf('partition-database.mjs')]),
   'surface.txt': `${(await publicSurface()).join('\n')}\n`,
 };
-mkdirSync(folder, { recursive: true });
 for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
