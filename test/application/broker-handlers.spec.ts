@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
-import { APP_GUARD } from '@nestjs/core';
+import { APP_GUARD, ModulesContainer } from '@nestjs/core';
 import { Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
@@ -69,6 +69,14 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
   });
 
   it('messages whose handler an interceptor skips are parked', async () => {
+    const { parked } = await consume([], (service) => service.useGlobalInterceptors(skipHandlers));
+    await expect.poll(parked, PATIENCE).toHaveLength(4);
+  });
+
+  it('the inbox finds the server if Nest does not list its servers, as in version 10', async () => {
+    const { getRpcTargetRegistry } = ModulesContainer.prototype;
+    Object.assign(ModulesContainer.prototype, { getRpcTargetRegistry: undefined });
+    onTestFinished(() => void Object.assign(ModulesContainer.prototype, { getRpcTargetRegistry }));
     const { parked } = await consume([], (service) => service.useGlobalInterceptors(skipHandlers));
     await expect.poll(parked, PATIENCE).toHaveLength(4);
   });

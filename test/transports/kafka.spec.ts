@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { type KafkaMessage, logLevel } from 'kafkajs';
+import { Kafka, type KafkaMessage, logLevel } from 'kafkajs';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
@@ -111,6 +111,17 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
     await transport.close();
     expect((await arrivals.take(100)).map(({ id }) => id)).toEqual(batch.map(({ envelope }) => envelope.id));
     expect(acks).toEqual([-1, -1]);
+  });
+
+  it('a supplied producer sends many aggregates in one request if KafkaJS did not retry it', async () => {
+    const { socketFactory, acks } = new KafkaWire();
+    const kafka = new Kafka({ brokers: cluster.brokers, socketFactory, logLevel: logLevel.NOTHING });
+    const transport = new KafkaTransport({ kafka: () => kafka.producer() });
+    const batch = Array.from({ length: 20 }, (_, index) => outgoingEvent({ aggregateId: `order-${index}` }));
+    await transport.publish(batch, AbortSignal.timeout(20_000));
+    await transport.close();
+    await arrivals.take(batch.length);
+    expect(acks).toHaveLength(1);
   });
 
   it('all events of an aggregate are in one partition, under its id as key', async () => {
