@@ -115,7 +115,7 @@ create table outbox_destination (
   is_down boolean not null default false,
   accepted_at timestamp with time zone,
   recovered_at timestamp with time zone,
-  is_unconfigured boolean not null default false,
+  unconfigured_at timestamp with time zone,
   PRIMARY KEY (destination)
 ) with (fillfactor=50);
 

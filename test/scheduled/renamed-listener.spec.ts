@@ -43,7 +43,8 @@ async function startRenamed(): Promise<TestingModule> {
 
 it('events that are scheduled for a renamed listener are reported at startup, and by health, status and doctor', async () => {
   const app = await startRenamed();
-  expect(logs.join('\n')).toMatch(/check="orphans".*events are queued or scheduled for mail/);
+  // With startUpChecks: 'refuse', a problem would stop an application that shares the tables with another.
+  expect(logs.join('\n')).toMatch(/found a warning.*check="orphans".*events are queued or scheduled for mail/);
   const { status, destinations } = await healthOf(app);
   expect(status).toBe('degraded');
   expect(destinations).toContainEqual(expect.objectContaining({ destination: 'mail', conditions: ['unconfigured'] }));
@@ -54,7 +55,7 @@ it('events that are scheduled for a renamed listener are reported at startup, an
   // The CLI has the options, but cannot discover the listeners.
   const examined = examinedAt(app.get(DataSource), { names, options: resolveOptions(automatic()) });
   expect(await orphansCheck.look(examined)).toMatchObject({
-    status: 'problem',
+    status: 'warning',
     found: expect.stringContaining('mail'),
   });
 });
@@ -89,6 +90,35 @@ it('health is up while another process delivers to the destination, and once not
   await dataSource.query('delete from outbox_event_scheduled');
   expect(await healthOf(app)).toMatchObject({ status: 'up' });
 });
+
+it.each([
+  ['polls', { schedule: 'loop', pollIntervalMs: 50 }],
+  ['runs on a cron schedule', { schedule: '* * * * * *' }],
+])(
+  'an idle destination is reported only after the other application that %s for it has stopped',
+  async (_, dispatcher) => {
+    const mailer = await start({ outbox: { ...automatic(), dispatcher }, providers: [Mail] });
+    const outbox = mailer.get(OutboxService);
+    await outbox.transaction(() =>
+      outbox.emit(Object.assign(new ItemSold(), { sku: 'sofa' }), { delayMs: 86_400_000 }),
+    );
+    await mailer.get(OutboxDispatcher).drain();
+    const other = await start({ outbox: automatic(), providers: [Reminder] });
+    await expect.poll(() => healthOf(other), { timeout: 5000 }).toMatchObject({ status: 'up' });
+    expect(await outboxHere(['status', '--url', urlOf(other)])).toMatchObject({ code: 0 });
+
+    logs.length = 0;
+    const replica = await start({ outbox: automatic(), providers: [Reminder] });
+    expect(await healthOf(replica)).toMatchObject({ status: 'up' });
+    expect(logs.join('\n')).not.toContain('orphans');
+
+    await mailer.close();
+    await other
+      .get(DataSource)
+      .query("update outbox_destination set unconfigured_at = unconfigured_at - interval '2 days'");
+    expect(await healthOf(other)).toMatchObject({ status: 'degraded' });
+  },
+);
 
 it('the destinations of 50,000 scheduled events are found by reading a few pages', async () => {
   const app = await start({ outbox: automatic(), providers: [Mail] });

@@ -34,6 +34,7 @@ export async function requireKnownDestination(
     ...(session.outboxOptions?.destinations.keys() ?? []),
     ...(await services.destinations.list()).map((state) => state.destination),
     ...(await services.database.queuedDestinations(session.outboxNames)),
+    ...(await services.database.scheduledDestinations(session.outboxNames)),
   ]);
   if (known.has(destination)) return;
   const names = [...known].sort().join(', ') || 'none yet';

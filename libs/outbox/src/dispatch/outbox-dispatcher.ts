@@ -19,6 +19,7 @@ import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
+import { presenceOf } from './scheduled/presence.js';
 import { ScheduledEvents } from './scheduled/scheduled-events.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
@@ -68,8 +69,8 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
         ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
         : undefined;
       this.engine = engine;
-      this.scheduled =
-        engine && new ScheduledEvents(new PostgresScheduledStore(engine.pool, names, relay), emitted, this.logger);
+      const scheduledStore = engine && new PostgresScheduledStore(engine.pool, names, relay, presenceOf(options));
+      this.scheduled = scheduledStore && new ScheduledEvents(scheduledStore, emitted, this.logger);
       const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
       if (runsLoop) {
         engine.startLoops();

@@ -1,7 +1,7 @@
 import { MOST_ENDPOINTS_COUNTED, type VitalSigns } from '../store/backlog/index.js';
 
 export const UNCONFIGURED_REASON =
-  'events are scheduled for it, but the dispatcher that started last has no destination or listener with this name: restore the name until they are delivered, or cancel them';
+  'events are scheduled for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or cancel them';
 
 export function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
   const cause = `nothing accepted for ${inWords(failingMs)}, which can be an outage or bad events`;

@@ -22,7 +22,7 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
  * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: an outage or bad events; no attempts
  * are spent. `failing`: three or more attempts failed since the last delivery. `endpoints`: events wait for failing
  * endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
- * scheduled for a destination that the dispatcher that started last does not have.
+ * scheduled for a destination that no running dispatcher has.
  */
 export type DestinationCondition =
   | 'database'
@@ -110,7 +110,7 @@ function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): b
   return isDown && failingMs !== undefined && oldestMs !== undefined;
 }
 
-/** A recent delivery shows that a process with another configuration serves the destination. */
+/** A recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
 function isOrphaned(signs: VitalSigns, stalledAfterMs: number): boolean {
   return signs.hasScheduledOrphans && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
 }

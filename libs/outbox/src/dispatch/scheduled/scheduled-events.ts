@@ -86,10 +86,12 @@ export class ScheduledEvents {
   private async pass(): Promise<Pass> {
     if (this.isStopped) return { promoted: 0, waitMs: Number.POSITIVE_INFINITY };
     try {
-      const { dueInMs, hasExpiredKeys } = await this.store.next();
+      const { dueInMs, hasExpiredKeys, hasMarks } = await this.store.next();
       this.hasEvents = Number.isFinite(dueInMs);
       const promoted = dueInMs > 0 ? 0 : await this.promote();
       const pruned = hasExpiredKeys ? await this.store.pruneKeys() : 0;
+      // The marks only feed reports, so a failure is left to the next pass.
+      if (hasMarks) await this.store.postponeMarks().catch(() => undefined);
       this.isFailing = false;
       if (promoted + pruned > 0) return { promoted, waitMs: 0 };
       return { promoted, waitMs: dueInMs > 0 ? Math.ceil(dueInMs) : LOCKED_RETRY_MS };

@@ -41,7 +41,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as r
   case when t.failures > 0 or t.failing_since is not null then t.last_error end as last_error,
   (extract(epoch from clock_timestamp() - t.failing_since) * 1000)::float8 as failing_ms,
   coalesce(t.failed_count, 0) as failed_count, coalesce(t.is_down, false) as is_down,
-  coalesce(t.is_unconfigured, false) as is_unconfigured,
+  coalesce(t.unconfigured_at <= now(), false) as is_unconfigured,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
   s.expired_leases, s.failed_attempts, s.event_error,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,

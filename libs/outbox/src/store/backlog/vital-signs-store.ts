@@ -28,7 +28,7 @@ export interface VitalSigns {
   /** A lower bound. */
   readonly expiredLeases: number;
   readonly isPaused: boolean;
-  /** Events are scheduled for it, and the dispatcher that started last does not have it. */
+  /** Events are scheduled for it, and no dispatcher is known to have it any more. */
   readonly hasScheduledOrphans: boolean;
   /** Since something was last delivered, in ms; undefined when nothing ever was. */
   readonly progressMs: number | undefined;

@@ -11,4 +11,4 @@ export type {
   ReceiverState,
   ReceiverStore,
 } from './receiver-store.js';
-export { listUnconfigured, markUnconfigured } from './unconfigured.js';
+export { type DestinationMarks, listMarks, markUnconfigured } from './unconfigured.js';

@@ -1,6 +1,14 @@
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
-import { listUnconfiguredSql, markUnconfiguredSql } from './unconfigured.sql.js';
+import { listMarksSql, markUnconfiguredSql } from './unconfigured.sql.js';
+
+/** The destinations that were served once, and that a starting dispatcher lacked. */
+export interface DestinationMarks {
+  /** No running dispatcher has them. */
+  readonly unconfigured: readonly string[];
+  /** A dispatcher with another configuration has them. */
+  readonly servedElsewhere: readonly string[];
+}
 
 /** Records which destinations a starting dispatcher lacks, for tools that cannot see its configuration or its listeners. */
 export async function markUnconfigured(
@@ -11,8 +19,10 @@ export async function markUnconfigured(
   await client.query(markUnconfiguredSql(names), [configured]);
 }
 
-/** The destinations that were served once, and that the dispatcher that started last does not have. */
-export async function listUnconfigured(client: SqlClient, names: OutboxNames): Promise<readonly string[]> {
-  const { rows } = await client.query(listUnconfiguredSql(names), []);
-  return rows.map(({ destination }) => String(destination));
+export async function listMarks(client: SqlClient, names: OutboxNames): Promise<DestinationMarks> {
+  const { rows } = await client.query(listMarksSql(names), []);
+  return {
+    unconfigured: rows.filter((row) => row.is_unconfigured).map((row) => String(row.destination)),
+    servedElsewhere: rows.filter((row) => !row.is_unconfigured).map((row) => String(row.destination)),
+  };
 }

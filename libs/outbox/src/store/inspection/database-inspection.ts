@@ -3,7 +3,7 @@ import { UnexpectedStateError } from '../../errors/index.js';
 import { withConnection } from '../../transaction/index.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { detectPooler } from '../db/detect-pooler.js';
-import { listUnconfigured } from '../destinations/index.js';
+import { type DestinationMarks, listMarks } from '../destinations/index.js';
 import { isEmptySql } from '../partitions/convert-log.sql.js';
 import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { NAME_SLOT_SQL } from '../relay/replication-slot.sql.js';
@@ -150,16 +150,18 @@ export class DatabaseInspection {
     return { oldestEventMs: row.oldest_event_ms ?? undefined, oldestDeadMs: row.oldest_dead_ms ?? undefined };
   }
 
-  /** Destinations for which something waits, is scheduled or is dead. */
+  /** Destinations for which something waits or is dead. */
   async queuedDestinations(names: OutboxNames): Promise<readonly string[]> {
     const rows = await this.all<{ destination: string }>(queuedDestinationsSql(names));
-    const scheduled = await scheduledDestinations(new DataSourceClient(this.dataSource), names);
-    return [...new Set([...rows.map(({ destination }) => destination), ...scheduled])];
+    return rows.map(({ destination }) => destination);
   }
 
-  /** Destinations that the dispatcher that started last does not have. */
-  unconfiguredDestinations(names: OutboxNames): Promise<readonly string[]> {
-    return listUnconfigured(new DataSourceClient(this.dataSource), names);
+  scheduledDestinations(names: OutboxNames): Promise<readonly string[]> {
+    return scheduledDestinations(new DataSourceClient(this.dataSource), names);
+  }
+
+  destinationMarks(names: OutboxNames): Promise<DestinationMarks> {
+    return listMarks(new DataSourceClient(this.dataSource), names);
   }
 
   async replication(names: OutboxNames): Promise<Replication> {

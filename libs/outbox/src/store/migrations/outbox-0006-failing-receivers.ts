@@ -26,7 +26,8 @@ const EVIDENCE_COLUMNS = {
  * A delivery names the `receiver` at which it last failed or for which it `is_postponed`; the empty text is the destination.
  * A postponed delivery also has an ordinary due time, so released dispatchers take it for a deferred one.
  *
- * A destination `is_unconfigured` if the dispatcher that started last does not have it.
+ * From `unconfigured_at`, no dispatcher is known to have a destination. A starting dispatcher that lacks it sets the time, and
+ * a running one that has it keeps the time in the future.
  */
 export function failingReceivers(names: OutboxNames): SchemaStep {
   const { delivery, destination, receiver, schema } = names;
@@ -46,7 +47,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
   add column is_postponed boolean not null default false`,
       `alter table ${destination}
   ${evidence.map((column) => `add column ${column}`).join(',\n  ')}`,
-      `alter table ${destination} add column is_unconfigured boolean not null default false`,
+      `alter table ${destination} add column unconfigured_at timestamptz`,
       `create table ${receiver} (
   destination varchar(100) not null,
   receiver text not null,
@@ -67,7 +68,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
     down: [
       `drop index if exists ${schema}.${byReceiver}, ${schema}.${waiting}`,
       `drop index if exists ${schema}.${scheduledTo}`,
-      `alter table ${destination} drop column is_unconfigured`,
+      `alter table ${destination} drop column unconfigured_at`,
       `drop table ${receiver}`,
       `alter table ${destination} ${Object.keys(EVIDENCE_COLUMNS)
         .map((name) => `drop column ${name}`)

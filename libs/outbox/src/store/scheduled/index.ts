@@ -4,6 +4,7 @@ export {
   type BusyAggregate,
   CONCURRENT_WAITS,
   PostgresScheduledStore,
+  type Presence,
   type Promotion,
 } from './postgres-scheduled-store.js';
 export { readAccess } from './read-access.js';

@@ -9,7 +9,13 @@ import { PostgresEventStore } from '../event-log/postgres-event-store.js';
 import type { OutboxNames } from '../table-names.js';
 import { lockAggregateSql, readBusyAggregatesSql, SET_LOCK_TIMEOUT_SQL } from './busy-aggregates.sql.js';
 import { readAccess } from './read-access.js';
-import { pruneDedupeKeysSql, readNextDueSql, takeDueEventsOfAggregateSql, takeDueEventsSql } from './scheduled.sql.js';
+import {
+  postponeMarksSql,
+  pruneDedupeKeysSql,
+  readNextDueSql,
+  takeDueEventsOfAggregateSql,
+  takeDueEventsSql,
+} from './scheduled.sql.js';
 
 const BATCH_EVENTS = 200;
 const BATCH_BYTES = 4 * 1_048_576;
@@ -33,6 +39,13 @@ export interface BusyAggregate {
   readonly holder: string;
 }
 
+/** What a dispatcher tells others that lack its destinations. */
+export interface Presence {
+  readonly destinations: readonly string[];
+  /** How long they count as configured after it has last said so. */
+  readonly lastsMs: number;
+}
+
 /** The dispatcher's access to scheduled events and dedupe keys. Any number of processes may use it concurrently. */
 export class PostgresScheduledStore {
   private readonly log: PostgresEventStore;
@@ -43,6 +56,7 @@ export class PostgresScheduledStore {
     private readonly pool: Pick<DispatcherPool, 'query' | 'transaction' | 'forLockWaits'>,
     private readonly names: OutboxNames,
     relay: EventRelay,
+    private readonly presence: Presence,
   ) {
     this.log = new PostgresEventStore(names, relay, { preparesStatements: false });
   }
@@ -51,15 +65,23 @@ export class PostgresScheduledStore {
    * @returns `dueInMs` is infinite if nothing is scheduled.
    * @throws ConfigurationError if the tables are in use and this role has no grant on them.
    */
-  async next(): Promise<{ dueInMs: number; hasExpiredKeys: boolean }> {
+  async next(): Promise<{ dueInMs: number; hasExpiredKeys: boolean; hasMarks: boolean }> {
+    const { destinations, lastsMs } = this.presence;
     const hasAccess = this.isGranted || (await this.hasAccess());
     this.isGranted = false; // stays so if the query fails, because the grant may have been revoked
-    const [row] = hasAccess ? (await this.pool.query(readNextDueSql(this.names), [])).rows : [];
+    const [row] = hasAccess ? (await this.pool.query(readNextDueSql(this.names), [destinations, lastsMs])).rows : [];
     this.isGranted = hasAccess;
     return {
       dueInMs: Number(row?.due_in_ms ?? Number.POSITIVE_INFINITY),
       hasExpiredKeys: row?.has_expired_keys === true,
+      hasMarks: row?.has_marks === true,
     };
+  }
+
+  /** Says that this dispatcher still has the destinations that a starting one has marked as unconfigured. */
+  async postponeMarks(): Promise<void> {
+    const { destinations, lastsMs } = this.presence;
+    await this.pool.query(postponeMarksSql(this.names), [destinations, lastsMs]);
   }
 
   /** Moves one batch of due events to the log in one transaction, and reports the aggregates that it had to skip. */

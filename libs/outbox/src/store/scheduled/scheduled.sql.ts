@@ -1,3 +1,4 @@
+import { milliseconds } from '../db/sql-time.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**
@@ -9,10 +10,26 @@ export const READ_ACCESS_SQL = `select (select bool_and(has_table_privilege(s, p
   (pg_relation_size(s) + pg_relation_size(d) > 0)::text as is_used
 from to_regclass($1) s, to_regclass($2) d`;
 
-/** Reads the first entry of two indexes and locks no row. `due_in_ms` is null if nothing is scheduled. */
+/** The destinations among $1 that count as unconfigured, or will within two thirds of $2 ms. */
+function markedSoon(names: OutboxNames): string {
+  return `select destination from ${names.destination}
+    where destination = any($1::text[]) and unconfigured_at < now() + ${milliseconds('$2::float8 * 2 / 3')}`;
+}
+
+/** Keeps the marked destinations among $1 from counting as unconfigured for $2 ms. Skips locked rows. Returns no rows. */
+export function postponeMarksSql(names: OutboxNames): string {
+  return `update ${names.destination} set unconfigured_at = now() + ${milliseconds('$2::float8')}
+where destination = any(array(${markedSoon(names)} for update skip locked))`;
+}
+
+/**
+ * Reads the first entry of two indexes and the destinations $1, and locks no row. `due_in_ms` is null if nothing is scheduled.
+ * `has_marks` says whether postponeMarksSql, with the same parameters, has work.
+ */
 export function readNextDueSql(names: OutboxNames): string {
   return `select (extract(epoch from (select min(due_at) from ${names.scheduled}) - clock_timestamp()) * 1000)::float8 as due_in_ms,
-  (select min(expires_at) from ${names.dedupe}) < now() - interval '1 minute' as has_expired_keys`;
+  (select min(expires_at) from ${names.dedupe}) < now() - interval '1 minute' as has_expired_keys,
+  exists (${markedSoon(names)}) as has_marks`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Check, ok, problem } from '../finding.js';
+import { type Check, ok, problem, warning } from '../finding.js';
 import { namesInWords } from '../in-words.js';
 
 /** Dispatchers serve what their configuration names, and nothing else. */
@@ -9,15 +9,20 @@ export const orphansCheck: Check = {
     // A process that only emits need not be allowed to read the queue, and would not serve it.
     if (outbox?.options === undefined || !outbox.options.dispatcher.enabled) return undefined;
     const destinations = new Set(outbox.options.destinations.keys());
+    const { unconfigured, servedElsewhere } = await database.destinationMarks(outbox.names);
     if (outbox.options.hasUnknownListeners) {
-      const unconfigured = await database.unconfiguredDestinations(outbox.names);
       for (const { destination } of await outbox.destinations.list()) {
         if (!unconfigured.includes(destination)) destinations.add(destination);
       }
     }
-    const unknown = (await database.queuedDestinations(outbox.names)).filter((name) => !destinations.has(name));
+    const isUnknown = (name: string): boolean => !destinations.has(name) && !servedElsewhere.includes(name);
+    const queued = (await database.queuedDestinations(outbox.names)).filter(isUnknown);
+    const scheduled = (await database.scheduledDestinations(outbox.names)).filter(isUnknown);
+    const unknown = [...new Set([...queued, ...scheduled])];
     if (unknown.length === 0) return ok('every queued or scheduled event has a configured destination');
-    return problem(
+    // A problem can prevent the start, and scheduled events may wait for another application that is idle.
+    const verdict = queued.length > 0 ? problem : warning;
+    return verdict(
       `events are queued or scheduled for ${namesInWords(unknown)}, which this configuration does not define`,
       'Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. Dead letters can be discarded, and scheduled events canceled.',
     );
