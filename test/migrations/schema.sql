@@ -71,6 +71,20 @@ create table outbox_delivery_operation (
   affected integer not null,
   PRIMARY KEY (id)
 );
+CREATE INDEX outbox_delivery_op_manual ON outbox_delivery_operation USING btree (id) WHERE action <> 'application-cancel'::text;
+CREATE INDEX outbox_delivery_op_time ON outbox_delivery_operation USING btree (COALESCE(to_timestamp((details ->> 'emittedEpoch'::text)::double precision), at));
+CREATE INDEX outbox_delivery_op_event ON outbox_delivery_operation USING btree ((
+CASE
+    WHEN action = ANY (ARRAY['cancel'::text, 'application-cancel'::text]) THEN (details ->> 'eventId'::text)::uuid
+    ELSE NULL::uuid
+END));
+CREATE INDEX outbox_delivery_op_agg ON outbox_delivery_operation USING btree ((
+CASE
+    WHEN action = ANY (ARRAY['cancel'::text, 'application-cancel'::text]) THEN details ->> 'aggregateId'::text
+    ELSE NULL::text
+END));
+CREATE INDEX outbox_delivery_op_chain ON outbox_delivery_operation USING btree ("left"(details ->> 'correlation-id'::text, 255));
+CREATE INDEX outbox_delivery_op_cause ON outbox_delivery_operation USING btree ("left"(details ->> 'causation-id'::text, 255));
 
 create table outbox_delivery_relay (
   id smallint not null default 1,

@@ -1,7 +1,13 @@
 import { EventLogService, OperationLogService, RetentionService } from 'nestjs-transactional-outbox';
+import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { resolveTables } from '../../libs/outbox/src/config/index.js';
+import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
+import { ERASE_OPERATIONS, eraseOperationsSql } from '../../libs/outbox/src/store/erasure/erase-traces.sql.js';
+import { searchEventsSql } from '../../libs/outbox/src/store/search/search-events.sql.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
+import { explain } from '../support/query-plan.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
 import { CHANGE } from './incident.js';
 
@@ -81,6 +87,31 @@ describe('a canceled event', () => {
     expect(await auditText()).not.toContain('person-17');
   });
 
+  it('is erased by an erasure that starts before the cancellation has finished', async () => {
+    await schedule('person-17');
+    await app.outbox.transaction(() =>
+      Promise.all([
+        app.outbox.cancel({ key: 'private:person-17' }),
+        app.outbox.erase({ aggregateType: 'order', aggregateId: 'person-17' }),
+      ]),
+    );
+    expect(await auditText()).not.toContain('person-17');
+  });
+
+  it.each(['outbox', 'dataSource'] as const)(
+    'is recorded if a transaction of the %s does not await it',
+    async (owner) => {
+      const id = await schedule('A');
+      let canceling: Promise<boolean> | undefined;
+      const work = async (manager: EntityManager): Promise<void> => {
+        canceling = app.outbox.cancel(manager, { id });
+      };
+      await (owner === 'outbox' ? app.outbox.transaction(work) : app.dataSource.transaction(work));
+      expect(await canceling).toBe(true);
+      expect(await canceledIds()).toEqual([id]);
+    },
+  );
+
   it.each(['prune', 'enforce'] as const)('is removed by %s(), unless an operator canceled it', async (method) => {
     const [, byOperator, recent] = [await schedule('A'), await schedule('B'), await schedule('C')];
     await cancel('A');
@@ -90,6 +121,33 @@ describe('a canceled event', () => {
     const periods = { olderThanMs: 7 * 86_400_000, deliveredForMs: 7 * 86_400_000 };
     await app.module.get(RetentionService)[method](periods);
     expect(await canceledIds()).toEqual([recent, byOperator]);
+  });
+
+  it('is found and erased among 10,000 others by reading a few pages', async () => {
+    const id = await schedule('A');
+    await cancel('A');
+    await app.database.query(`insert into outbox_delivery_operation (actor, action, reason, affected, details)
+      select actor, action, reason, 1, details || jsonb_build_object('eventId', gen_random_uuid(), 'aggregateId', n::text,
+        'correlation-id', gen_random_uuid(), 'causation-id', gen_random_uuid(), 'emittedEpoch', 1700000000 + n)
+      from outbox_delivery_operation, generate_series(1, 10000) n;
+      analyze outbox_delivery_operation`);
+    const names = outboxNames('public', resolveTables());
+    const statement = searchEventsSql(names, 'canceled');
+    const searches: Record<string, Record<number, string>> = {
+      newest: {},
+      eventId: { 1: id },
+      aggregateId: { 3: 'A' },
+      correlationId: { 8: id, 9: id },
+      causationId: { 10: id },
+    };
+    for (const [name, given] of Object.entries(searches)) {
+      const parameters: Record<number, string> = { ...given, 15: '6' };
+      const values = Array.from({ length: 18 }, (_, index) => parameters[index + 1]);
+      expect.soft((await explain(app.database.url, statement, values)).buffers, name).toBeLessThan(100);
+    }
+    const erased = { aggregateType: 'order', aggregateId: 'A', eventIds: [], deliveryIds: [], endpoints: [] };
+    const erasure = await explain(app.database.url, eraseOperationsSql(names), ERASE_OPERATIONS.values(erased));
+    expect(erasure.buffers).toBeLessThan(100);
   });
 
   const SECURED = 'alter table outbox_delivery_operation enable row level security';

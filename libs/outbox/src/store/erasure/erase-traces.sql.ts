@@ -1,3 +1,4 @@
+import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID } from '../db/cancellations.js';
 import { namedParameters } from '../db/parameters.js';
 import type { OutboxNames } from '../table-names.js';
 import { ERASED } from './erasure-request.js';
@@ -31,18 +32,21 @@ export const ERASE_OPERATIONS = namedParameters({
 
 /**
  * Removes the reason and the details of audit entries that name the aggregate, its events, deliveries or endpoints, or
- * that hold a WAL message of it. Reads the whole audit log and locks those entries. Returns no rows.
+ * that hold a WAL message of it. Reads all entries of operators, finds the application's cancellations by `…_op_agg`, and
+ * locks those entries. Returns no rows.
  */
 export function eraseOperationsSql(names: OutboxNames): string {
   const p = ERASE_OPERATIONS.placeholders;
   const aggregate = `'"aggregatetype":' || to_json(${p.aggregateType}) || ',"aggregateid":' || to_json(${p.aggregateId})`;
+  const hasType = `coalesce(details ->> 'aggregateType', ${p.aggregateType}) = ${p.aggregateType}`;
   return `update ${names.operation} set reason = '${ERASED}', details = '{}'
-where details ->> 'aggregateId' = ${p.aggregateId} and coalesce(details ->> 'aggregateType', ${p.aggregateType}) = ${p.aggregateType}
+where ${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${APPLICATION_CANCEL} and (
+  details ->> 'aggregateId' = ${p.aggregateId} and ${hasType}
   or lower(details ->> 'eventId') = any (${p.eventIds})
   or lower(details ->> 'eventIds')::jsonb ?| ${p.eventIds}
   or details -> 'ids' ?| ${p.deliveryIds}
   or details ->> 'endpoint' = any (${p.endpoints})
-  or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0`;
+  or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0)`;
 }
 
 /** Records an erasure: $1 who, $2 why, $3 details, $4 number of events. Returns no rows. */

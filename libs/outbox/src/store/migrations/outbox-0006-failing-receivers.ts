@@ -19,6 +19,18 @@ const EVIDENCE_COLUMNS = {
   recovered_at: 'timestamptz',
 };
 
+const IS_CANCELLATION = "action in ('cancel', 'application-cancel')";
+
+/** Those of the search are not partial, because the planner ignores the statistics of a partial index. */
+const AUDIT_INDEXES = {
+  op_manual: "(id) where action <> 'application-cancel'",
+  op_time: "((coalesce(to_timestamp((details ->> 'emittedEpoch')::float8), at)))",
+  op_event: `((case when ${IS_CANCELLATION} then (details ->> 'eventId')::uuid end))`,
+  op_agg: `((case when ${IS_CANCELLATION} then details ->> 'aggregateId' end))`,
+  op_chain: "(left(details ->> 'correlation-id', 255))",
+  op_cause: "(left(details ->> 'causation-id', 255))",
+};
+
 /**
  * The evidence by which all dispatchers tell an outage from a bad event (docs/decisions/0004). A receiver is a destination,
  * or one of its endpoints or hosts. The receiver table has a row only for an endpoint or host that has failed.
@@ -28,12 +40,18 @@ const EVIDENCE_COLUMNS = {
  *
  * From `unconfigured_at`, no dispatcher is known to have a destination. A starting dispatcher that lacks it sets the time, and
  * a running one that has it keeps the time in the future.
+ *
+ * The audit log records every canceled event, so it gets indexes for the event search, and one for the entries of operators.
  */
 export function failingReceivers(names: OutboxNames): SchemaStep {
   const { delivery, destination, receiver, schema } = names;
   const evidence = Object.entries(EVIDENCE_COLUMNS).map(([name, type]) => `${name} ${type}`);
   const [byReceiver, waiting] = [names.index('delivery', 'by_receiver'), names.index('delivery', 'waiting')];
   const scheduledTo = names.index('event', 'scheduled_to');
+  const auditIndexes = Object.entries(AUDIT_INDEXES).map(([suffix, keys]) => ({
+    name: names.index('delivery', suffix),
+    keys,
+  }));
   return {
     version: 6,
     name: 'failing-receivers',
@@ -64,10 +82,12 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
       `create index ${waiting} on ${delivery} (destination, ordering_key) where status = 0 and is_waiting`,
       // A hash, because a long list of destinations would exceed the size of an index entry.
       `create index ${scheduledTo} on ${names.scheduled} (hash_array_extended(destinations, 0))`,
+      ...auditIndexes.map(({ name, keys }) => `create index ${name} on ${names.operation} ${keys}`),
     ],
     down: [
       `drop index if exists ${schema}.${byReceiver}, ${schema}.${waiting}`,
       `drop index if exists ${schema}.${scheduledTo}`,
+      ...auditIndexes.map(({ name }) => `drop index if exists ${schema}.${name}`),
       `alter table ${destination} drop column unconfigured_at`,
       `drop table ${receiver}`,
       `alter table ${destination} ${Object.keys(EVIDENCE_COLUMNS)

@@ -1,4 +1,4 @@
-import { APPLICATION_CANCEL } from '../db/cancellations.js';
+import { CANCELED_AGGREGATE_ID, CANCELED_EVENT_ID } from '../db/cancellations.js';
 import { DONE, PENDING } from '../db/delivery-state.js';
 import { hasCause } from '../db/failure-cause.js';
 import { isUnread } from '../db/unread.js';
@@ -82,17 +82,16 @@ function candidates(names: OutboxNames, start: SearchStart): string {
 }
 
 /**
- * The cancellations in the audit log, with the columns of an event. Reads the whole audit log. An erased entry has no details,
- * and one of an earlier release has only the id, the type and the aggregate.
+ * The cancellations in the audit log, with the columns of an event. The expressions are those of the `…_op_` indexes. An erased
+ * entry has no details, and one of an earlier release has only the id, the type and the aggregate.
  */
 function canceledEvents(names: OutboxNames): string {
-  return `select id as entry_id, (details ->> 'eventId')::uuid as id, details ->> 'type' as type,
-      details ->> 'aggregateType' as aggregatetype, details ->> 'aggregateId' as aggregateid,
-      coalesce((details ->> 'emittedAt')::timestamptz, at) as created_at,
-      array(select jsonb_array_elements_text(details -> 'destinations')) as destinations,
-      jsonb_build_object('correlation-id', details -> 'correlationId', 'causation-id', details -> 'causationId') as headers,
+  return `select id as entry_id, ${CANCELED_EVENT_ID} as id, details ->> 'type' as type,
+      details ->> 'aggregateType' as aggregatetype, ${CANCELED_AGGREGATE_ID} as aggregateid,
+      coalesce(to_timestamp((details ->> 'emittedEpoch')::float8), at) as created_at,
+      array(select jsonb_array_elements_text(details -> 'destinations')) as destinations, details as headers,
       json_build_object('at', at, 'by', actor, 'reason', nullif(reason, ''), 'dueAt', details -> 'dueAt') as cancellation
-    from ${names.operation} where action in ('cancel', ${APPLICATION_CANCEL}) and details ->> 'eventId' is not null`;
+    from ${names.operation} where ${CANCELED_EVENT_ID} is not null`;
 }
 
 /** The limits keep both lookups on their indexes, whatever the statistics of the queue are. */
