@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundle } from './bundle.mjs';
-import { copyManual } from './manual.mjs';
+import { readManual } from './manual.mjs';
 
 const library = fileURLToPath(new URL('../', import.meta.url));
 const dist = join(library, 'dist');
@@ -14,22 +14,28 @@ const compiler = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescrip
 const { status } = spawnSync(process.execPath, [compiler, '-b'], { cwd: library, stdio: 'inherit' });
 if (status !== 0) process.exit(status ?? 1);
 
-replaceCode(await bundle(join(library, 'build'), dist));
+update(dist, await bundle(join(library, 'build'), dist), /\.(c?js|map)$/);
 
 const page = 'ops/dashboard/page';
 rmSync(join(dist, page), { recursive: true, force: true });
 cpSync(join(library, 'src', page), join(dist, page), { recursive: true });
 
-copyManual(new URL('../', import.meta.url));
+update(library, readManual(), /^docs\/.*\.\w+$/);
 
-/** Leaves unchanged files alone, because a running test may be reading them. */
-function replaceCode(files) {
-  const contents = new Map([...files].map(([name, content]) => [join(dist, name), content]));
-  for (const name of readdirSync(dist, { recursive: true })) {
-    if (/\.(c?js|map)$/.test(name) && !contents.has(join(dist, name))) rmSync(join(dist, name));
+/**
+ * Writes the files into the folder. Leaves unchanged files alone, because a running test may be reading them.
+ *
+ * @param {string} folder
+ * @param {Map<string, string | Buffer>} files the content of each file by its path in the folder.
+ * @param {RegExp} owned matches the paths that are removed unless they are among the files.
+ */
+function update(folder, files, owned) {
+  const contents = new Map([...files].map(([name, content]) => [join(folder, name), content]));
+  for (const name of readdirSync(folder, { recursive: true })) {
+    if (owned.test(name) && !contents.has(join(folder, name))) rmSync(join(folder, name));
   }
   for (const [path, content] of contents) {
-    if (existsSync(path) && readFileSync(path, 'utf8') === content) continue;
+    if (existsSync(path) && readFileSync(path).equals(Buffer.from(content))) continue;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, content);
   }

@@ -1,5 +1,5 @@
-// Copies the README and the pages that it links to into the package, so that its links work in node_modules.
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// The README and the pages that it links to are part of the package, so that its links work in node_modules.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 
 const ROOT = new URL('../../../', import.meta.url);
 
@@ -10,33 +10,32 @@ export const SITE_SOURCES = 'docs/site';
 
 const CODE_BLOCK_OR_LINK = /^```[\s\S]*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gm;
 
-/** @param {URL} library the folder that is packed. */
-export function copyManual(library) {
-  for (const path of MANUAL) {
-    rmSync(new URL(path, library), { recursive: true, force: true });
-    cpSync(new URL(path, ROOT), new URL(path, library), { recursive: true });
-  }
-  rmSync(new URL(SITE_SOURCES, library), { recursive: true });
-
-  const docs = readdirSync(new URL('docs', library), { recursive: true }).map((name) => `docs/${name}`);
-  for (const page of [...MANUAL, ...docs].filter((path) => path.endsWith('.md'))) {
-    writeFileSync(new URL(page, library), withoutSourceLinks(new URL(page, ROOT)));
-  }
+/** @returns {Map<string, string | Buffer>} the content of each file by its path in the package. */
+export function readManual() {
+  const docs = readdirSync(new URL('docs', ROOT), { recursive: true }).map((name) => `docs/${name}`);
+  const paths = [...MANUAL, ...docs].filter(
+    (path) => !path.startsWith(SITE_SOURCES) && statSync(new URL(path, ROOT)).isFile(),
+  );
+  return new Map(
+    paths.map((path) => {
+      const file = new URL(path, ROOT);
+      return [path, path.endsWith('.md') ? withoutSourceLinks(file) : readFileSync(file)];
+    }),
+  );
 }
 
 /**
- * The package has no tests and no sources, so a link to one becomes its text.
+ * The package has no tests and no sources, so a link to one becomes its text and its path in the repository.
  *
  * @param {URL} page
  * @returns {string}
  */
 function withoutSourceLinks(page) {
-  return readFileSync(page, 'utf8').replace(CODE_BLOCK_OR_LINK, (match, text, target) =>
-    target === undefined || isReachable(new URL(target, page)) ? match : text,
-  );
-}
-
-/** @param {URL} target */
-function isReachable(target) {
-  return target.protocol !== 'file:' || MANUAL.some((path) => target.href.startsWith(new URL(path, ROOT).href));
+  return readFileSync(page, 'utf8').replace(CODE_BLOCK_OR_LINK, (match, text, target) => {
+    const url = target === undefined ? undefined : new URL(target, page);
+    if (url?.protocol !== 'file:') return match;
+    const path = url.href.slice(ROOT.href.length);
+    if (MANUAL.some((shipped) => path.startsWith(shipped))) return match;
+    return text.includes(path) ? text : `${text} (\`${path}\`)`;
+  });
 }
