@@ -52,6 +52,7 @@ it('events that are scheduled for a renamed listener are reported at startup, an
     code: 1,
     out: expect.stringMatching(/mail +unconfigured[\s\S]*mail: events are scheduled for it/),
   });
+  expect((await outboxHere(['doctor', '--url', urlOf(app)])).out).toContain('events are queued or scheduled for mail');
   // The CLI has the options, but cannot discover the listeners.
   const examined = examinedAt(app.get(DataSource), { names, options: resolveOptions(automatic()) });
   expect(await orphansCheck.look(examined)).toMatchObject({

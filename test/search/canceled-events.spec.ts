@@ -56,6 +56,16 @@ describe('a canceled event', () => {
     expect(await app.module.get(OperationLogService).list()).toEqual([]);
   });
 
+  it('is not recorded when the ids of the audit log run out, so that cancel() and operators can go on', async () => {
+    await schedule('A');
+    const other = await schedule('B');
+    await app.database.query(`select setval(pg_get_serial_sequence('outbox_delivery_operation', 'id'), 2147483646)`);
+    expect(await cancel('A')).toBe(true);
+    expect(await canceledIds()).toEqual([]);
+    await log.cancel(other, CHANGE);
+    expect(await canceledIds()).toEqual([other]);
+  });
+
   it('is scheduled again after a rollback', async () => {
     const id = await schedule('A');
     const failing = app.outbox.transaction(async () => {

@@ -5,13 +5,14 @@ export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) 
  * The JSON form of an event: its fields, with each `Date` as a string. As the return type of an `upcast` function, it makes a missing
  * or misspelled field a compile error.
  */
-export type EventPayload<E> = E extends Record<'toJSON', () => infer Json>
-  ? Json
-  : E extends readonly (infer Item)[]
-    ? readonly EventPayload<Item>[]
-    : E extends object
-      ? { [K in keyof EventFields<E>]: EventPayload<EventFields<E>[K]> }
-      : E;
+export type EventPayload<E> =
+  E extends Record<'toJSON', () => infer Json>
+    ? Json
+    : E extends readonly (infer Item)[]
+      ? readonly EventPayload<Item>[]
+      : E extends object
+        ? { [K in keyof EventFields<E>]: EventPayload<EventFields<E>[K]> }
+        : E;
 
 /**
  * Creates an event from its fields. A missing or misspelled field is a compile error; the validation rules run when the event is emitted.

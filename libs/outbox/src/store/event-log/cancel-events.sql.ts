@@ -2,6 +2,9 @@ import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../d
 import type { OutboxNames } from '../table-names.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
+/** The ids of the audit log are integers. Those above this one are left to operators. */
+const LAST_CANCELLATION_ID = 2_000_000_000;
+
 const IN_TRANSACTION = '($3::xid8 is null or pg_current_xact_id_if_assigned() = $3::xid8)';
 
 /**
@@ -24,7 +27,7 @@ on conflict (digest) do update set expires_at = excluded.expires_at where d.expi
  * Deletes the scheduled events with id $1 or cancel key $2, by their indexes, and frees their dedupe keys. The row lock
  * decides a race with a dispatcher. Returns no row in a transaction other than $3.
  *
- * `details` is for recordCancellationsSql, and null if nothing was canceled or the role may not write to the audit log.
+ * `details` is for recordCancellationsSql, and null if nothing was canceled or writing to the audit log would fail.
  *
  * Must follow lockCancelKeySql as a separate statement: only a new snapshot has the events of the key's last holder.
  */
@@ -36,7 +39,8 @@ export function cancelEventsSql(names: OutboxNames): string {
   returning ${CANCELED_COLUMNS}
 ), ${releaseDedupeKeys(names, 'canceled')}
 select exists (select from canceled) as is_canceled,
-  (select jsonb_agg(${CANCELLATION_DETAILS})::text from canceled c where ${mayInsertInto(names.operation)}) as details
+  (select jsonb_agg(${CANCELLATION_DETAILS})::text from canceled c
+    where ${mayInsertInto(names.operation)} and ${hasSpareIds(names.operation)}) as details
 from bound`;
 }
 
@@ -51,6 +55,13 @@ export function recordCancellationsSql(names: OutboxNames): string {
 select 'the application', ${APPLICATION_CANCEL}, '', details, 1 from jsonb_array_elements($1::jsonb) as details
 where $2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8
 on conflict do nothing`;
+}
+
+/** An expression. It is true for a role that may not read the table's sequence. */
+function hasSpareIds(table: string): string {
+  const sequence = `pg_get_serial_sequence('${table.replaceAll("'", "''")}', 'id')`;
+  return `case when has_sequence_privilege(${sequence}, 'usage, select')
+    then coalesce(pg_sequence_last_value(${sequence}::regclass), 0) < ${LAST_CANCELLATION_ID} else true end`;
 }
 
 /** An expression. Under row-level security, the role needs a policy that allows every row, and none that restricts it. */

@@ -14,9 +14,15 @@ export const retentionCheck: Check = {
     const { names, options, retainForMs } = outbox;
     const { oldestEventMs = 0 } = await database.ages(names);
     const oldest = oldestEventMs === 0 ? 'the event log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
+    if (retainForMs === undefined && applicationPoolSize === undefined) {
+      return warning(
+        `the retention settings are unknown without --config; ${oldest}`,
+        'Unless "retention" is set in OutboxModule, set it, or run `outbox retention run --older-than 30d` regularly.',
+      );
+    }
     if (retainForMs === undefined) {
       return warning(
-        `${applicationPoolSize === undefined ? 'the retention settings are unknown without --config' : 'no retention is configured'}; ${oldest}`,
+        `no retention is configured; ${oldest}`,
         'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly.',
       );
     }
