@@ -9,6 +9,8 @@ it('each headline figure of the README is in the benchmark that it links to', ()
     const figures = [...cells.matchAll(/\*\*(.+?)\*\*/g)].map(([, figure]) => figure);
     const section = sections.find((text) => text.startsWith(`${name}\n`));
     expect(figures, name).not.toEqual([]);
-    for (const figure of figures) expect(section?.replaceAll(/ +/g, ' '), name).toContain(`| ${figure} `);
+    // A cell starts with its figure, or with the name of a side and a colon.
+    const measured = [...(section ?? '').matchAll(/[|:] +([\d.,]+) /g)].map(([, figure]) => figure);
+    expect(measured, name).toEqual(expect.arrayContaining(figures));
   }
 });

@@ -59,8 +59,8 @@ export const FURTHER_TITLE = 'Further measurements';
 export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run, and a target is a bound that the project sets for that
 ratio. Higher is better for rates, and lower is better for durations and sizes. Each benchmark's table names its baseline.
 
-Absolute figures apply only to the [test machine](#method). It is a virtual machine whose speed varies: a ratio
-can differ by about 30% between runs, so a row near its target can fall on either side. To measure your own hardware, run
+Absolute figures apply only to the [test machine](#method). It is a virtual machine whose speed varies: between runs, a rate can differ by
+a factor of two and a ratio by about 30%, so a row near its target can fall on either side. To measure your own hardware, run
 \`npm run bench -- --published\` in a checkout.`;
 
 export const METHOD = `The two sides alternate for five rounds after one warm-up, in reverse order every second round. The state is restored before each
@@ -85,5 +85,6 @@ export const MISSED = `- **whole-job.** The Node process is the limit, and its p
   event with COMMIT saves a round trip, which matters only over a network.
 - **ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
 - **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.
+  That does not explain why one large aggregate drains more slowly with four workers than with one.
 
 The other misses have not been profiled.`;
