@@ -67,6 +67,9 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     );
 
   it('waiting deliveries follow their retrying or dead head in order', async () => {
+    // As at the time of the dump, the retry is not due.
+    await app.database.query(`update outbox_delivery set available_at = now() + '1 hour'
+      where destination = 'chained' and status = 0 and attempts > 0`);
     const blocked = await app.module.get(BlockedKeyService).list({ destination: 'chained' });
     expect(blocked).toMatchObject([
       { aggregateId: 'behind-retrying', followers: 2 },

@@ -8,6 +8,7 @@ export async function loadTransportWithOldAmqplib(): Promise<typeof RabbitmqTran
   await build({
     input: fileURLToPath(new URL('../../libs/outbox/src/transports/rabbitmq/index.ts', import.meta.url)),
     platform: 'node',
+    external: [/^@nestjs\//],
     resolve: { alias: { amqplib: 'amqplib-0.10' } },
     logLevel: 'silent',
     output: { file },
