@@ -62,10 +62,10 @@ describe('a destination whose failures can be an outage or bad events', () => {
     });
   });
 
-  it('is up if nothing is pending, or after fewer than three failures', async () => {
+  it('is up if nothing is pending, or after a failure that has not opened the circuit breaker', async () => {
     expect(await health()).toMatchObject({ status: 'up' });
     await emitDue(noted(randomUUID()), 'HTTP 500');
-    await destinationHas('failed_count = 2');
+    await destinationHas('failures = 0');
     expect(await health()).toMatchObject({ status: 'up', lastError: 'HTTP 500' });
   });
 
@@ -81,8 +81,42 @@ describe('a destination whose failures can be an outage or bad events', () => {
     await destinationHas(`failures = 0, resume_at = 'epoch'`);
     expect(await health()).toMatchObject({
       status: 'down',
-      reasons: [UNDECIDED, expect.stringContaining('check that a dispatcher is running')],
+      reasons: [expect.stringContaining('check that a dispatcher is running')],
     });
+  });
+});
+
+describe('a destination that delivers other events', () => {
+  it('is failing once one event has failed five attempts', async () => {
+    await app.emit(noted(randomUUID()));
+    await destinationHas('progressed_at = now()');
+    const failed = (attempts: number) =>
+      app.database.query(
+        `update outbox_delivery set attempts = $1, last_error = 'HTTP 500', available_at = now() + interval '5 minutes'`,
+        [attempts],
+      );
+    await failed(4);
+    expect(await health()).toMatchObject({ status: 'up' });
+    await failed(5);
+    const reason = 'an event has failed 5 attempts, and is still retried: HTTP 500';
+    expect(await health()).toMatchObject({ status: 'degraded', conditions: ['failing'], reasons: [reason] });
+    expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining(reason) });
+  });
+});
+
+describe('a call that takes longer than stalledAfterMs', () => {
+  it('leaves its destination up while its lease is valid, although other events wait for it', async () => {
+    const running = await emitDue(noted(randomUUID()));
+    await emitDue(noted(randomUUID()));
+    const leaseEnds = (after: string) =>
+      app.database.query(
+        'update outbox_delivery set attempts = 1, lease_until = now() + $2::interval where event_id = $1',
+        [running, after],
+      );
+    await leaseEnds('1 minute');
+    expect(await health()).toMatchObject({ status: 'up' });
+    await leaseEnds('-1 second');
+    expect(await health()).toMatchObject({ status: 'down' });
   });
 });
 

@@ -6,6 +6,7 @@ import {
   NonRetryableError,
   type OutgoingEvent,
 } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { byHand } from '../support/by-hand.js';
 import { eventually } from '../support/eventually.js';
@@ -25,8 +26,6 @@ const LONG = { pauseBaseMs: 600_000, pauseCapMs: 600_000, leaseMs: 1_200_000, pu
 
 describe('the endpoints of a url function', { timeout: 90_000 }, () => {
   it.each([
-    ['404', { status: 404 }],
-    ['410', { status: 410 }],
     ['503', { status: 503 }],
     ['Retry-After', { status: 429, headers: { 'retry-after': '600' } }],
   ])('do not wait for one on their host that responds %s, which gets few requests', async (_, answer) => {
@@ -43,6 +42,31 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     receiver.answerWith(() => ({ status: 204 }));
     await sender.passTime('21 minutes');
     await sender.untilLeft([]);
+  });
+
+  it.each([404, 410, 500])('send each event 12 times to one that responds %i', async (status) => {
+    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
+    await sender.emit('gone', 24);
+    expect(await drain((await sender.start(on(receiver))).module, { retries: 'now', timeoutMs: 60_000 })).toMatchObject(
+      { dead: 24 },
+    );
+    expect(receiver.requests).toHaveLength(24 * 12);
+  });
+
+  it.each(['404', 'no connection'])('leave the rate limit to the others if they get %s', async (kind) => {
+    const [sender, gone, receiver] = [
+      await openSender(),
+      await startReceiver(() => ({ status: 404 })),
+      await startReceiver(),
+    ];
+    if (kind !== '404') await gone.close();
+    const bad = await sender.emit('bad', 150);
+    await sender.emit('good');
+    const url = (event: OutgoingEvent) => (customerOf(event) === 'bad' ? gone.url : receiver.url);
+    // If each bad event used the limit, the good one would wait for 75 s.
+    await sender.start({ url }, { ...LONG, rateLimit: { limit: 2 } }, LOOP);
+    await sender.untilLeft(bad);
+    expect(gone.requests.length).toBeLessThan(10);
   });
 
   it.each([1, 20])('do not wait for %i slow ones with a backlog, which is delivered afterwards', async (slowOnes) => {
@@ -249,7 +273,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     await sender.untilLeft([]);
   });
 
-  it('spend an explicit maxAttempts on a lone event while other endpoints are busy', async () => {
+  it('spend the attempts of a bad event while other endpoints are busy', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(({ url }) => ({ status: url.startsWith('/bad') ? 500 : 204 }));
     const ids = await sender.emit('bad');

@@ -48,39 +48,47 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     () =>
       typeof failure === 'number' ? { status: failure } : failure;
 
-  it.each([500, 502, 503, 401, 403, 404, 'reset', 'hang'] as const)(
-    'that fails every event costs no attempt: %s',
+  it.each([429, 503])('that refuses every event costs no attempt: %i', async (status) => {
+    receiver.answerWith(failing(status));
+    const ids = [...(await emit('o', 25)), ...(await queue.emitUnordered(25))];
+    await start({}, { retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
+    await untilProbed(4);
+    await apps.pop()?.close();
+    await untilLeft(ids, { status: 0, attempts: 0 });
+    receiver.answerWith(() => ({ status: 204 }));
+    await start();
+    await untilLeft([]);
+  });
+
+  it.each([500, 502, 401, 403, 404, 'reset', 'hang'] as const)(
+    'that fails every event gets each one maxAttempts times: %s',
     async (failure) => {
       receiver.answerWith(failing(failure));
-      const ids = [...(await emit('o', 25)), ...(await queue.emitUnordered(25))];
-      await start(failure === 'hang' ? { timeoutMs: 200 } : {}, { retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
-      await untilProbed(4);
-      await apps.pop()?.close();
-      await untilLeft(ids, { status: 0, attempts: 0 });
-      receiver.answerWith(() => ({ status: 204 }));
-      await start();
-      await untilLeft([]);
+      const ids = [...(await emit('o', 5)), ...(await queue.emitUnordered(5))];
+      await start(failure === 'hang' ? { timeoutMs: 500 } : {});
+      await untilLeft(ids, { status: 1, attempts: 3 });
+      expect(receiver.requests).toHaveLength(30);
     },
   );
 
-  it('that fails every event makes no dead letter with three dispatchers', async () => {
-    receiver.answerWith(failing(502));
-    await Promise.all([start(), start(), start()]);
+  it('that refuses every event makes no dead letter with three dispatchers', async () => {
+    receiver.answerWith(failing(503));
+    await Promise.all([1, 2, 3].map(() => start({}, { pauseCapMs: 20 })));
     await emit('o', 20);
     await untilProbed(70);
     receiver.answerWith(() => ({ status: 204 }));
     await untilLeft([]);
   });
 
-  it('gets the same failing events less and less often', async () => {
-    receiver.answerWith(failing(500));
+  it('gets the events that it refuses less and less often', async () => {
+    receiver.answerWith(failing(503));
     await emit('bad', 2);
     await start({}, { pauseBaseMs: 100 });
     await eventually(async () => expect((await queue.deliveries())[0]?.dueInMs).toBeGreaterThan(400), PATIENT);
   });
 
-  it('that fails a burst makes no dead letter with one attempt per event', async () => {
-    receiver.answerWith(failing(502));
+  it('that refuses a burst makes no dead letter with one attempt per event', async () => {
+    receiver.answerWith(failing(503));
     await emit('o', 20);
     await start({}, { maxAttempts: 1 });
     await untilProbed(5);
@@ -110,13 +118,23 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     }, PATIENT);
   });
 
-  it('gets good events that wait behind a long run of bad ones', async () => {
-    rejectBad(500);
-    const bad = await emit('bad', 600);
-    await emit('good', 20);
-    // Probing the run one event at a time would take at least 600 × 0.5 s.
-    await start({}, { pauseBaseMs: 1000 });
+  it.each([500, 503])('gets good events that wait behind a long run of bad ones: %i', async (status) => {
+    rejectBad(status);
+    const bad = await emit('bad', 300);
+    await emit('good', 5);
+    // Probing the run one event at a time would take at least 300 × 0.5 s.
+    await start({}, { pauseBaseMs: 1000, retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
     await untilLeft(bad);
+  });
+
+  it('gets a new event before a backlog of events that time out', async () => {
+    receiver.answerWith(({ body }) => (body.includes('"bad-') ? 'hang' : { status: 204 }));
+    const bad = await emit('bad', 300);
+    await start({ timeoutMs: 500 }, { concurrency: 1 });
+    await eventually(() => expect(receiver.requests.length).toBeGreaterThan(5));
+    await emit('good', 1);
+    await untilLeft(bad);
+    expect(receiver.requests.length).toBeLessThan(100);
   });
 
   it.each(['retry', 'dead'] as const)('is not taken for down when classify returns %s', async (kind) => {
@@ -126,24 +144,21 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     await untilLeft(ids, { status: 1 });
   });
 
-  it.each([502, 401, 'hang'] as const)(
-    'of a url function is served while another host is down: %s',
-    async (failure) => {
-      const down = await startRecordingServer(failing(failure));
-      onTestFinished(() => down.close());
-      const waiting = await emit('down', 300);
-      await emit('up', 50);
-      await start({
-        url: ({ envelope }) => (envelope.aggregateId.startsWith('down') ? down.url : receiver.url),
-        ssrfGuard: false,
-        timeoutMs: 2000,
-        unreachableDelayMs: 1000,
-      });
-      await untilLeft(waiting, { status: 0 });
-      expect(down.requests.length).toBeLessThan(100);
-      expect(await queue.database.query('select failures from outbox_destination')).toEqual([{ failures: 0 }]);
-      down.answerWith(() => ({ status: 204 }));
-      await untilLeft([]);
-    },
-  );
+  it.each([503, 'hang'] as const)('of a url function is served while another host is down: %s', async (failure) => {
+    const down = await startRecordingServer(failing(failure));
+    onTestFinished(() => down.close());
+    const waiting = await emit('down', 300);
+    await emit('up', 50);
+    await start({
+      url: ({ envelope }) => (envelope.aggregateId.startsWith('down') ? down.url : receiver.url),
+      ssrfGuard: false,
+      timeoutMs: 2000,
+      unreachableDelayMs: 1000,
+    });
+    await untilLeft(waiting, { status: 0 });
+    expect(down.requests.length).toBeLessThan(100);
+    expect(await queue.database.query('select failures from outbox_destination')).toEqual([{ failures: 0 }]);
+    down.answerWith(() => ({ status: 204 }));
+    await untilLeft([]);
+  });
 });

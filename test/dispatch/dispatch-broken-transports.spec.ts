@@ -37,7 +37,7 @@ describe('a transport that', () => {
   afterEach(() => queue.close());
 
   it.each([
-    ['never settles', never, `no response within ${TIMEOUT_MS} ms`],
+    ['never settles', never, `no response within ${6 * TIMEOUT_MS} ms`],
     [
       'answers only when it is told to stop, and then too much',
       (signal: AbortSignal) =>
@@ -63,7 +63,6 @@ describe('a transport that', () => {
       transport,
       publishTimeoutMs: TIMEOUT_MS,
       concurrency: 2,
-      maxOutageMs: 0,
       retryBaseMs: 3_600_000,
       retryCapMs: 3_600_000,
     });

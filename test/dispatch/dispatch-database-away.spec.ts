@@ -30,12 +30,14 @@ describe('a dispatcher whose database does not answer', () => {
       breakers: real.breakers,
       prepare: failing((destination) => real.prepare(destination)),
       claim: failing((request) => real.claim(request)),
-      renew: failing((claim, ids, leaseMs) => real.renew(claim, ids, leaseMs)),
+      renewHeld: failing((claim, ids, leaseMs) => real.renewHeld(claim, ids, leaseMs)),
       finalize: failing((claim, outcomes) => real.finalize(claim, outcomes)),
       finalizeMany: failing((groups, request) => real.finalizeMany(groups, request)),
       sweep: failing((destination, perReceiver) => real.sweep(destination, perReceiver)),
       refundFollowers: failing((destination, keys) => real.refundFollowers(destination, keys)),
-      findUntried: failing((destination, position) => real.findUntried(destination, position)),
+      findUntried: failing((destination) => real.findUntried(destination)),
+      retryEarly: failing((request) => real.retryEarly(request)),
+      refundRate: failing((destination, ms) => real.refundRate(destination, ms)),
       unblock: failing((ids) => real.unblock(ids)),
     };
     transport = new MemoryTransport();

@@ -38,7 +38,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await crashed.finalize(stale, finalization({ released: [id] }))).toBe(1);
     const rescheduled = [{ id, delayMs: 1, refundAttempt: true, error: 'late' }];
     expect(await crashed.finalize(stale, finalization({ rescheduled }))).toBe(1);
-    expect(await crashed.renew(stale, [id], 60_000)).toBe(0);
+    expect(await crashed.renewHeld(stale, [id], 60_000)).toHaveLength(0);
     expect(await queue.database.query('select * from outbox_delivery')).toEqual(before);
 
     expect(await successor.finalize(current, finalization({ delivered: [id] }))).toBe(0);
@@ -62,7 +62,7 @@ describe('a dispatcher that crashed after its claim', () => {
       released: [first],
     });
     expect(await crashed.finalize(stale, late)).toBe(3);
-    expect(await crashed.renew(stale, idsOf(stale), 60_000)).toBe(0);
+    expect(await crashed.renewHeld(stale, idsOf(stale), 60_000)).toHaveLength(0);
     expect(await queue.database.query('select * from outbox_delivery order by id')).toEqual(before);
     expect(await queue.database.query('select * from outbox_lane order by lane')).toEqual(lanes);
   });
@@ -130,7 +130,7 @@ describe('a finalize or a renewal that comes once more', () => {
     await queue.emitOrdered(randomUUID(), 2);
     const claim = await mustClaim(store, { batchSize: 1 });
     await store.finalize(claim, finalization({ delivered: idsOf(claim) }));
-    await store.renew(claim, idsOf(claim), 60_000);
+    await store.renewHeld(claim, idsOf(claim), 60_000);
     expect((await mustClaim(store)).deliveries).toHaveLength(1);
   });
 
@@ -139,7 +139,7 @@ describe('a finalize or a renewal that comes once more', () => {
     await queue.emitOrdered(randomUUID(), 1);
     const claim = await mustClaim(store);
     await queue.expireLeases();
-    expect(await store.renew(claim, idsOf(claim), 60_000)).toBe(2);
+    expect(await store.renewHeld(claim, idsOf(claim), 60_000)).toHaveLength(2);
     expect(await tryClaim(queue.openStore())).toBeUndefined();
   });
 });

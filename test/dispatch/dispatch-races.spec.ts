@@ -21,6 +21,8 @@ const SEEDS = (process.env.RACE_SEEDS ?? '1,2').split(',').map(Number);
 class WildTransport implements Transport {
   readonly capabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly tokens = new WeakMap<object, string>();
+  /** By event id. A later claim of this process gets the outcome of a call that still runs. */
+  readonly newestTokens = new Map<string, string>();
 
   constructor(
     private readonly random: SeededRandom,
@@ -34,7 +36,8 @@ class WildTransport implements Transport {
     const end = record.publishing(token, event);
     try {
       const outcome = await this.answer(event);
-      if (outcome.kind === 'delivered') record.acknowledged(token, event);
+      const tokens = outcome.kind === 'delivered' ? [token, this.newestTokens.get(event.envelope.id) ?? token] : [];
+      for (const one of tokens) record.acknowledged(one, event);
       return [outcome];
     } finally {
       end();
@@ -82,6 +85,7 @@ describe.each(SEEDS)('dispatchers with leases that end all the time, seed %i', (
     const store = unreliable(queue.openStore(), random, LEASE_MS, {
       claimed: (claim) => {
         for (const { envelope = {} } of claim.deliveries) transport.tokens.set(envelope, claim.token);
+        for (const { envelope } of claim.deliveries) transport.newestTokens.set(envelope?.id ?? '', claim.token);
         record.claimed(claim);
       },
       finalizing: (claim, outcomes) => record.finalizing(claim, outcomes),

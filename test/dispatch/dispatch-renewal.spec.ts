@@ -29,8 +29,8 @@ describe('while a publish runs,', () => {
     await queue.emitOrdered(randomUUID(), 16);
     const renewed = new EventEmitter();
     const counting = replacing(store, {
-      renew: async (...args) => {
-        const held = await store.renew(...args);
+      renewHeld: async (...args) => {
+        const held = await store.renewHeld(...args);
         renewed.emit('once');
         return held;
       },
@@ -71,11 +71,11 @@ describe('while a publish runs,', () => {
     const isRenewing = once(events, 'renewing');
     const renewingAtFinalize: number[] = [];
     const watched = replacing(store, {
-      renew: async (...args) => {
+      renewHeld: async (...args) => {
         renewing += 1;
         events.emit('renewing');
         await wait(50);
-        const renewed = await store.renew(...args);
+        const renewed = await store.renewHeld(...args);
         renewing -= 1;
         return renewed;
       },
@@ -100,7 +100,7 @@ describe('while a publish runs,', () => {
     const events = new EventEmitter();
     const isRenewing = once(events, 'renewing');
     const hanging = replacing(store, {
-      renew: () => {
+      renewHeld: () => {
         events.emit('renewing');
         return new Promise(() => undefined);
       },

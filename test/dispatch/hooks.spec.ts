@@ -129,7 +129,7 @@ it.each([throwing, async () => throwing(), () => -1, () => Number.NaN, () => 1e3
     await queue.dispatcher.dispatchOnce();
     const [row] = await queue.deliveries();
     expect(row).toMatchObject({ status: 0, attempts: 1, error: expect.stringMatching(/^busy \("backoff" /) });
-    expect(row?.dueInMs).toBeLessThanOrEqual(2000);
+    expect(row?.dueInMs).toBeLessThanOrEqual(2200);
   },
 );
 

@@ -101,7 +101,7 @@ describe('a claim that sees the queue as it was before', () => {
     const store = queue.openStore();
     const claim = await mustClaim(store);
     await queue.expireLeases();
-    const taken = await claimAcross(() => store.renew(claim, idsOf(claim), 60_000));
+    const taken = await claimAcross(() => store.renewHeld(claim, idsOf(claim), 60_000));
     expect(taken).toEqual([]);
     expect(await store.finalize(claim, finalization({ delivered: idsOf(claim) }))).toBe(0);
   });

@@ -70,7 +70,6 @@ function spendAttempt(
   entry.attempts += 1;
   entry.token = lease.token;
   entry.isOpen = true;
-  entry.wasAlone = false;
   const row = after.rows.get(entry.id);
   if (claimed.attempts !== entry.attempts || row?.attempts !== entry.attempts) {
     const told = `${claimed.attempts} told, ${row?.attempts} stored`;

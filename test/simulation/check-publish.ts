@@ -16,7 +16,7 @@ export interface Publication {
  * @returns whether the lease was current.
  */
 export function checkPublicationBegins(ledger: Ledger, { record, entry, startedAt, complain }: Publication): boolean {
-  const { claim, published, acknowledged, deadline } = record;
+  const { claim, published, deadline } = record;
   ledger.counts.publications += 1;
   if (published.has(entry.id)) complain(`delivery ${entry.id} is published twice under token ${claim.token}`);
   published.add(entry.id);
@@ -29,7 +29,7 @@ export function checkPublicationBegins(ledger: Ledger, { record, entry, startedA
     return false;
   }
   for (const ahead of ledger.aheadOf(entry)) {
-    if (acknowledged.has(ahead.id)) continue;
+    if (ledger.was('acknowledged', ahead.id, record)) continue;
     complain(`delivery ${entry.id} is published although ${ahead.id} of its key is ${ahead.state}`);
   }
   return true;

@@ -48,11 +48,13 @@ export function checkFinalize(
 
 /** A delivery has at most one outcome, a success was acknowledged, and only a publication costs an attempt. */
 function checkOutcomes(ledger: Ledger, claim: Claim, outcomes: Finalization, complain: Effect['complain']): void {
-  const { published, acknowledged } = ledger.claim(claim.token);
+  const record = ledger.claim(claim.token);
   const { delivered, rescheduled, dead, released } = outcomes;
   const costly = [...rescheduled.filter(({ refundAttempt }) => !refundAttempt), ...dead].map(({ id }) => id);
-  for (const id of delivered) if (!acknowledged.has(id)) complain(`delivery ${id} is told delivered unacknowledged`);
-  for (const id of costly) if (!published.has(id)) complain(`delivery ${id} lost an attempt without being published`);
+  for (const id of delivered)
+    if (!ledger.was('acknowledged', id, record)) complain(`delivery ${id} is told delivered unacknowledged`);
+  for (const id of costly)
+    if (!ledger.was('published', id, record)) complain(`delivery ${id} lost an attempt without being published`);
   for (const { id, blocksKey } of dead) {
     const policy = ledger.entry(id).event.type === 'skipping' ? 'skip' : 'block';
     if (blocksKey !== (policy === 'block'))

@@ -1,7 +1,6 @@
 import type {
-  AcceptanceNote,
-  Evidence,
   FailureNote,
+  FailureStreak,
   ReceiverState,
   ReceiverStore,
   TripRequest,
@@ -17,13 +16,13 @@ import type {
 } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
 import { checkClaim, type Effect } from './check-claim.js';
-import { checkEvidence, checkOutageCharges } from './check-outage.js';
+import { checkOutageCharges } from './check-outage.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';
 import type { Ledger } from './ledger.js';
 import { changedRows, snapshotOf } from './queue-snapshot.js';
 import type { Scenario } from './scenario.js';
 
-export type Store = Omit<DispatchStore, 'finalizeMany' | 'sweep'> &
+export type Store = Omit<DispatchStore, 'finalizeMany' | 'sweep' | 'retryEarly' | 'refundRate'> &
   Pick<DeliveryStore, 'finalize'> &
   Omit<ReceiverStore, 'read' | 'takeProbe'>;
 
@@ -33,7 +32,7 @@ interface Watched<T> {
 }
 
 /** The database: every operation takes effect at once, and is compared with the ledger. */
-export class CheckedStore implements DispatchStore, ReceiverStore {
+export class CheckedStore implements Omit<DispatchStore, 'retryEarly' | 'refundRate'>, ReceiverStore {
   constructor(
     private readonly queue: InMemoryQueue,
     private readonly store: Store,
@@ -50,9 +49,9 @@ export class CheckedStore implements DispatchStore, ReceiverStore {
     return this.checkedClaim(request, await this.watch(() => this.store.claim(request)));
   }
 
-  async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
-    const { answer, effect } = await this.watch(() => this.store.renew(claim, ids, leaseMs));
-    checkRenew(this.ledger, claim, ids, answer, effect);
+  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
+    const { answer, effect } = await this.watch(() => this.store.renewHeld(claim, ids, leaseMs));
+    checkRenew(this.ledger, claim, ids, answer.length, effect);
     return answer;
   }
 
@@ -75,14 +74,12 @@ export class CheckedStore implements DispatchStore, ReceiverStore {
     return { missed, answer: request && claiming && this.checkedClaim(request, await claiming) };
   }
 
-  async noteFailure(note: FailureNote): Promise<Evidence | undefined> {
-    const evidence = await this.store.noteFailure(note);
-    checkEvidence(this.ledger, note, evidence, this.complain);
-    return evidence;
+  noteFailure(note: FailureNote): Promise<FailureStreak | undefined> {
+    return this.store.noteFailure(note);
   }
 
-  noteAcceptance(note: AcceptanceNote): Promise<boolean> {
-    return this.store.noteAcceptance(note);
+  noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined> {
+    return this.store.noteDelivery(destination, receiver);
   }
 
   /** The simulated store sets nothing aside and has no endpoints. */
@@ -108,8 +105,8 @@ export class CheckedStore implements DispatchStore, ReceiverStore {
     }
   }
 
-  findUntried(destination: string, position: number): Promise<number | undefined> {
-    return this.store.findUntried(destination, position);
+  findUntried(destination: string): Promise<number | undefined> {
+    return this.store.findUntried(destination);
   }
 
   /** Only followers of an event whose type says so are let past it without a person. */
@@ -156,8 +153,7 @@ export class CheckedStore implements DispatchStore, ReceiverStore {
         deadline: 0,
         published: new Set<string>(),
         acknowledged: new Set<string>(),
-        outageFailures: new Map(),
-        acceptances: this.ledger.acceptances,
+        failures: new Map(),
       };
       this.ledger.claims.set(Number(answer.claim.token), record);
     }

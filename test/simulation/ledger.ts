@@ -25,10 +25,6 @@ export interface LedgerEntry {
   arrivals: number;
   /** The destination will never accept it. */
   isHopeless: boolean;
-  /** The database told its dispatcher at its last failure that no other delivery was waiting. */
-  wasAlone: boolean;
-  /** The ledger's count of acceptances at the claim of its last failure that an outage can cause. */
-  acceptancesAtFailure: number | undefined;
 }
 
 export interface ClaimRecord {
@@ -38,10 +34,10 @@ export interface ClaimRecord {
   readonly published: Set<string>;
   /** Deliveries whose success was told to the dispatcher. */
   readonly acknowledged: Set<string>;
-  /** The failures that an outage can cause, as the destination reported them. */
-  readonly outageFailures: Map<string, { readonly isCertain: boolean }>;
-  /** The ledger's count of acceptances when it took effect. */
-  readonly acceptances: number;
+  /** The failures as the destination reported them. */
+  readonly failures: Map<string, { readonly didNothing: boolean }>;
+  /** Set when a process has received it. */
+  process?: string;
 }
 
 export interface BreakerRecord {
@@ -80,8 +76,6 @@ export class Ledger {
   readonly entries = new Map<string, LedgerEntry>();
   readonly claims = new Map<number, ClaimRecord>();
   readonly breaker: BreakerRecord = { failures: 0, resumeAt: 0 };
-  /** How often the destination has taken an event in. */
-  acceptances = 0;
   readonly counts: Counts = {
     claims: 0,
     takeovers: 0,
@@ -121,8 +115,6 @@ export class Ledger {
       isDiscarded: false,
       arrivals: 0,
       isHopeless: false,
-      wasAlone: false,
-      acceptancesAtFailure: undefined,
     });
   }
 
@@ -136,6 +128,15 @@ export class Ledger {
     const record = this.claims.get(Number(token));
     if (record === undefined) throw new Error(`no claim with token ${token} took effect`);
     return record;
+  }
+
+  /** Under this claim, or under an earlier one of its process whose lease expired during the call. */
+  was(step: 'published' | 'acknowledged', id: string, record: ClaimRecord): boolean {
+    if (record[step].has(id)) return true;
+    const hasExpired = (record.claim.deliveries.find((one) => one.id === id)?.expiries ?? 0) > 0;
+    return (
+      hasExpired && [...this.claims.values()].some((other) => other.process === record.process && other[step].has(id))
+    );
   }
 
   /** Events of the same aggregate that were committed before it and may still have to be delivered before it. */

@@ -3,6 +3,7 @@ import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
 import { OutcomeWriter } from '../../libs/outbox/src/dispatch/outcome-writer.js';
 import { PublishWindow } from '../../libs/outbox/src/dispatch/publish-window.js';
 import { Breakers } from '../../libs/outbox/src/dispatch/receivers/breakers.js';
+import { ReceiverMonitor } from '../../libs/outbox/src/dispatch/receivers/receiver-monitor.js';
 import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
 import type { Finalization } from '../../libs/outbox/src/store/queue/index.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
@@ -122,9 +123,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     violates: /which it does not hold/,
     inStore: (queue, store) => ({
       ...store,
-      async renew(claim, ids, leaseMs) {
+      async renewHeld(claim, ids, leaseMs) {
         for (const lane of queue.lanes) if (lane.token > 0) lane.leaseUntil = undefined;
-        return store.renew(claim, ids, leaseMs);
+        return store.renewHeld(claim, ids, leaseMs);
       },
     }),
   },
@@ -133,9 +134,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     violates: /a released dispatcher took delivery/,
     inStore: (queue, store) => ({
       ...store,
-      async renew(claim, ids, leaseMs) {
+      async renewHeld(claim, ids, leaseMs) {
         const before = queue.lanes.map((lane) => ({ ...lane }));
-        const answer = store.renew(claim, ids, leaseMs);
+        const answer = store.renewHeld(claim, ids, leaseMs);
         queue.lanes.splice(0, before.length, ...before);
         return answer;
       },
@@ -234,9 +235,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     inDispatcher: () => replace(LeaseKeeper.prototype, 'suspend', () => true),
     inStore: (queue, store) => ({
       ...store,
-      async renew(claim, ids, leaseMs) {
+      async renewHeld(claim, ids, leaseMs) {
         for (const row of rowsOf(queue, ids)) if (row.token === Number(claim.token)) row.leaseUntil ??= queue.clock();
-        return store.renew(claim, ids, leaseMs);
+        return store.renewHeld(claim, ids, leaseMs);
       },
     }),
   },
@@ -272,39 +273,41 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     inDispatcher: () =>
       replace(Breakers.prototype, 'reportUnconnected', function (this: Breakers) {
         const visit = { receiver: destinationReceiver(''), endpoint: undefined, isProbe: true, isFailing: true };
-        void this.open(visit, { certainty: 'down', scope: 'host', error: 'connection refused' });
+        void this.open(visit, { didNothing: true, isOutage: 'yes', scope: 'host', error: 'connection refused' }, '0');
       }),
   },
   {
-    name: 'a failure is taken for an acceptance',
+    name: 'every outage has lasted for maxOutageMs',
     violates: /spent an attempt in an outage/,
     inStore: (_, store) => ({
       ...store,
       async noteFailure(note) {
-        const evidence = await store.noteFailure(note);
-        return evidence && { ...evidence, acceptedAtMs: evidence.nowMs };
+        const streak = await store.noteFailure(note);
+        return streak && { ...streak, failingMs: Number.POSITIVE_INFINITY };
       },
     }),
   },
   {
-    name: 'the first failure of an outage is taken for a lone event',
-    violates: /is called alone although/,
-    inStore: (_, store) => ({
-      ...store,
-      async noteFailure(note) {
-        const evidence = await store.noteFailure(note);
-        return evidence && { ...evidence, isAlone: evidence.failedCount === 1 };
-      },
-    }),
+    name: 'no failure spends an attempt',
+    violates: /may have arrived, and spent no attempt/,
+    inDispatcher: () => {
+      const real = ReceiverMonitor.prototype.observe;
+      return replace(ReceiverMonitor.prototype, 'observe', async function (this: ReceiverMonitor, call) {
+        const next = await real.call(this, call);
+        for (const result of call.results) result.failure &&= { ...result.failure, freeDelayMs: 10 };
+        return next;
+      });
+    },
   },
   {
     name: 'an outage never lasts for maxOutageMs',
     violates: /still pending although nothing goes wrong/,
-    inStore: (_, store) => ({
+    inStore: (queue, store) => ({
       ...store,
       async noteFailure(note) {
-        const evidence = await store.noteFailure(note);
-        return evidence && { ...evidence, failingSinceMs: evidence.nowMs };
+        for (const row of queue.deliveries.values()) row.failedAt = undefined;
+        const streak = await store.noteFailure(note);
+        return streak && { ...streak, failingMs: 0 };
       },
     }),
   },

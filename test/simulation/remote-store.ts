@@ -1,8 +1,7 @@
 import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
 import type {
-  AcceptanceNote,
-  Evidence,
   FailureNote,
+  FailureStreak,
   ReceiverState,
   ReceiverStore,
   TripRequest,
@@ -22,7 +21,7 @@ import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';
 import type { Trace } from './trace.js';
 
-type Store = DispatchStore & ReceiverStore;
+type Store = Omit<DispatchStore, 'retryEarly' | 'refundRate'> & ReceiverStore;
 
 /** Tells under which claim an event was handed over: each claim gives out its own copy of the envelope. */
 export type Handouts = WeakMap<EventEnvelope, { readonly record: ClaimRecord; readonly entry: LedgerEntry }>;
@@ -39,7 +38,7 @@ export interface RemoteStoreParts {
 }
 
 /** The database as one process sees it: late, at times not at all, and at times without being told what it did. */
-export class RemoteStore implements Store {
+export class RemoteStore implements DispatchStore, ReceiverStore {
   constructor(private readonly parts: RemoteStoreParts) {}
 
   prepare(destination: string): Promise<void> {
@@ -57,11 +56,11 @@ export class RemoteStore implements Store {
     return this.received(answer, sentAt + request.leaseMs);
   }
 
-  async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
+  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
     const askedAt = this.parts.now();
-    const renewed = await this.call(`renew ${claim.token}`, (store) => store.renew(claim, ids, leaseMs));
+    const renewed = await this.call(`renew ${claim.token}`, (store) => store.renewHeld(claim, ids, leaseMs));
     const record = this.parts.ledger.claim(claim.token);
-    if (renewed === ids.length) record.deadline = Math.max(record.deadline, askedAt + leaseMs);
+    if (renewed.length > 0) record.deadline = Math.max(record.deadline, askedAt + leaseMs);
     return renewed;
   }
 
@@ -78,12 +77,20 @@ export class RemoteStore implements Store {
     return { missed, answer: request && answer && this.received(answer, sentAt + request.leaseMs) };
   }
 
-  noteFailure(note: FailureNote): Promise<Evidence | undefined> {
+  noteFailure(note: FailureNote): Promise<FailureStreak | undefined> {
     return this.call('note failure', (store) => store.noteFailure(note));
   }
 
-  noteAcceptance(note: AcceptanceNote): Promise<boolean> {
-    return this.call('note acceptance', (store) => store.noteAcceptance(note));
+  noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined> {
+    return this.call('note delivery', (store) => store.noteDelivery(destination, receiver));
+  }
+
+  retryEarly(): Promise<undefined> {
+    throw new Error('every scenario sets its own backoff');
+  }
+
+  refundRate(): Promise<void> {
+    throw new Error('no scenario has a rate limit');
   }
 
   sweep(destination: string, perReceiver: number): Promise<boolean> {
@@ -102,8 +109,8 @@ export class RemoteStore implements Store {
     return this.call('refund followers', (store) => store.refundFollowers(destination, keys));
   }
 
-  findUntried(destination: string, position: number): Promise<number | undefined> {
-    return this.call('find untried', (store) => store.findUntried(destination, position));
+  findUntried(destination: string): Promise<number | undefined> {
+    return this.call('find untried', (store) => store.findUntried(destination));
   }
 
   unblock(ids: readonly string[]): Promise<void> {
@@ -142,6 +149,7 @@ export class RemoteStore implements Store {
     if (answer.kind !== 'claimed') return answer;
     const record = this.parts.ledger.claim(answer.claim.token);
     record.deadline = deadline;
+    record.process = this.parts.process.name;
     return { kind: 'claimed', claim: this.handOut(answer.claim, record) };
   }
 
@@ -175,6 +183,7 @@ function describeOutcomes({ delivered, rescheduled, dead, released }: Finalizati
 function describeAnswer(answer: unknown): string | undefined {
   if (answer === false) return undefined;
   if (typeof answer !== 'object' || answer === null) return answer === undefined ? 'written' : String(answer);
+  if (Array.isArray(answer)) return `held ${answer}`;
   if ('answer' in answer) return describeAnswer(answer.answer) ?? 'written';
   if ('failedCount' in answer) return JSON.stringify(answer);
   const claimed = answer as ClaimAnswer;

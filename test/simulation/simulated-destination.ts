@@ -84,7 +84,6 @@ export class SimulatedDestination {
   private arrive(entry: LedgerEntry): void {
     const { ledger, trace, complain } = this.parts;
     entry.arrivals += 1;
-    ledger.acceptances += 1;
     trace.note('', `${entry.id} arrives${entry.arrivals > 1 ? ' again' : ''}`);
     if (entry.arrivals > 1) ledger.counts.repeatedArrivals += 1;
     else if (!entry.isPassed && !entry.isDiscarded) {

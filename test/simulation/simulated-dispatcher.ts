@@ -3,6 +3,7 @@ import type { ResolvedDestination } from '../../libs/outbox/src/config/index.js'
 import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../libs/outbox/src/dispatch/dispatch-run.js';
+import { MemoryBudget } from '../../libs/outbox/src/dispatch/memory-budget.js';
 import type { OnDead } from '../../libs/outbox/src/event/index.js';
 import type { Random } from '../../libs/outbox/src/runtime/index.js';
 import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/index.js';
@@ -91,6 +92,7 @@ export class SimulatedDispatcher implements Owner {
       destination,
       store,
       receivers,
+      memory: new MemoryBudget(),
       log,
       telemetry,
       onDead,

@@ -36,12 +36,14 @@ interface Call {
   /** It was rejected; a transport starts nothing more then. */
   isRejected: boolean;
   /** Each records one failure, if the call returns in time. */
-  readonly outageFailures: (() => void)[];
+  readonly failures: (() => void)[];
 }
 
 /** The client of the destination in one process: keeps what its capabilities promise, and nothing more. */
 export class SimulatedTransport implements Transport {
   private readonly calls = new Set<Call>();
+  /** The delivery of each call that has neither ended nor been abandoned. */
+  private readonly running = new Map<Call, string>();
 
   constructor(
     readonly capabilities: TransportCapabilities,
@@ -60,7 +62,7 @@ export class SimulatedTransport implements Transport {
       const handout = handouts.get(envelope);
       return handout?.record.claim.deliveries.find(({ id }) => id === handout.entry.id)?.isIsolated;
     }).length;
-    const call: Call = { startedAt: time.now, signal, isolated, isRejected: false, outageFailures: [] };
+    const call: Call = { startedAt: time.now, signal, isolated, isRejected: false, failures: [] };
     const running = [...this.calls.add(call)].filter((one) => !one.signal.aborted);
     if (running.length > slots) complain(`${running.length} calls run in a window of ${slots}`);
     if (running.reduce((sum, one) => sum + one.isolated, 0) > 1) complain('two isolated deliveries run at once');
@@ -69,7 +71,7 @@ export class SimulatedTransport implements Transport {
       : batch.map((event) => this.publishOne(event, call));
     try {
       const answers = await Promise.all(outcomes);
-      if (!signal.aborted) for (const record of call.outageFailures) record();
+      if (!signal.aborted) for (const record of call.failures) record();
       return answers;
     } catch (error) {
       call.isRejected = true;
@@ -110,11 +112,13 @@ export class SimulatedTransport implements Transport {
       ledger.counts.crashes += 1;
       return never();
     }
-    const outcome = await destination.send(process, entry, signal);
-    if (outcome.kind === 'unreachable' || (outcome.kind === 'retry' && outcome.mayBeOutage)) {
-      call.outageFailures.push(() =>
-        record.outageFailures.set(entry.id, { isCertain: outcome.kind === 'unreachable' }),
-      );
+    if (!this.capabilities.batch && [...this.running.values()].includes(entry.id))
+      complain(`delivery ${entry.id} is started again while its call still runs`);
+    this.running.set(call, entry.id);
+    signal.addEventListener('abandon', () => this.running.delete(call));
+    const outcome = await destination.send(process, entry, signal).finally(() => this.running.delete(call));
+    if (outcome.kind === 'unreachable' || outcome.kind === 'retry') {
+      call.failures.push(() => record.failures.set(entry.id, { didNothing: outcome.kind === 'unreachable' }));
     }
     if (outcome.kind === 'delivered') record.acknowledged.add(entry.id);
     return outcome;

@@ -4,6 +4,7 @@ import { resolveDestination } from '../../libs/outbox/src/config/resolve-destina
 import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { DispatchSummary } from '../../libs/outbox/src/dispatch/dispatch-summary.js';
+import { MemoryBudget } from '../../libs/outbox/src/dispatch/memory-budget.js';
 import type { OnDead } from '../../libs/outbox/src/event/index.js';
 import { systemRandom } from '../../libs/outbox/src/runtime/index.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/index.js';
@@ -47,6 +48,7 @@ export class BareDispatcher {
       store,
       owner,
       receivers: store.breakers,
+      memory: new MemoryBudget(),
       log,
       telemetry: new OutboxTelemetry().ofDestination(DESTINATION),
       onDead: typeof onDead === 'function' ? onDead : () => onDead,

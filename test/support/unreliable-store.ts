@@ -31,14 +31,16 @@ export function unreliable(
       witness.claimed(answer.claim);
       return answer;
     },
-    async renew(claim, ids, forMs) {
+    async renewHeld(claim, ids, forMs) {
       if (withoutRenewals.has(claim.token)) throw new Error('the renewal did not get through');
-      return store.renew(claim, ids, forMs);
+      return store.renewHeld(claim, ids, forMs);
     },
     finalize: (claim, outcomes) => store.finalize(claim, outcomes),
     sweep: (destination, perReceiver) => store.sweep(destination, perReceiver),
     refundFollowers: (destination, keys) => store.refundFollowers(destination, keys),
-    findUntried: (destination, position) => store.findUntried(destination, position),
+    findUntried: (destination) => store.findUntried(destination),
+    retryEarly: (request) => store.retryEarly(request),
+    refundRate: (destination, ms) => store.refundRate(destination, ms),
     async finalizeMany(groups, request) {
       if (random.chance(0.03)) await wait(leaseMs * 1.5);
       for (const { claim, outcomes } of groups) witness.finalizing(claim, outcomes);

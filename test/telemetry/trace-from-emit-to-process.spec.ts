@@ -119,8 +119,7 @@ describe('a failure in a trace', () => {
     expect(first.parentSpanContext?.spanId).toBe(idOf(emit));
     expect(second.parentSpanContext).toBeUndefined();
     expect(linksOf(second)).toEqual([idOf(emit)]);
-    // The first failure could have been an outage, so it spent no attempt.
-    expect(second.attributes).toMatchObject({ 'outbox.delivery.attempt': 1, 'outbox.delivery.outcome': 'retry' });
+    expect(second.attributes).toMatchObject({ 'outbox.delivery.attempt': 2, 'outbox.delivery.outcome': 'retry' });
     const [process] = telemetry.spans('process shipping');
     for (const [span, errorType] of [
       [first, 'retry'],

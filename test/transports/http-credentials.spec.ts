@@ -65,7 +65,7 @@ it('a single event outlasts a token outage with maxAttempts 1, and no secret is 
   const dispatchUntil = (check: () => void): Promise<void> =>
     eventually(() => app.get(OutboxDispatcher).dispatchOnce().then(check));
   await outbox.transaction(() => outbox.emit(noted(randomUUID())));
-  await dispatchUntil(() => expect(getToken.mock.calls.length).toBeGreaterThan(3));
+  await dispatchUntil(() => expect(getToken.mock.calls.length).toBeGreaterThan(5));
   const stored = JSON.stringify(await database.query(`select schema_to_xml('public', true, false, '')`));
   getToken.mockResolvedValue('hunter2');
   await dispatchUntil(() => expect(server.requests).toMatchObject([{ headers: { authorization: 'Bearer hunter2' } }]));

@@ -54,15 +54,21 @@ describe('client certificates', () => {
     });
   });
 
-  it.each(['TLSv1.2', 'TLSv1.3'] as const)('a missing or untrusted one is an outage with %s', async (maxVersion) => {
-    const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
-    for (const identity of [{}, other]) {
-      expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({ kind: 'unreachable' });
-    }
-  });
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)(
+    'a missing or untrusted one is retried, and named in the error, with %s',
+    async (maxVersion) => {
+      const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
+      for (const identity of [{}, other]) {
+        expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
+          kind: expect.stringMatching(/^(retry|unreachable)$/),
+          error: expect.stringMatching(/certificate/i),
+        });
+      }
+    },
+  );
 
   it.each([
-    ['text/html', 'unreachable'],
+    ['text/html', 'retry'],
     ['application/json', 'dead'],
   ])('a 400 with %s is %s unless classify decides', async (type, kind) => {
     const url = `https://127.0.0.1:${await startReceiver({}, 400, type)}`;

@@ -98,7 +98,13 @@ describe('HttpTransport', () => {
       expect(await publishOne(createTransport())).toEqual({ kind: 'delivered' });
     });
 
-    it.each([401, 403, 404, 408, 425, 429, 500, 501, 502, 503, 504, 599])('%i is retried', async (status) => {
+    it.each([429, 503])('%i means that the receiver did nothing', async (status) => {
+      answer(status);
+      const error = `${server.url} responded ${status}.`;
+      expect(await publishOne(createTransport())).toEqual({ kind: 'unreachable', error, mayBeEvent: true });
+    });
+
+    it.each([401, 403, 404, 408, 425, 500, 501, 502, 504, 599])('%i is retried', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'retry',
@@ -195,7 +201,7 @@ describe('HttpTransport', () => {
       'Thu, 01 Jan 1970 00:00:00 GMT',
       new Date(Date.now() - 60_000).toUTCString(),
     ])('the value "%s" falls back to the normal back-off', async (value) => {
-      answer(429, { 'retry-after': value });
+      answer(500, { 'retry-after': value });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry' });
     });
 
@@ -206,7 +212,7 @@ describe('HttpTransport', () => {
           return undefined;
         },
       });
-      server.answerWith(() => ({ status: 503, headers: { 'retry-after': ['2', '3'] as unknown as string } })); // node:http sends a list as two headers
+      server.answerWith(() => ({ status: 500, headers: { 'retry-after': ['2', '3'] as unknown as string } })); // node:http sends a list as two headers
       expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
     });
 

@@ -1,7 +1,6 @@
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ListenerSlots } from '../../../libs/outbox/src/inbox/adapters/in-process/listener-slots.js';
+import { describe, expect, it } from 'vitest';
 import { eventually } from '../../support/eventually.js';
 import { Mail, routedTo, Stock, sell, useApplications } from './listener-app.js';
 
@@ -53,27 +52,20 @@ describe('slow listeners', () => {
   });
 
   it('keep their slot after a timeout, and waiting events spend no attempt', async () => {
-    const onFailed = vi.fn();
-    const acquire = vi.spyOn(ListenerSlots.prototype, 'acquire');
-    onTestFinished(() => acquire.mockRestore());
     const app = await start({
-      outbox: { ...routedTo(['stock'], { publishTimeoutMs: 2000 }), hooks: { onFailed } },
+      outbox: routedTo(['stock'], { publishTimeoutMs: 600 }),
       inbox: { listenerConcurrency: 1 },
       providers: [Stock],
     });
-    const blocked = block(app.get(Stock));
+    const stock = app.get(Stock);
+    const steps: string[] = [];
+    stock.work = async () => {
+      steps.push('start');
+      if (steps.length === 1) await app.get(DataSource).query('select pg_sleep(0.9)');
+      steps.push('end');
+    };
     await sell(app, 3);
-    const drained = drain(app, { retries: 'now', timeoutMs: 25_000 });
-    await eventually(() => expect(blocked.entered).toBeGreaterThan(0));
-    // The hook runs after the timeout is stored. A slot that the timeout had freed would be taken by then.
-    await eventually(() => expect(onFailed).toHaveBeenCalled());
-    const granted = acquire.mock.settledResults.filter(
-      ({ type, value }) => type === 'fulfilled' && value !== undefined,
-    );
-    const { entered } = blocked;
-    blocked.release();
-    // The first timeout may be the start of an outage, so that event alone is claimed again.
-    expect(await drained).toMatchObject({ claimed: 4, delivered: 3, dead: 0, left: [] });
-    expect({ slots: granted.length, entered }).toEqual({ slots: 1, entered: 1 });
+    expect(await drain(app)).toMatchObject({ delivered: 3, retried: 0, dead: 0, left: [] });
+    expect(steps).toEqual(['start', 'end', 'start', 'end', 'start', 'end']);
   });
 });

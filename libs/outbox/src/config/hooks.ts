@@ -44,11 +44,11 @@ export interface OutboxHooks {
   readonly onDeadLettered?: (report: FailureReport) => unknown;
   /** This process found the destination down. */
   readonly onCircuitOpened?: (report: { readonly destination: string; readonly error: unknown }) => unknown;
-  /** The destination that this process reported as down is available again. */
+  /** The destination that this process reported as down has accepted an event, or could be connected. */
   readonly onCircuitClosed?: (report: { readonly destination: string }) => unknown;
   /** This process found an endpoint or its host down. The destination's other endpoints are not affected. */
   readonly onEndpointCircuitOpened?: (report: EndpointReport & { readonly error: unknown }) => unknown;
-  /** This process reached an endpoint or host whose circuit breaker was open. */
+  /** This process has delivered an event to an endpoint or host that was down. */
   readonly onEndpointCircuitClosed?: (report: EndpointReport) => unknown;
 }
 

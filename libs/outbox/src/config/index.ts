@@ -47,4 +47,5 @@ export type {
   ResolvedWal,
   RouteTable,
 } from './resolved-options.js';
+export { DEFAULT_ATTEMPT_TIMES_MS, HARD_LIMIT_FACTOR, retryDelayMs } from './retry-schedule.js';
 export { nameOfToken, outboxToken } from './tokens.js';

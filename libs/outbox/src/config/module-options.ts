@@ -70,7 +70,10 @@ export interface DestinationOptions {
   readonly transport: Transport;
   /** Maximum events per claim, counted separately for ordered and unordered events; 1 to 1,000, default 100. */
   readonly batchSize?: number;
-  /** Maximum payload bytes per claim, counted like `batchSize`; default 16 MiB. The first event is always claimed. */
+  /**
+   * Maximum payload bytes per claim, counted like `batchSize`; default 16 MiB. The first event is always claimed. Claims are
+   * smaller while all destinations of the process together hold `batchBytes` × `batchesInFlight`.
+   */
   readonly batchBytes?: number;
   /** Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16, default 2. */
   readonly batchesInFlight?: number;
@@ -83,19 +86,19 @@ export interface DestinationOptions {
   readonly rateLimit?: RateLimitOptions;
   /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
-  /** Timeout of one transport call; default 10,000 ms. It must be shorter than `leaseMs`. */
-  readonly publishTimeoutMs?: number;
   /**
-   * Attempts before an event becomes a dead letter; default 12. An outage spends none. If the option is set, an event that
-   * fails while no other waits spends them at once.
+   * When the signal of a transport call aborts; default 10,000 ms, and shorter than `leaseMs`. A call that continues is
+   * awaited until six times as long has passed.
    */
+  readonly publishTimeoutMs?: number;
+  /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */
   readonly maxAttempts?: number;
   /**
-   * Base of the exponential backoff. The delay before attempt n+1 is uniform in 0 to min(cap, base × 2^n); default
-   * 1,000 ms.
+   * Setting this or `retryCapMs` replaces the default schedule of two days: the delay before attempt n+1 is then uniform in
+   * 0 to min(cap, base × 2^n). Default 1,000 ms.
    */
   readonly retryBaseMs?: number;
-  /** Maximum delay between attempts; default 300,000 ms. */
+  /** Maximum delay of that exponential backoff; default 300,000 ms. */
   readonly retryCapMs?: number;
   /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the built-in backoff. */
   readonly backoff?: (failure: FailureReport) => number | undefined;
@@ -104,7 +107,7 @@ export interface DestinationOptions {
    */
   readonly maxDeferAgeMs?: number;
   /**
-   * How long events wait for a receiver that accepts nothing. After that, each failure spends an attempt; 0 to ten years,
+   * How long a receiver or an event can fail before even a call that did nothing spends an attempt; 0 to ten years,
    * default 7 days. With several endpoints, the default is `maxDeferAgeMs`.
    */
   readonly maxOutageMs?: number;

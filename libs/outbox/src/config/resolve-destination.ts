@@ -54,7 +54,7 @@ export function resolveDestination(
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
-    hasExplicitMaxAttempts: options.maxAttempts !== undefined,
+    isExponential: options.retryBaseMs !== undefined || options.retryCapMs !== undefined,
     retryBaseMs: number('retryBaseMs', 1000, 1, DAY_MS),
     retryCapMs: number('retryCapMs', 300_000, 1, 30 * DAY_MS),
     maxDeferAgeMs,

@@ -21,8 +21,8 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   readonly transport: Transport;
-  /** Whether the application chose `maxAttempts`. */
-  readonly hasExplicitMaxAttempts: boolean;
+  /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
+  readonly isExponential: boolean;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
   /** Set if its listener takes batches. */

@@ -1,3 +1,4 @@
+import { DEFAULT_ATTEMPT_TIMES_MS } from '../config/index.js';
 import { monotonicMs } from '../runtime/index.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../store/queue/index.js';
 import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
@@ -14,6 +15,8 @@ const CONTENTION_ROUNDS = 20;
 /** The bounds of the time between sweeps while deliveries are postponed. Within them it is `pauseBaseMs`. */
 const SHORTEST_SWEEP_MS = 50;
 const LONGEST_SWEEP_MS = 1000;
+/** While a destination fails with a backlog, a claim starts at its newest untried event this often. */
+const SKIP_AHEAD_EVERY_MS = 1000;
 const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
@@ -40,6 +43,12 @@ export class ClaimPlanner {
   private isIsolating = false;
   /** Until a claim has found the circuit breaker closed. */
   private expectsProbe = true;
+  private isBacklogFailing = false;
+  /** Monotonic times. */
+  private skippedAheadAt = Number.NEGATIVE_INFINITY;
+  private refundedAt = Number.NEGATIVE_INFINITY;
+  /** By the key of a receiver that has recovered: the last delivery whose retry has been made due. */
+  private readonly earlyRetries = new Map<string, string>();
   private contentions = 0;
 
   constructor(
@@ -58,17 +67,19 @@ export class ClaimPlanner {
   }
 
   /** Every plan must be followed by `answered`. */
-  async plan(capacity: ClaimCapacity): Promise<PlannedClaim> {
+  async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
     const { destination, owner } = this.parts;
-    const { name, batchSize, batchBytes, leaseMs, maxAttempts } = destination;
+    const { name, batchSize, leaseMs, maxAttempts } = destination;
     // A time that has passed would wake the loop without a pause while PostgreSQL is unavailable.
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
     if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
+    if (this.earlyRetries.size > 0) await this.makeRetriesDue();
     const mayIsolate = !this.isIsolating;
     this.isIsolating = true;
+    if (this.expectsProbe) this.lowWater.reset();
     const reach = this.lowWater.next();
     const { openings, closings } = this.breakers;
-    const fromUs = this.expectsProbe ? await this.chooseProbe() : reach.fromUs;
+    const fromUs = (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? reach.fromUs;
     const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
     const resumes = this.endpoints?.takeResumes();
     const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
@@ -87,7 +98,8 @@ export class ClaimPlanner {
     switch (answer.kind) {
       case 'claimed': {
         const { isProbe, lastUs, deliveries, reaped } = answer.claim;
-        this.lowWater.note(reach, isProbe ? undefined : lastUs);
+        this.lowWater.note(reach, isProbe || request.fromUs !== reach.fromUs ? undefined : lastUs);
+        this.isBacklogFailing = answer.claim.isFailing === true && lastUs !== undefined;
         this.noteBreaker(planned, answer.claim);
         if (isProbe && deliveries.length === 0) await this.giveProbeBack();
         if (isProbe) return WHEN_WOKEN;
@@ -97,7 +109,9 @@ export class ClaimPlanner {
       }
       case 'nothing':
         this.noteBreaker(planned, answer);
-        if (answer.throttledMs !== undefined) return { kind: 'back-off', ms: answer.throttledMs };
+        if (answer.throttledMs !== undefined) {
+          return planned.askedAt <= this.refundedAt ? AT_ONCE : { kind: 'back-off', ms: answer.throttledMs };
+        }
         this.lowWater.note(reach, undefined);
         this.expectWorkIn(answer.nextDueMs ?? Number.POSITIVE_INFINITY);
         if (answer.isProbe) await this.giveProbeBack();
@@ -119,6 +133,21 @@ export class ClaimPlanner {
   /** This process has opened the destination's circuit breaker. */
   expectProbe(): void {
     this.expectsProbe = true;
+  }
+
+  /** The receiver has recovered from an outage. Delays that the application has chosen stay as they are. */
+  retryEarly(receiver: string): void {
+    const { isExponential, backoff } = this.parts.destination;
+    if (!isExponential && backoff === undefined) this.earlyRetries.set(receiver, '0');
+  }
+
+  /** Gives back the share of the rate limit that a claim took for deliveries that were not sent. */
+  async refundRate(count: number): Promise<void> {
+    const { store, destination, log } = this.parts;
+    const ms = count * (rateOf(destination)?.spacingMs ?? 0);
+    // After a failure the share is lost, which keeps the limit.
+    await log.withAvailability('claim', () => store.refundRate(destination.name, ms)).catch(() => undefined);
+    this.refundedAt = monotonicMs();
   }
 
   /** These outcomes are about to be written. What they make due can lie before the low-water mark. */
@@ -152,11 +181,27 @@ export class ClaimPlanner {
     this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
   }
 
-  /** If bad events opened the breaker, they are at the front. So the probe is the newest untried event or a random one. */
-  private chooseProbe(): Promise<number | undefined> {
-    const { store, destination, random, log } = this.parts;
-    const position = Math.min(1, 2 * random());
-    return log.withAvailability('claim', () => store.findUntried(destination.name, position)).catch(() => undefined);
+  /** Each claim is preceded by one portion. If the process stops first, the others wait for their backoff. */
+  private async makeRetriesDue(): Promise<void> {
+    const { store, destination, log } = this.parts;
+    const pending = [...this.earlyRetries];
+    this.earlyRetries.clear();
+    for (const [receiver, afterId] of pending) {
+      const request = { destination: destination.name, receiver, afterId, attemptTimesMs: DEFAULT_ATTEMPT_TIMES_MS };
+      const lastId = await log.withAvailability('claim', () => store.retryEarly(request)).catch(() => afterId);
+      if (lastId !== undefined) this.earlyRetries.set(receiver, lastId);
+    }
+  }
+
+  private maySkipAhead(): boolean {
+    return this.expectsProbe || (this.isBacklogFailing && monotonicMs() - this.skippedAheadAt >= SKIP_AHEAD_EVERY_MS);
+  }
+
+  /** Bad events collect at the front of the queue, so a good one is most likely at its end. */
+  private skipAhead(): Promise<number | undefined> {
+    const { store, destination, log } = this.parts;
+    this.skippedAheadAt = monotonicMs();
+    return log.withAvailability('claim', () => store.findUntried(destination.name)).catch(() => undefined);
   }
 
   private noteBreaker(planned: PlannedClaim, found: { isProbe: boolean; isFailing?: true | undefined }): void {

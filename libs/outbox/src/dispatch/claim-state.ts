@@ -11,7 +11,7 @@ export type NextClaim =
   | { readonly kind: 'at-once' }
   /** The claim was full. */
   | { readonly kind: 'backlog' }
-  /** The destination's circuit breaker has closed, or its probe is free again. */
+  /** A receiver has recovered, a probe is free again, or the rate limit has been refunded. */
   | { readonly kind: 'resume' }
   | { readonly kind: 'back-off' | 'pause'; readonly ms: number };
 
@@ -84,7 +84,7 @@ export class ClaimState {
         if (state !== 'backing-off' && state !== 'paused') this.enter('filling');
         break;
       case 'resume':
-        if (state === 'idle' || state === 'paused') this.enter('woken');
+        if (state === 'idle' || state === 'paused' || state === 'backing-off') this.enter('woken');
         break;
       case 'back-off':
         if (state !== 'paused') this.enter('backing-off', next.ms);

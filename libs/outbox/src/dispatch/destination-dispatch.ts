@@ -7,7 +7,7 @@ import { DispatchRun } from './dispatch-run.js';
 import type { DispatchSummary } from './dispatch-summary.js';
 import { Breakers } from './receivers/breakers.js';
 import { EndpointGate } from './receivers/endpoint-gate.js';
-import { OutageJudge } from './receivers/outage-judge.js';
+import { ReceiverMonitor } from './receivers/receiver-monitor.js';
 import type { RunParts } from './run-parts.js';
 import { TransportConnection } from './transport-connection.js';
 
@@ -20,12 +20,14 @@ export class DestinationDispatch {
     const breakers = new Breakers(parts);
     const hasEndpoints = destination.transport.locate !== undefined && !capabilitiesOf(destination).batch;
     const endpoints = hasEndpoints ? new EndpointGate(parts, breakers) : undefined;
+    const planner = new ClaimPlanner(parts, breakers, endpoints);
     this.parts = {
       ...parts,
       breakers,
       endpoints,
-      outages: new OutageJudge(parts, breakers),
-      planner: new ClaimPlanner(parts, breakers, endpoints),
+      planner,
+      monitor: new ReceiverMonitor(parts, breakers, planner),
+      calls: new Map(),
       connection: new TransportConnection(parts, breakers),
     };
   }

@@ -3,7 +3,7 @@ import { describeError } from '../errors/index.js';
 import { logLine, monotonicMs } from '../runtime/index.js';
 import type { Receiver } from '../store/destinations/index.js';
 import type { Claim } from '../store/queue/index.js';
-import type { ReceiverFailure } from './receivers/outage-rule.js';
+import type { Failure } from './retry-rule.js';
 
 /** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
 export class DispatchLog {
@@ -62,19 +62,15 @@ export class DispatchLog {
     );
   }
 
-  breakerOpen(receiver: Receiver, { certainty, error }: ReceiverFailure, pauseMs: number): void {
-    const state = certainty === 'unclear' ? 'accepts nothing' : 'unreachable';
-    const fields = { ...this.where(receiver), pauseMs: Math.round(pauseMs), error };
-    this.logger.warn(logLine(`${receiver.kind} ${state}, circuit breaker open`, fields));
+  receiverDown(receiver: Receiver, { isOutage, error }: Failure, pauseMs: number | undefined): void {
+    const state = isOutage === 'yes' ? 'unreachable' : 'accepts nothing';
+    const effect = pauseMs === undefined ? 'each failure spends an attempt' : 'circuit breaker open';
+    const fields = { ...this.where(receiver), pauseMs: pauseMs && Math.round(pauseMs), error };
+    this.logger.warn(logLine(`${receiver.kind} ${state}, ${effect}`, fields));
   }
 
   reachable(receiver: Receiver): void {
     this.logger.log(logLine(`${receiver.kind} reachable again`, this.where(receiver)));
-  }
-
-  outageTooLong(receiver: Receiver): void {
-    const phrase = `${receiver.kind} has accepted nothing for maxOutageMs, so failures now spend attempts`;
-    this.logger.error(logLine(phrase, this.where(receiver)));
   }
 
   outcomeRejected(eventId: string | undefined, error: unknown): void {

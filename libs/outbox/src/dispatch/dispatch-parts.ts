@@ -5,12 +5,14 @@ import type { ReceiverStore } from '../store/destinations/index.js';
 import type { DispatchStore } from '../store/queue/index.js';
 import type { DestinationTelemetry } from '../telemetry/index.js';
 import type { DispatchLog } from './dispatch-log.js';
+import type { MemoryBudget } from './memory-budget.js';
 
 /** What the classes that dispatch for one destination share. */
 export interface DispatchParts {
   readonly destination: ResolvedDestination;
   readonly store: DispatchStore;
   readonly receivers: ReceiverStore;
+  readonly memory: MemoryBudget;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

@@ -1,9 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { monotonicMs, runIsolated } from '../runtime/index.js';
 import type { Claim, ClaimAnswer } from '../store/queue/index.js';
+import { untilAborted } from '../transports/index.js';
 import { Alarm } from './alarm.js';
 import type { ClaimCapacity, PlannedClaim } from './claim-planner.js';
-import { AT_ONCE, ClaimState, type NextClaim } from './claim-state.js';
+import { AT_ONCE, ClaimState, type NextClaim, RESUME } from './claim-state.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { chainsOf, type HeldClaim } from './held-claim.js';
 import { LeaseKeeper } from './lease-keeper.js';
@@ -12,6 +13,7 @@ import { publishChains, releaseChains } from './publish-chains.js';
 import { type Job, PublishWindow } from './publish-window.js';
 import { destinationReceiver } from './receivers/visit.js';
 import { reportReaped } from './report-outcomes.js';
+import { failureOf } from './retry-rule.js';
 import type { RunOptions, RunParts } from './run-parts.js';
 import type { Published } from './settle-outcomes.js';
 
@@ -22,7 +24,7 @@ const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
  * Takes the deliveries of one destination through their three steps (docs/decisions/0007):
  *
  * 1. `claim` leases due deliveries, when ClaimState wants that and the window has room.
- * 2. `publish` calls the transport for each job that gets a slot of the window, and judges the outcome.
+ * 2. `publish` calls the transport for each job that gets a slot of the window, and applies the retry rule.
  * 3. `finalize` writes the outcomes. It shares a round trip with the next claim when there is one.
  *
  * The steps of different deliveries overlap. After every change, `step` starts whatever has become possible.
@@ -35,6 +37,8 @@ export class DispatchRun {
   /** Whether the last claim that found anything was a whole batch. */
   private wasFull = false;
   private tasks = 0;
+  /** Calls that were given up for lack of a slot. Nothing is claimed until the transport has one again. */
+  private slotWaits = 0;
   private summary = nothingDispatched;
   private readonly faults: unknown[] = [];
   private end: (() => void) | undefined;
@@ -120,19 +124,24 @@ export class DispatchRun {
   }
 
   private reserve(): ClaimCapacity | undefined {
-    const capacity = this.state.wantsClaim && this.writer.acceptsClaims ? this.window.reserve() : undefined;
+    const { memory, destination } = this.parts;
+    const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
+    const hasRoom = hasMemory && this.writer.acceptsClaims && this.slotWaits === 0;
+    const capacity = this.state.wantsClaim && hasRoom ? this.window.reserve() : undefined;
     if (capacity !== undefined) this.state.startClaim();
     return capacity;
   }
 
   /** Step 1. The outcomes in `groups` are written first, in the same transaction. */
   private async claim(capacity: ClaimCapacity, groups: readonly Group[]): Promise<void> {
-    const { connection, planner, store, log } = this.parts;
+    const { connection, planner, store, log, memory, destination } = this.parts;
     const { mode, draining } = this.options;
+    const bytes = Math.max(1, memory.roomFor(destination));
+    memory.add(destination, 'reserved', bytes);
     try {
       // Without a connection nothing has been claimed, so there are no outcomes.
       if (!connection.isConnected) return this.state.follow(await connection.open(draining));
-      const planned = await planner.plan(mode === 'once' ? { maxFollowers: capacity.maxFollowers } : capacity);
+      const planned = await planner.plan(mode === 'once' ? { maxFollowers: capacity.maxFollowers } : capacity, bytes);
       const answer =
         groups.length > 0
           ? await this.finalize(groups, planned)
@@ -144,6 +153,7 @@ export class DispatchRun {
       else this.state.follow(next);
       if (answer?.kind === 'claimed') this.hold(answer.claim, planned);
     } finally {
+      memory.add(destination, 'reserved', -bytes);
       this.window.unreserve(capacity);
     }
   }
@@ -156,10 +166,30 @@ export class DispatchRun {
       results = published.results;
       if (published.next?.kind === 'pause') this.parts.planner.expectProbe();
       if (published.next !== undefined) this.state.follow(published.next);
+      if (published.slotFreed !== undefined) this.spawn(this.waitForSlot.bind(this, published.slotFreed));
+      if (this.parts.destination.rateLimit && !job.claim.visit.isProbe) await this.refundRate(results);
     } finally {
       this.writer.add(job.claim, results ?? releaseChains(job.chains));
       this.window.finish(job);
     }
+  }
+
+  private async waitForSlot(slotFreed: Promise<void>): Promise<void> {
+    this.slotWaits += 1;
+    await untilAborted(slotFreed, this.options.draining, () => undefined).finally(() => {
+      this.slotWaits -= 1;
+    });
+    this.state.wake();
+  }
+
+  /** A claim charges the rate limit, but only a request that is sent uses it. */
+  private async refundRate(results: readonly Published[]): Promise<void> {
+    const unsent = results.filter(
+      ({ outcome, endpoint }) => outcome.kind === 'held' || (endpoint && failureOf(outcome)?.scope === 'host'),
+    );
+    if (unsent.length === 0) return;
+    await this.parts.planner.refundRate(unsent.length);
+    this.state.follow(RESUME);
   }
 
   /** Step 3. Returns the answer to the claim that went with it. */

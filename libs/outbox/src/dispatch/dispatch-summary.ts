@@ -6,7 +6,7 @@ export interface DispatchSummary {
   readonly duplicates: number;
   /** Failed attempts that will be retried after a backoff. */
   readonly retried: number;
-  /** Rescheduled without using an attempt: by a deferral, Retry-After, or a possible outage. */
+  /** Rescheduled without using an attempt: by a deferral, or after a call that did nothing. */
   readonly deferred: number;
   /** New dead letters, including those whose last lease expired. */
   readonly dead: number;

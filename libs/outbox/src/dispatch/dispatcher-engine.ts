@@ -12,6 +12,7 @@ import { DestinationDispatch } from './destination-dispatch.js';
 import { DispatchLog } from './dispatch-log.js';
 import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { MemoryBudget } from './memory-budget.js';
 import { ProgressMeter } from './progress-meter.js';
 
 /** Longest wait for transports to close at the end; a hung one must not keep the process. */
@@ -54,6 +55,7 @@ export class DispatcherEngine {
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
     const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
+    const memory = new MemoryBudget();
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const owner = options.dispatcher.instanceName;
@@ -63,6 +65,7 @@ export class DispatcherEngine {
         destination,
         store: this.store,
         receivers: this.receivers,
+        memory,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks,

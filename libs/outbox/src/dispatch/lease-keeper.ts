@@ -7,14 +7,16 @@ import type { Claim, ClaimedDelivery, DispatchStore } from '../store/queue/index
 export class LeaseLost extends DeliveryError {}
 
 /**
- * Keeps the lease of one claim while its events are published: renews it every third of its length. When a renewal
- * finds that something was taken over, or the lease ends because no renewal came through, the lease counts as lost:
- * the signal aborts and nothing more is started.
+ * Keeps the lease of one claim while its events are published: renews it every third of its length. A delivery that was
+ * erased or taken over stops only the later ones of its aggregate. When none is left, or no renewal succeeds in time, the
+ * lease is lost: the signal aborts and nothing more is started.
  */
 export class LeaseKeeper {
   private readonly interruption = new AbortController();
   private readonly onCutOff = (): void => this.interruption.abort(this.cutOff.reason);
   private readonly timer: NodeJS.Timeout;
+  /** The aggregates and unordered deliveries that must not start any more. */
+  private readonly lost = new Set<string>();
   private renewals = 0;
   private isSuspended = false;
   private isRenewalDue = false;
@@ -49,6 +51,11 @@ export class LeaseKeeper {
     return !this.interruption.signal.aborted;
   }
 
+  /** Whether the delivery can still be sent under this lease. */
+  covers(delivery: ClaimedDelivery): boolean {
+    return this.isHeld() && !this.lost.has(chainOf(delivery));
+  }
+
   /**
    * Starts no renewal until `resumeWithout`. A renewal beside a finalize could deadlock with it, and would take the finalized
    * deliveries for lost. Returns false while one still runs, but not for longer than the lease.
@@ -63,9 +70,9 @@ export class LeaseKeeper {
     const gone = new Set(finalized);
     this.claim = { ...this.claim, deliveries: this.claim.deliveries.filter((delivery) => !gone.has(delivery)) };
     this.isSuspended = false;
+    if (missed > 0) for (const delivery of finalized) this.lost.add(chainOf(delivery));
     if (this.claim.deliveries.length === 0) this.stop();
-    else if (missed > 0) this.lose('another dispatcher took the deliveries over');
-    else if (this.isRenewalDue) this.startRenewal();
+    else if (this.isRenewalDue || missed > 0) this.startRenewal();
   }
 
   private stop(): void {
@@ -81,11 +88,13 @@ export class LeaseKeeper {
 
   private async renew(): Promise<void> {
     const askedAt = monotonicMs();
-    const ids = this.claim.deliveries.map(({ id }) => id);
+    const { deliveries } = this.claim;
+    const ids = deliveries.map(({ id }) => id);
     this.renewals += 1;
     try {
-      const renewed = await this.store.renew(this.claim, ids, this.leaseMs);
-      if (renewed < ids.length) this.lose('another dispatcher took the deliveries over');
+      const held = new Set(await this.store.renewHeld(this.claim, ids, this.leaseMs));
+      for (const delivery of deliveries) if (!held.has(delivery.id)) this.lost.add(chainOf(delivery));
+      if (held.size === 0) this.lose('another dispatcher took the deliveries over, or they were removed');
       else this.deadline = askedAt + this.leaseMs;
     } catch {
       // PostgreSQL did not answer. The deadline decides: a later renewal may still come in time.
@@ -99,4 +108,8 @@ export class LeaseKeeper {
     this.stop();
     this.interruption.abort(new LeaseLost(reason));
   }
+}
+
+function chainOf({ id, orderingKey }: ClaimedDelivery): string {
+  return orderingKey ?? `delivery ${id}`;
 }

@@ -1,6 +1,6 @@
 import { fullJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
 import { isRejectedData } from '../store/db/index.js';
-import type { ClaimAnswer, ClaimOutcomes, Finalization, WindowRequest } from '../store/queue/index.js';
+import type { ClaimAnswer, ClaimedDelivery, ClaimOutcomes, Finalization, WindowRequest } from '../store/queue/index.js';
 import type { DispatchSummary } from './dispatch-summary.js';
 import type { HeldClaim } from './held-claim.js';
 import { reportOutcomes } from './report-outcomes.js';
@@ -26,7 +26,6 @@ export class OutcomeWriter {
   /** Monotonic time by which the waiting outcomes are written; infinite if there are none. */
   flushAt = Number.POSITIVE_INFINITY;
   private readonly claims = new Set<HeldClaim>();
-  private bytes = 0;
   private unwritten = 0;
   private writes = 0;
   private retries = 0;
@@ -48,17 +47,17 @@ export class OutcomeWriter {
     return this.unwritten >= this.parts.destination.batchSize;
   }
 
-  /** False while memory is used up or outcomes pile up, which bounds what a crash sends twice. */
+  /** False while outcomes pile up, which bounds what a crash sends twice. */
   get acceptsClaims(): boolean {
-    const { batchSize, batchBytes, batchesInFlight } = this.parts.destination;
+    const { batchSize, batchesInFlight } = this.parts.destination;
     const isBehind =
       this.writes >= batchesInFlight ? this.unwritten >= batchSize : this.unwritten > batchSize * batchesInFlight;
-    return this.retries === 0 && !isBehind && this.bytes < batchBytes * batchesInFlight;
+    return this.retries === 0 && !isBehind;
   }
 
   hold(claim: HeldClaim): void {
     this.claims.add(claim);
-    for (const { payloadBytes = 0 } of claim.lease.claim.deliveries) this.bytes += payloadBytes;
+    this.parts.memory.add(this.parts.destination, 'held', bytesOf(claim.lease.claim.deliveries));
   }
 
   add(claim: HeldClaim, results: readonly Published[]): void {
@@ -146,7 +145,7 @@ export class OutcomeWriter {
 
   private close({ held, results, outcomes, claim }: Group, missed: number): void {
     const deliveries = results.map(({ delivery }) => delivery);
-    for (const { payloadBytes = 0 } of deliveries) this.bytes -= payloadBytes;
+    this.parts.memory.add(this.parts.destination, 'held', -bytesOf(deliveries));
     if (held.state === 'writing') held.state = 'open';
     held.lease.resumeWithout(deliveries, missed);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
@@ -154,6 +153,10 @@ export class OutcomeWriter {
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
   }
+}
+
+function bytesOf(deliveries: readonly ClaimedDelivery[]): number {
+  return deliveries.reduce((sum, { payloadBytes = 0 }) => sum + payloadBytes, 0);
 }
 
 function outcomeOf(id: string, { delivered, rescheduled, dead, released }: Finalization): Finalization {

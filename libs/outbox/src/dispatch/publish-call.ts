@@ -1,4 +1,6 @@
+import { HARD_LIMIT_FACTOR } from '../config/index.js';
 import { DeliveryError, describeError } from '../errors/index.js';
+import { abandon } from '../runtime/index.js';
 import { held, type OutgoingEvent, outcomeOfThrown, type PublishOutcome, type Transport } from '../transports/index.js';
 import { LeaseLost } from './lease-keeper.js';
 
@@ -8,50 +10,54 @@ export interface CallOutcome {
   readonly isUnclassified: boolean;
 }
 
-/** How long a transport may take to say what became of the events of an interrupted call. */
-const ANSWER_AFTER_ABORT_MS = 100;
+/** How long a transport may take at shutdown to say what became of its events. */
+const LAST_WAIT_MS = 100;
 
 /**
- * One call of a transport that always ends: soon after `timeoutMs`, or after `signal` aborts, even if the transport
- * ignores its own signal. That one aborts with a TimeoutError, or with another reason when the call was interrupted.
- * Never rejects.
+ * One call of a transport. Its signal aborts after `timeoutMs`, with a TimeoutError, or when the lease's signal aborts. A call
+ * that continues is awaited, so that it is not repeated beside itself, until the hard limit or the shutdown. Never rejects.
  */
 export async function callTransport(
   transport: Transport,
   events: readonly OutgoingEvent[],
   timeoutMs: number,
-  signal: AbortSignal,
+  { lease, cutOff }: { readonly lease: AbortSignal; readonly cutOff: AbortSignal },
 ): Promise<readonly CallOutcome[]> {
   const call = new AbortController();
-  let giveUp: (problem: string) => void = () => undefined;
-  const givenUp = new Promise<string>((resolve) => {
-    giveUp = resolve;
+  const timers: NodeJS.Timeout[] = [];
+  let hasTimedOut = false;
+  let end: (answers: readonly CallOutcome[]) => void = () => undefined;
+  const ended = new Promise<readonly CallOutcome[]>((resolve) => {
+    end = resolve;
   });
-  let lastWait: NodeJS.Timeout | undefined;
-  const interrupt = (reason: Error): void => {
-    call.abort(reason);
-    // A transport that listens knows more about what it had sent by now than we do.
-    lastWait ??= setTimeout(() => giveUp(reason.message), ANSWER_AFTER_ABORT_MS);
+  const giveUp = (error: string): void => end(sameForAll(events, { kind: 'retry', error }, false));
+  const onHardLimit = (): void => {
+    giveUp(`no response within ${HARD_LIMIT_FACTOR * timeoutMs} ms`);
+    abandon(call.signal);
   };
-  // Made only when it is needed: an exception takes a stack trace with it.
-  const timer = setTimeout(
-    () => interrupt(new DOMException(`no response within ${timeoutMs} ms`, 'TimeoutError')),
-    timeoutMs,
-  );
-  const onAbort = (): void =>
-    interrupt(new DeliveryError(`interrupted, outcome unknown: ${describeReason(signal.reason)}`));
-  signal.addEventListener('abort', onAbort, { once: true });
-  if (signal.aborted) onAbort();
-  try {
-    const answer = await Promise.race([publish(transport, events, call.signal), givenUp]);
-    const answers = typeof answer === 'string' ? sameForAll(events, { kind: 'retry', error: answer }, false) : answer;
-    if (call.signal.aborted && !signal.aborted) return answers.map(timedOut);
-    return signal.aborted && !(signal.reason instanceof LeaseLost) ? answers.map(withoutAttempt) : answers;
-  } finally {
-    clearTimeout(timer);
-    clearTimeout(lastWait);
-    signal.removeEventListener('abort', onAbort);
-  }
+  const onTimeout = (): void => {
+    hasTimedOut = !call.signal.aborted;
+    call.abort(new DOMException(`no response within ${timeoutMs} ms`, 'TimeoutError'));
+    timers.push(setTimeout(onHardLimit, (HARD_LIMIT_FACTOR - 1) * timeoutMs));
+  };
+  const onCutOff = (): void => {
+    timers.push(setTimeout(() => giveUp(describeReason(call.signal.reason)), LAST_WAIT_MS));
+  };
+  const onInterruption = (): void => {
+    call.abort(new DeliveryError(`interrupted, outcome unknown: ${describeReason(lease.reason)}`));
+    if (cutOff.aborted) onCutOff();
+    else cutOff.addEventListener('abort', onCutOff, { once: true });
+  };
+  timers.push(setTimeout(onTimeout, timeoutMs));
+  lease.addEventListener('abort', onInterruption, { once: true });
+  if (lease.aborted) onInterruption();
+  void publish(transport, events, call.signal).then(end);
+  const answers = await ended;
+  for (const timer of timers) clearTimeout(timer);
+  lease.removeEventListener('abort', onInterruption);
+  cutOff.removeEventListener('abort', onCutOff);
+  if (hasTimedOut) return answers.map(timedOut);
+  return lease.aborted && !(lease.reason instanceof LeaseLost) ? answers.map(withoutAttempt) : answers;
 }
 
 async function publish(

@@ -1,6 +1,6 @@
 import { capabilitiesOf } from '../config/index.js';
 import { sensitiveValues } from '../event/index.js';
-import { runIsolated, waitFor } from '../runtime/index.js';
+import { runIsolated, waitFor, within } from '../runtime/index.js';
 import type { ClaimedDelivery } from '../store/queue/index.js';
 import { held, type OutgoingEvent } from '../transports/index.js';
 import type { NextClaim } from './claim-state.js';
@@ -14,6 +14,22 @@ import type { Published } from './settle-outcomes.js';
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
 /** From this many expired leases on, the process has also stopped while the delivery was isolated. */
 const EXPIRIES_IN_ISOLATION = 3;
+/** A delivery that gets no slot of the transport within this time goes back to the queue, for other processes. */
+const LONGEST_SLOT_WAIT_MS = 5000;
+
+/** What became of one call. */
+export interface ChainsPublished {
+  readonly results: Published[];
+  readonly next: NextClaim | undefined;
+  /** Set if the transport had no slot for the call. Resolves when it has one. */
+  readonly slotFreed: Promise<void> | undefined;
+}
+
+interface Called {
+  /** Empty if the call did not start. */
+  readonly answers: readonly CallOutcome[];
+  readonly slotFreed?: Promise<void> | undefined;
+}
 
 interface Sendable {
   readonly delivery: ClaimedDelivery;
@@ -28,14 +44,15 @@ interface Sendable {
  */
 export async function publishChains(
   parts: RunParts,
-  { mode, draining }: RunOptions,
+  options: RunOptions,
   claim: HeldClaim,
   chains: readonly Chain[],
-): Promise<{ results: Published[]; next: NextClaim | undefined }> {
+): Promise<ChainsPublished> {
+  const { mode, draining } = options;
   const sendables = nextSendables(parts, claim, chains);
   const [first] = sendables;
   const entry =
-    parts.endpoints && first && mayStart(parts, claim, draining)
+    parts.endpoints && first && mayStart(parts, claim, sendables, draining)
       ? await parts.endpoints.enter(first, mode === 'once' ? 'wait' : 'postpone', claim.lease.signal)
       : undefined;
   const admission = entry?.kind === 'admitted' ? entry : undefined;
@@ -46,13 +63,14 @@ export async function publishChains(
     const values = sendables.flatMap(({ delivery: { envelope, sensitivePaths } }) =>
       sensitivePaths === undefined ? [] : sensitiveValues(envelope?.payload, sensitivePaths),
     );
-    const given = isSent ? await call(parts, claim, sendables, draining) : unsent;
+    const { answers: given, slotFreed }: Called = isSent
+      ? await call(parts, options, claim, sendables)
+      : { answers: unsent };
     const answers = values.length === 0 ? given : given.map((answer) => maskOutcome(answer, values));
     const results = takeResults(chains, sendables, answers);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];
-    const hasCompany = admission?.hasCompany() ?? false;
-    return { results, next: await parts.outages.judge({ claim: claim.lease.claim, visits, results, hasCompany }) };
+    return { results, slotFreed, next: await parts.monitor.observe({ claim: claim.lease.claim, visits, results }) };
   } finally {
     admission?.leave();
   }
@@ -112,37 +130,50 @@ export function releaseChains(chains: readonly Chain[]): Published[] {
   return chains.flatMap((chain) => chain.splice(0).map((delivery) => ({ delivery, ...NOT_TRIED })));
 }
 
-/** Returns no answers if the call must not start. */
 async function call(
   parts: RunParts,
+  { mode, draining, cutOff }: RunOptions,
   claim: HeldClaim,
   sendables: readonly Sendable[],
-  draining: AbortSignal,
-): Promise<readonly CallOutcome[]> {
-  const { destination, telemetry, random } = parts;
+): Promise<Called> {
+  const { destination, telemetry, random, calls } = parts;
   const { transport, name, publishTimeoutMs } = destination;
-  const { lease } = claim;
+  const lease = claim.lease.signal;
   const [first] = sendables;
-  if (first === undefined || !mayStart(parts, claim, draining)) return [];
+  if (first === undefined || !mayStart(parts, claim, sendables, draining)) return { answers: [] };
+  const { id, expiries = 0 } = first.delivery;
+  // This process has claimed the delivery again after its lease expired. The earlier call supplies the outcome.
+  if (calls.has(id)) return { answers: (await calls.get(id)) ?? [] };
   // Each destination isolates its own suspect. Without the delay, one could die in step with the poison event of another.
-  if ((first.delivery.expiries ?? 0) >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
+  if (expiries >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
-  const release = transport.capabilities.batch
-    ? undefined
-    : transport.acquireSlot && (await runIsolated(() => transport.acquireSlot?.(name, lease.signal)));
+  const { acquireSlot } = transport.capabilities.batch ? {} : transport;
+  const slot = acquireSlot && runIsolated(async () => acquireSlot.call(transport, name, lease));
+  const release = await (slot && mode !== 'once'
+    ? within(LONGEST_SLOT_WAIT_MS, 'no slot', slot, draining).catch(() => 'late' as const)
+    : slot);
+  if (release === 'late') return { answers: [], slotFreed: slot?.then((unused) => unused?.()) };
   try {
-    if (!mayStart(parts, claim, draining)) return [];
+    if (!mayStart(parts, claim, sendables, draining)) return { answers: [] };
     const events = sendables.map(({ event }) => event);
-    return await telemetry.publishing(sendables, () =>
-      callTransport(transport, events, publishTimeoutMs, lease.signal),
+    const running = telemetry.publishing(sendables, () =>
+      callTransport(transport, events, publishTimeoutMs, { lease, cutOff }),
     );
+    if (!capabilitiesOf(destination).batch) calls.set(id, running);
+    return { answers: await running.finally(() => calls.delete(id)) };
   } finally {
     release?.();
   }
 }
 
-function mayStart({ breakers }: RunParts, { lease, openings, visit }: HeldClaim, draining: AbortSignal): boolean {
-  return !draining.aborted && lease.isHeld() && (breakers.openings === openings || visit.isProbe);
+function mayStart(
+  { breakers }: RunParts,
+  { lease, openings, visit }: HeldClaim,
+  sendables: readonly Sendable[],
+  draining: AbortSignal,
+): boolean {
+  const isLeased = sendables.every(({ delivery }) => lease.covers(delivery));
+  return !draining.aborted && isLeased && (breakers.openings === openings || visit.isProbe);
 }
 
 function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedDelivery): CallOutcome | undefined {

@@ -1,8 +1,9 @@
 import type { ClaimPlanner } from './claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
+import type { CallOutcome } from './publish-call.js';
 import type { Breakers } from './receivers/breakers.js';
 import type { EndpointGate } from './receivers/endpoint-gate.js';
-import type { OutageJudge } from './receivers/outage-judge.js';
+import type { ReceiverMonitor } from './receivers/receiver-monitor.js';
 import type { TransportConnection } from './transport-connection.js';
 
 /** What the runs of one destination in one process share. */
@@ -10,7 +11,9 @@ export interface RunParts extends DispatchParts {
   readonly connection: TransportConnection;
   readonly planner: ClaimPlanner;
   readonly breakers: Breakers;
-  readonly outages: OutageJudge;
+  readonly monitor: ReceiverMonitor;
+  /** The calls of a transport without batches that are running, by delivery id. */
+  readonly calls: Map<string, Promise<readonly CallOutcome[]>>;
   /** Undefined if the transport has no endpoints. */
   readonly endpoints: EndpointGate | undefined;
 }

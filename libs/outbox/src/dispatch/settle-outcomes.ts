@@ -1,24 +1,15 @@
-import type { DeliveryReport, FailureReport, ResolvedDestination } from '../config/index.js';
+import { type DeliveryReport, type FailureReport, type ResolvedDestination, retryDelayMs } from '../config/index.js';
 import { DeliveryError, describeError, NonRetryableError, storableText } from '../errors/index.js';
 import type { OnDead } from '../event/index.js';
-import { fullJitterMs, halfJitterMs, type Random, runIsolated } from '../runtime/index.js';
+import { halfJitterMs, type Random, runIsolated } from '../runtime/index.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../store/queue/index.js';
 import type { CallOutcome } from './publish-call.js';
 import type { Postponement } from './receivers/endpoint-gate.js';
-import { deferralMs, waitedMs } from './receivers/outage-rule.js';
+import { deferralMs } from './retry-rule.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
 const POSTPONED_FALLBACK_MS = 3_600_000;
-
-/** What the outage rule made of a failure that a receiver can have caused. */
-export interface Verdict {
-  /** The key of that receiver. */
-  readonly receiver: string;
-  readonly failedAtMs: number | undefined;
-  /** Set if the failure spends no attempt: how long the delivery waits. */
-  readonly freeDelayMs: number | undefined;
-}
 
 /** A delivery with its outcome. */
 export interface Published extends CallOutcome {
@@ -27,7 +18,18 @@ export interface Published extends CallOutcome {
   endpoint?: string;
   /** Set if it was not sent because of its endpoint. Its outcome is then `held`. */
   postponement?: Postponement;
-  verdict?: Verdict;
+  /** Set if the call failed. */
+  failure?: {
+    /** The key of the receiver at which it failed. */
+    readonly receiver: string;
+    /** Set if the failure spends no attempt: how long the delivery waits. */
+    readonly freeDelayMs: number | undefined;
+  };
+}
+
+/** The time from the queueing or the last redrive to the claim. */
+export function waitedMs({ ageMs, redriveAgeMs }: ClaimedDelivery): number {
+  return redriveAgeMs ?? ageMs;
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */
@@ -70,7 +72,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
   const dead: DeadLettered[] = [];
   const released: string[] = [];
   for (const result of results) {
-    const { delivery, endpoint, verdict, postponement } = result;
+    const { delivery, endpoint, failure, postponement } = result;
     const { id } = delivery;
     const settlement = settle(result, rules);
     if (settlement.kind === 'delivered' || settlement.kind === 'released') {
@@ -88,8 +90,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
       endpoint,
       delayMs: settlement.delayMs,
       refundAttempt: settlement.kind === 'wait',
-      receiver: postponement?.receiver.key ?? verdict?.receiver,
-      failedAtMs: verdict?.failedAtMs,
+      receiver: postponement?.receiver.key ?? failure?.receiver,
       isPostponed: postponement !== undefined,
     });
   }
@@ -97,7 +98,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
 }
 
 function settle(result: Published, rules: SettlementRules): Settlement {
-  const { delivery, outcome, verdict, postponement } = result;
+  const { delivery, outcome, failure, postponement } = result;
   const { destination, random } = rules;
   switch (outcome.kind) {
     case 'delivered':
@@ -109,17 +110,17 @@ function settle(result: Published, rules: SettlementRules): Settlement {
     case 'defer': {
       const delayMs = deferralMs(outcome.delayMs, destination);
       const wait: Settlement = { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs };
-      // A pause of the whole receiver is an outage, so the outage rule limits it instead of the event's age.
-      if (verdict !== undefined)
-        return verdict.freeDelayMs === undefined ? charge(result, outcome.reason, rules) : wait;
+      // A pause of the whole receiver is an outage, so `maxOutageMs` limits it instead of the event's age.
+      if (failure !== undefined)
+        return failure.freeDelayMs === undefined ? charge(result, outcome.reason, rules) : wait;
       if (waitedMs(delivery) < destination.maxDeferAgeMs) return wait;
       return { kind: 'dead', error: `deferred for longer than ${destination.maxDeferAgeMs} ms: ${outcome.reason}` };
     }
     case 'retry':
     case 'unreachable': {
-      const isDestinationDown = outcome.kind === 'unreachable' && result.endpoint === undefined;
+      const isDestinationDown = outcome.kind === 'unreachable' && !outcome.mayBeEvent && result.endpoint === undefined;
       const error = isDestinationDown ? `destination unreachable: ${outcome.error}` : outcome.error;
-      const delayMs = verdict?.freeDelayMs;
+      const delayMs = failure?.freeDelayMs;
       return delayMs === undefined ? charge(result, error, rules) : { kind: 'wait', error, delayMs };
     }
   }
@@ -133,8 +134,8 @@ function charge(result: Published, error: string, rules: SettlementRules): Settl
 
 /** An unusable `backoff` function gets the default delay, and its problem is stored with the error. */
 function backOff(result: Published, error: string, { destination, random }: SettlementRules): Settlement {
-  const { name, backoff, retryBaseMs, retryCapMs } = destination;
-  const delayMs = fullJitterMs(attemptsSpent(result.delivery), retryBaseMs, retryCapMs, random);
+  const { name, backoff } = destination;
+  const delayMs = retryDelayMs(attemptsSpent(result.delivery), destination, random());
   try {
     const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
     if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {

@@ -5,7 +5,7 @@ import { describeObstacle, type Obstacle } from './recovery/obstacles.js';
 /** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
   /**
-   * The status is `down` when events have been due for this long without any delivery. 1,000 to a day; default 60,000
+   * The status is `down` when events have been due for this long without any call. 1,000 to a day; default 60,000
    * ms.
    */
   readonly stalledAfterMs?: number;
@@ -19,9 +19,9 @@ export interface HealthThresholds {
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /**
- * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: an outage or bad events; no attempts
- * are spent. `failing`: three or more attempts failed since the last delivery. `endpoints`: events wait for failing
- * endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
+ * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: refusals such as 503, which spend
+ * no attempts. `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
+ * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
  * scheduled for a destination that no running dispatcher has.
  */
 export type DestinationCondition =
@@ -58,6 +58,9 @@ export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = { stalledAfterMs: 
 /** Deliveries are recorded once a second, so a destination with more recent progress may still be delivering. */
 const PROGRESS_DELAY_MS = 2000;
 
+/** At default settings, the fifth attempt comes three minutes after the first. */
+const KEEPS_FAILING_AFTER = 5;
+
 export interface Verdict extends DestinationHealth {
   readonly conditions: readonly DestinationCondition[];
 }
@@ -69,7 +72,7 @@ export function judgeDestination(
   backlog: readonly DestinationBacklog[],
   obstacles: readonly Obstacle[] = [],
 ): Verdict {
-  const { destination, isPaused } = signs;
+  const { destination, isPaused, mostAttempts } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
@@ -84,6 +87,8 @@ export function judgeDestination(
   else {
     if (isFailing(signs)) found.set('failing', `all recent attempts failed: ${error}`);
     else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
+    else if (mostAttempts >= KEEPS_FAILING_AFTER)
+      found.set('failing', `an event has failed ${mostAttempts} attempts, and is still retried: ${error}`);
     if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
   }
   if (isOrphaned(signs, stalledAfterMs)) found.set('unconfigured', UNCONFIGURED_REASON);
@@ -119,8 +124,8 @@ function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: Vi
   return failedAttempts >= FAILING_AFTER && progressMs > PROGRESS_DELAY_MS;
 }
 
-function isUndecided({ failingMs, failedCount, isDown, oldestMs }: VitalSigns): boolean {
-  return !isDown && failingMs !== undefined && failedCount >= FAILING_AFTER && oldestMs !== undefined;
+function isUndecided({ failingMs, failures, isDown, oldestMs }: VitalSigns): boolean {
+  return !isDown && failingMs !== undefined && failures > 0 && oldestMs !== undefined;
 }
 
 /** For how long events that should have been delivered have waited without any delivery. */
@@ -129,7 +134,9 @@ function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
   // Probes reschedule events, so none stays due for long during an outage.
   if (isUnreachable(signs)) return Math.min(Math.max(dueMs, oldestMs), progressMs);
   // Failed events stay due while they wait for a probe. They may be bad events, so only the others count.
-  return Math.min(signs.failures > 0 ? untriedDueMs : dueMs, progressMs);
+  if (signs.failures > 0) return Math.min(untriedDueMs, progressMs);
+  // A call that runs or has just failed shows that a dispatcher is at work.
+  return signs.isInFlight ? 0 : Math.min(dueMs, progressMs, signs.failureMs ?? Number.POSITIVE_INFINITY);
 }
 
 /** The reasons, followed by the last error unless one of them quotes it. */

@@ -53,5 +53,13 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
 }
 
 function nothingWaits(destination: string): BacklogFigures {
-  return { destination, oldestUndeliveredMs: undefined, pending: 0, processing: 0, expiredLeases: 0, dead: 0 };
+  return {
+    destination,
+    oldestUndeliveredMs: undefined,
+    pending: 0,
+    processing: 0,
+    expiredLeases: 0,
+    dead: 0,
+    attempts: new Map(),
+  };
 }

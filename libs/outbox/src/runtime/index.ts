@@ -1,3 +1,4 @@
+export { abandon, unlessAbandoned } from './abandonment.js';
 export { monotonicMs, wallClockMs } from './clock.js';
 export { isolated, runDetached, runIsolated } from './detached.js';
 export { fullJitterMs, halfJitterMs } from './full-jitter.js';

@@ -59,6 +59,13 @@ export class BackendProbe {
     await this.query(`select pg_terminate_backend(pid) ${BACKEND} and state like 'idle in transaction%'`);
   }
 
+  /** Ends the backend whatever it is doing, unless a pooler hides it. Closes the probe. */
+  async terminate(): Promise<void> {
+    const state = await this.read();
+    if (state === 'working' || state === 'locked') await this.query(`select pg_terminate_backend(pid) ${BACKEND}`);
+    this.close();
+  }
+
   close(): void {
     this.client.end().catch(() => undefined); // already closed
   }

@@ -2,6 +2,7 @@ export { outsideTransaction, TransactionLocal } from './ambient-context.js';
 export { isLostToOutage } from './connection-state.js';
 export { NO_LIMIT } from './connection-watchdog.js';
 export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
+export { interruptStatement } from './interrupt-statement.js';
 export { connectNestjsCls } from './libraries/nestjs-cls.js';
 export { asNotStored } from './not-stored.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';

@@ -13,3 +13,4 @@ export {
   withCause,
 } from './publish-outcome.js';
 export type { Endpoint, OutgoingEvent, Transport, TransportCapabilities, TransportHost } from './transport.js';
+export { untilAborted } from './until-aborted.js';

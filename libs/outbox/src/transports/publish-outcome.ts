@@ -15,8 +15,8 @@ export interface Retry {
   /** The original error, for hooks. It is never stored or logged. */
   readonly cause?: unknown;
   /**
-   * Set it for a failure that an outage could also cause, such as a timeout or a 502. It spends an attempt only if
-   * the receiver has accepted another event since this one last failed.
+   * Set it for a failure that an outage could also cause, such as a timeout or a 502. After five in a row, the
+   * receiver is reported as down.
    */
   readonly mayBeOutage?: boolean;
 }
@@ -41,15 +41,15 @@ export interface Dead {
   readonly cause?: unknown;
 }
 
-/** The receiver cannot be reached. Its circuit breaker opens, and no attempt is spent until `maxOutageMs` has passed. */
+/** The receiver certainly did nothing. Its circuit breaker opens, and no attempt is spent until `maxOutageMs` has passed. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   readonly error: string;
   /** What cannot be reached; default `endpoint`. For a transport without endpoints, both values mean the destination. */
   readonly scope?: 'endpoint' | 'host';
   /**
-   * Set it if the event could also be the cause, as when its credentials cannot be loaded. It then spends an attempt if the
-   * receiver has accepted another event since this one last failed.
+   * Set it if the event could also be the cause, as with a 503 or credentials that cannot be loaded. The circuit
+   * breaker then opens only after five failures in a row.
    */
   readonly mayBeEvent?: boolean;
   /** The original error, for hooks. It is never stored or logged. */

@@ -151,15 +151,15 @@ function inWords(rows: readonly DestinationStatus[]): string {
 
 /** What the table has no room for. */
 function remarksOn({ destination, pause, conditions, reasons, lastError }: DestinationStatus): string[] {
-  const undecided = reasons[conditions.indexOf('undecided')];
+  const failing = reasons[conditions.indexOf('undecided')] ?? reasons[conditions.indexOf('failing')];
   const endpoints = reasons[conditions.indexOf('endpoints')];
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
   const database = reasons[conditions.indexOf('database')];
   const remarks: string[] = database === undefined ? [] : [database];
   if (pause) remarks.push(`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`);
-  if (undecided) remarks.push(`${destination}: ${undecided}`);
+  if (failing) remarks.push(`${destination}: ${failing}`);
   if (unconfigured) remarks.push(`${destination}: ${unconfigured}`);
   if (endpoints) remarks.push(`${destination}: ${endpoints}. Run "outbox endpoints" to list them.`);
-  if (lastError !== undefined && !undecided) remarks.push(`Last error of ${destination}: ${lastError}`);
+  if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);
   return remarks;
 }

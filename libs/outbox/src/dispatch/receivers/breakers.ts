@@ -5,8 +5,8 @@ import type { TripRequest } from '../../store/destinations/index.js';
 import type { Endpoint } from '../../transports/index.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { rateOf } from '../rate-limit.js';
-import { deferralMs, type ReceiverFailure } from './outage-rule.js';
-import type { Visit } from './visit.js';
+import { deferralMs, type Failure } from '../retry-rule.js';
+import { destinationReceiver, type Visit } from './visit.js';
 
 const MOST_REPORTED = 10_000;
 
@@ -29,47 +29,21 @@ export class Breakers {
   }
 
   /** Returns the length of the pause in ms. */
-  async open(visit: Visit, failure: ReceiverFailure): Promise<number> {
+  async open(visit: Visit, failure: Failure, deliveryId: string): Promise<number> {
     const { destination, receivers, log } = this.parts;
     const { receiver, isProbe } = visit;
     const pause = this.pauseAfter(visit, failure);
     const error = storableText(failure.error);
+    const request = { destination: destination.name, receiver: receiver.key, isProbe, error, deliveryId, ...pause };
     const pauseMs = await log
-      .withAvailability('breaker', () =>
-        receivers.trip({
-          destination: destination.name,
-          receiver: receiver.key,
-          isProbe,
-          error,
-          deliveryId: failure.deliveryId,
-          ...pause,
-        }),
-      )
+      .withAvailability('breaker', () => receivers.trip(request))
       .catch(() => pause.baseMs * pause.jitter);
     if (receiver.kind === 'destination') this.openings += 1;
-    const isNews = this.reportDown(visit, failure.cause ?? new DeliveryError(error));
-    const isStillDown = isProbe && receiver.kind === 'destination' && failure.certainty !== 'unclear';
-    if (isNews || isStillDown) log.breakerOpen(receiver, failure, pauseMs);
     return pauseMs;
   }
 
-  /** The receiver has responded. */
-  async close(visit: Visit): Promise<void> {
-    await this.end(visit, 'close');
-    const { destination, hooks, log } = this.parts;
-    const { receiver, endpoint } = visit;
-    log.reachable(receiver);
-    if (endpoint === undefined) this.reportDestinationUp();
-    else {
-      this.reported.delete(receiver.key);
-      hooks?.onEndpointCircuitClosed?.(reportOf(destination.name, visit, endpoint));
-    }
-  }
-
-  /** The receiver has failed for longer than `maxOutageMs`. */
-  async stopWaiting(visit: Visit): Promise<void> {
-    await this.end(visit, 'close');
-    this.parts.log.outageTooLong(visit.receiver);
+  close(visit: Visit): Promise<void> {
+    return this.end(visit, 'close');
   }
 
   /** The probe was not sent, so another call can have it. */
@@ -77,14 +51,39 @@ export class Breakers {
     return this.end(visit, 'giveProbeBack');
   }
 
-  /** Also called when a claim finds that another process has reached the destination. */
+  /** @param pauseMs undefined if calls to the receiver continue. */
+  reportDown(visit: Visit, failure: Failure, pauseMs: number | undefined): void {
+    const { receiver, isProbe } = visit;
+    const isNews = this.announceDown(visit, failure.cause ?? new DeliveryError(storableText(failure.error)));
+    const isStillDown = isProbe && receiver.kind === 'destination' && failure.isOutage === 'yes';
+    if (isNews || isStillDown) this.parts.log.receiverDown(receiver, failure, pauseMs);
+  }
+
+  /** The receiver has accepted an event after failures. */
+  reportUp(visit: Visit): void {
+    const { destination, hooks, log } = this.parts;
+    const { receiver, endpoint, isProbe } = visit;
+    if (!isProbe && !this.reported.has(receiver.key)) return;
+    if (endpoint === undefined) {
+      this.reportDestinationUp();
+      return;
+    }
+    this.reported.delete(receiver.key);
+    log.reachable(receiver);
+    hooks?.onEndpointCircuitClosed?.(reportOf(destination.name, visit, endpoint));
+  }
+
+  /** Also called when a claim finds that another process has delivered to the destination. */
   reportDestinationUp(): void {
-    if (this.reported.delete('')) this.parts.hooks?.onCircuitClosed?.({ destination: this.parts.destination.name });
+    const { destination, hooks, log } = this.parts;
+    if (!this.reported.delete('')) return;
+    log.reachable(destinationReceiver(destination.name));
+    hooks?.onCircuitClosed?.({ destination: destination.name });
   }
 
   /** This process cannot connect. Others may be connected, so the shared breaker stays closed. */
   reportUnconnected(error: unknown): void {
-    this.reportDown(undefined, error);
+    this.announceDown(undefined, error);
   }
 
   /** An endpoint or host is accepting events, so its next outage is news. */
@@ -102,7 +101,7 @@ export class Breakers {
 
   private pauseAfter(
     { receiver }: Visit,
-    { certainty, requestedMs }: ReceiverFailure,
+    { requestedMs }: Failure,
   ): Pick<TripRequest, 'baseMs' | 'capMs' | 'jitter' | 'isRequested'> {
     const { destination, random } = this.parts;
     // A probe of the destination bypasses the rate limit, so the pause must keep it. The jitter can halve a pause.
@@ -112,17 +111,11 @@ export class Breakers {
       return { baseMs: pauseMs, capMs: pauseMs, jitter: 1, isRequested: true };
     }
     const baseMs = Math.max(destination.pauseBaseMs, 2 * spacingMs);
-    const capMs = Math.max(destination.pauseCapMs, baseMs);
-    // If bad events may be the cause, good ones wait for the next probe, so the pause stays short.
-    return {
-      baseMs,
-      capMs: certainty === 'unclear' ? Math.min(capMs, 2 * baseMs) : capMs,
-      jitter: halfJitterMs(1, random),
-    };
+    return { baseMs, capMs: Math.max(destination.pauseCapMs, baseMs), jitter: halfJitterMs(1, random) };
   }
 
   /** Returns whether it is news to this process. */
-  private reportDown(visit: Visit | undefined, error: unknown): boolean {
+  private announceDown(visit: Visit | undefined, error: unknown): boolean {
     const { destination, hooks } = this.parts;
     const key = visit?.receiver.key ?? '';
     if (this.reported.has(key)) return false;

@@ -16,7 +16,6 @@ export interface Admission {
   readonly endpoint: Endpoint;
   /** The host and the endpoint. */
   readonly visits: readonly Visit[];
-  hasCompany(): boolean;
   /** Frees the slot. */
   leave(): void;
 }
@@ -149,7 +148,7 @@ export class EndpointGate {
         if (isProbe || states.get(receiver.key)?.hasPostponed) this.awaited.set(receiver.key, { endpoint, receiver });
       }
     };
-    return { kind: 'admitted', endpoint, visits, hasCompany: () => this.slots.callsTo(endpoint) > 1, leave };
+    return { kind: 'admitted', endpoint, visits, leave };
   }
 
   private async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {

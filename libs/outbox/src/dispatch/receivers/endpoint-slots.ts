@@ -18,7 +18,7 @@ export class EndpointSlots {
 
   constructor(private readonly maxCalls: number) {}
 
-  callsTo({ label }: Endpoint): number {
+  private callsTo({ label }: Endpoint): number {
     return this.byEndpoint.get(label) ?? 0;
   }
 

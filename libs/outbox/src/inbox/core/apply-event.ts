@@ -19,15 +19,16 @@ export type ApplyEvent = (
   handler: GuardedHandler,
   event: ReceivedEvent,
   call: (input: HandlerInput) => Promise<unknown>,
+  signal?: AbortSignal,
 ) => Promise<InboxResult<unknown>>;
 
 /** The default: the record and the handler's writes commit together. */
-export const applyInTransaction: ApplyEvent = (handler, event, call) => {
+export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => {
   const { inbox, consumer, keepResult, onStale } = handler;
   // Validation follows the record, so that a duplicate stays one when the rules have become stricter.
-  return inbox.service.process({ consumer, event, keepResult, onStale }, async (manager) =>
-    call({ manager, instance: await instanceFor(handler, event), envelope: event }),
-  );
+  const work = async (manager: EntityManager): Promise<unknown> =>
+    call({ manager, instance: await instanceFor(handler, event), envelope: event });
+  return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal });
 };
 
 /** Records nothing and takes no connection, so a repeated delivery calls the handler again. */

@@ -8,12 +8,12 @@ import {
   OutboxError,
 } from '../../errors/index.js';
 import { toPayloadJson } from '../../event/index.js';
-import { monotonicMs } from '../../runtime/index.js';
+import { monotonicMs, unlessAbandoned } from '../../runtime/index.js';
 import { isCanceled, isInaccessible } from '../../store/db/index.js';
 import { checkErasure, type ErasureRequest } from '../../store/erasure/index.js';
 import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from '../../store/inbox/index.js';
 import type { InboxTelemetry } from '../../telemetry/index.js';
-import { isLostToOutage, type TransactionContext } from '../../transaction/index.js';
+import { interruptStatement, isLostToOutage, type TransactionContext } from '../../transaction/index.js';
 import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
 import type { EraseFromInbox, InboxErasureResult } from './inbox-erasure.js';
@@ -61,14 +61,18 @@ export class InboxService {
   process<T>(
     message: InboxMessage,
     handler: (manager: EntityManager) => Promise<T>,
-    options: { readonly manager?: EntityManager } = {},
+    options: {
+      readonly manager?: EntityManager;
+      /** @internal The transaction is rolled back when the call of this signal is abandoned. */
+      readonly signal?: AbortSignal | undefined;
+    } = {},
   ): Promise<InboxResult<T>> {
     const work = async (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
       const apply: Apply<T> = (manager, waitMs) => this.apply(manager, entry, waitMs, message, handler);
       const outer = this.outerManager(options.manager);
       return outer === undefined
-        ? this.inOwnTransaction(message, entry, apply)
+        ? this.inOwnTransaction(message, entry, apply, options.signal)
         : this.inOuterTransaction(message, outer, apply);
     };
     return this.telemetry.processing(message, () => this.translating(message, work));
@@ -107,6 +111,7 @@ export class InboxService {
     consumer: string,
     events: readonly Event[],
     handler: (manager: EntityManager, fresh: readonly [Event, ...Event[]]) => Promise<unknown>,
+    signal: AbortSignal,
   ): Promise<void> {
     const message = { consumer, event: events[0] as Event }; // a batch is not empty; the errors name its first event
     const batch = events.map((event) => ({ event, entry: toProcessedEntry({ consumer, event }) }));
@@ -122,7 +127,7 @@ export class InboxService {
       await handler(manager, [first, ...others]);
       return 1 + others.length;
     };
-    const processed = await this.translating(message, () => this.inNewTransaction(message, apply));
+    const processed = await this.translating(message, () => this.inNewTransaction(message, apply, signal));
     this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
   }
 
@@ -130,25 +135,32 @@ export class InboxService {
     message: InboxMessage,
     entry: ProcessedEntry,
     apply: Apply<T>,
+    signal: AbortSignal | undefined,
   ): Promise<InboxResult<T>> {
     const deadlineMs = monotonicMs() + this.limits.waitMs;
     const key = JSON.stringify([entry.consumer, entry.eventId]);
     const leave = this.inFlight.tryEnter(key) ?? (await this.inFlight.enter(key, deadlineMs));
     if (leave === undefined) throw this.unavailable(message);
     try {
-      return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()));
+      return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()), signal);
     } finally {
       leave();
     }
   }
 
-  private async inNewTransaction<T>(message: InboxMessage, work: (manager: EntityManager) => Promise<T>): Promise<T> {
+  private async inNewTransaction<T>(
+    message: InboxMessage,
+    work: (manager: EntityManager) => Promise<T>,
+    signal: AbortSignal | undefined,
+  ): Promise<T> {
     let opened: EntityManager | undefined;
     try {
       return await this.context.run(
         (manager) => {
           opened = manager;
-          return work(manager);
+          if (signal === undefined) return work(manager);
+          const interrupt = (): void => interruptStatement(manager);
+          return unlessAbandoned(() => work(manager), interrupt, signal);
         },
         { isolationIfOpened: this.limits.isolation },
       );

@@ -25,7 +25,9 @@ interface VitalSignsRow {
   readonly failures: number;
   readonly last_error: string | null;
   readonly failing_ms: number | null;
-  readonly failed_count: number;
+  readonly failure_ms: number | null;
+  readonly is_in_flight: boolean;
+  readonly most_attempts: number;
   readonly is_down: boolean;
   readonly is_unconfigured: boolean;
   readonly endpoint_count: number;
@@ -70,7 +72,9 @@ export class PostgresBacklogStore implements BacklogStore, VitalSignsStore {
       failures: row.failures,
       error: row.last_error ?? undefined,
       failingMs: row.failing_ms ?? undefined,
-      failedCount: row.failed_count,
+      failureMs: row.failure_ms ?? undefined,
+      isInFlight: row.is_in_flight,
+      mostAttempts: row.most_attempts,
       isDown: row.is_down,
       failingEndpoints: { count: row.endpoint_count, names: JSON.parse(row.endpoint_names) },
       eventError: row.event_error ?? undefined,

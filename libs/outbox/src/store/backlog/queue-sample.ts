@@ -26,6 +26,8 @@ export function queueSample(names: OutboxNames): string {
   ];
   return `(select min(d.created_at) filter (where d.status = ${PENDING}) as created_at,
     count(*) filter (where d.status = ${PENDING} and d.lease_until < now())::int as expired_leases,
+    coalesce(bool_or(d.status = ${PENDING} and d.lease_until >= now()), false) as is_in_flight,
+    coalesce(max(d.attempts - (d.lease_until is not null)::int) filter (where d.status = ${PENDING}), 0)::int as most_attempts,
     coalesce(sum(h.failed), 0)::int as failed_attempts,
     (array_agg(coalesce(d.last_error, d.history -> -1 ->> 'error') order by h.at desc nulls last, d.id desc)
       filter (where d.last_error is not null or h.at is not null))[1] as event_error

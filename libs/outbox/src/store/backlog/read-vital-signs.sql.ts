@@ -40,10 +40,11 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as r
   coalesce(t.failures, 0) as failures, t.paused_at is not null as is_paused,
   case when t.failures > 0 or t.failing_since is not null then t.last_error end as last_error,
   (extract(epoch from clock_timestamp() - t.failing_since) * 1000)::float8 as failing_ms,
-  coalesce(t.failed_count, 0) as failed_count, coalesce(t.is_down, false) as is_down,
+  coalesce(t.is_down, false) as is_down,
   coalesce(t.unconfigured_at <= now(), false) as is_unconfigured,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
-  s.expired_leases, s.failed_attempts, s.event_error,
+  s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,
+  (extract(epoch from clock_timestamp() - t.failed_at) * 1000)::float8 as failure_ms,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
   case when t.failures = 0 and t.resume_at > now() - interval '1 second' then null else

@@ -15,8 +15,12 @@ export interface VitalSigns {
    * opened the circuit breaker.
    */
   readonly failingMs: number | undefined;
-  /** Failures in that time, whether or not they spent an attempt. */
-  readonly failedCount: number;
+  /** Since the last failure, in ms. */
+  readonly failureMs: number | undefined;
+  /** A dispatcher holds a valid lease. */
+  readonly isInFlight: boolean;
+  /** The most failed attempts of a pending delivery; a lower bound. */
+  readonly mostAttempts: number;
   /** The last failure cannot have been caused by its event. */
   readonly isDown: boolean;
   /** Failing endpoints and hosts with pending deliveries, and the names of the first few. */

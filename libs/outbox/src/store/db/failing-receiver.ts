@@ -1,6 +1,9 @@
 import type { OutboxNames } from '../table-names.js';
 import { PENDING } from './delivery-state.js';
 
+/** A receiver counts as down after this many failures with no delivery in between, even if each may be the event's fault. */
+export const FAILURES_IN_A_ROW = 5;
+
 /** A condition: the receiver `r` has not recovered. Its row stays for some time after a recovery. */
 export const IS_FAILING = '(r.failing_since is not null or r.failures > 0)';
 

@@ -14,16 +14,15 @@ import type { TripRequest } from './breaker-store.js';
 import {
   ADD_RECEIVER,
   addReceiverSql,
-  NOTE_ACCEPTANCE,
   NOTE_FAILURE,
-  noteAcceptanceSql,
+  noteDeliverySql,
   noteFailureSql,
   pruneReceiversSql,
   READ_RECEIVERS,
   readReceiversSql,
-} from './evidence.sql.js';
+} from './failure-streak.sql.js';
 import type { ReceiverTable } from './receiver-row.js';
-import type { AcceptanceNote, Evidence, FailureNote, ReceiverState, ReceiverStore } from './receiver-store.js';
+import type { FailureNote, FailureStreak, ReceiverState, ReceiverStore } from './receiver-store.js';
 
 type MakeSql = (names: OutboxNames, table: ReceiverTable) => string;
 
@@ -35,12 +34,12 @@ export class PostgresReceiverStore implements ReceiverStore {
     private readonly names: OutboxNames,
   ) {}
 
-  async noteFailure(note: FailureNote): Promise<Evidence | undefined> {
-    const { destination, only, deliveryId } = note;
+  async noteFailure(note: FailureNote): Promise<FailureStreak | undefined> {
+    const { destination, error, deliveryId } = note;
     const { kind, key: receiver, name } = note.receiver;
     const [json] = await withAsciiFallback((encode) => {
       const identity = { destination, receiver, kind, name: encode(name) };
-      const failure = { onlyId: only?.id, onlyOrderingKey: only?.orderingKey, error: encode(note.error), deliveryId };
+      const failure = { error: error && encode(error), deliveryId };
       return this.execute(
         ...(receiver === ''
           ? []
@@ -51,11 +50,10 @@ export class PostgresReceiverStore implements ReceiverStore {
     return json === undefined ? undefined : JSON.parse(json);
   }
 
-  async noteAcceptance(note: AcceptanceNote): Promise<boolean> {
-    const receiver = note.receiver.key;
-    const values = NOTE_ACCEPTANCE.values({ ...note, receiver });
-    const [isOpenInDoubt] = await this.execute(this.step('note-acceptance', noteAcceptanceSql, receiver, values));
-    return isOpenInDoubt === 't';
+  async noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined> {
+    const values = OF_RECEIVER.values({ destination, receiver });
+    const [json] = await this.execute(this.step('note-delivery', noteDeliverySql, receiver, values));
+    return json === undefined ? undefined : JSON.parse(json);
   }
 
   async read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]> {

@@ -1,6 +1,6 @@
 import type { OutboxNames } from '../table-names.js';
 
-/** The table of a receiver's row. The columns for the circuit breaker and the evidence are the same in both. */
+/** The table of a receiver's row. The columns for the circuit breaker and the failures are the same in both. */
 export type ReceiverTable = 'destination' | 'receiver';
 
 export const RECEIVER_KEY = { destination: 'text', receiver: 'text' } as const;

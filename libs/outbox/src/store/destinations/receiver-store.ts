@@ -15,41 +15,24 @@ export interface FailureNote {
   readonly receiver: Receiver;
   /** How many deliveries failed. */
   readonly count: number;
-  /** The delivery that failed, unless the dispatcher knows of another one for this receiver. */
-  readonly only: { readonly id: string; readonly orderingKey: string | undefined } | undefined;
   /** When the oldest of them was queued or redriven. */
   readonly queuedAtMs: number;
   /** The event cannot have caused it. */
   readonly isDown: boolean;
   readonly isProbe: boolean;
-  readonly error: string;
+  /** Undefined if it concerns only the event. */
+  readonly error: string | undefined;
   /** The delivery whose failure `error` describes. */
   readonly deliveryId?: string | undefined;
 }
 
-/** What is known of a receiver, including the failure just recorded. Times are as in FailureNote. */
-export interface Evidence {
-  readonly nowMs: number;
-  /** The first failure since the receiver last accepted an event, or since nothing waited for it. */
-  readonly failingSinceMs: number;
-  /** Failures since the receiver last accepted an event. */
+/** The failures of a receiver since it last accepted an event, or since nothing waited for it. */
+export interface FailureStreak {
+  /** The time since the first of them. */
+  readonly failingMs: number;
   readonly failedCount: number;
-  /** The time of the newest claim of which it accepted an event; null if none was recorded. */
-  readonly acceptedAtMs: number | null;
-  /** When a probe last closed a circuit breaker that bad events may have opened. */
-  readonly recoveredAtMs: number | null;
   /** Whether its circuit breaker is open. */
   readonly isOpen: boolean;
-  /** No other delivery waits for the receiver, and none has failed since it last accepted one. */
-  readonly isAlone: boolean;
-}
-
-/** The acceptance of an event by a receiver. */
-export interface AcceptanceNote {
-  readonly destination: string;
-  readonly receiver: Receiver;
-  readonly claimedAtMs: number;
-  readonly isProbe: boolean;
 }
 
 /** The state of an endpoint or host before a call. */
@@ -57,17 +40,17 @@ export interface ReceiverState {
   readonly key: string;
   /** Set while its circuit breaker is open: the time until the next probe, or 0 if it is due. */
   readonly probeInMs: number | null;
-  /** It has accepted nothing that was claimed after its last failure. */
+  /** It has accepted nothing since its last failure. */
   readonly isFailing: boolean;
   readonly hasPostponed: boolean;
 }
 
-/** What all dispatchers know about receivers. It records facts; the outage rule draws the conclusions. */
+/** What all dispatchers know about receivers. */
 export interface ReceiverStore extends BreakerStore {
-  /** Resolves to undefined for a destination that was never prepared. */
-  noteFailure(note: FailureNote): Promise<Evidence | undefined>;
-  /** Writes only if the receiver is failing. Returns whether it has an open circuit breaker that bad events may have opened. */
-  noteAcceptance(note: AcceptanceNote): Promise<boolean>;
+  /** Returns the streak with this failure; undefined for a destination that was never prepared. */
+  noteFailure(note: FailureNote): Promise<FailureStreak | undefined>;
+  /** Ends the streak and returns it; undefined if there was none. */
+  noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined>;
   /** Returns one state for each key. */
   read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]>;
   /** Leases the due probe of an endpoint or host. Returns false if another call has it. */

@@ -43,12 +43,17 @@ export function gate(names: OutboxNames): string {
     t.paused_at is null and (pacing.is_probe is not null or (t.failures = 0 and ${p.spacingMs} is null)) as admits,
     coalesce(pacing.is_probe, false) as is_probe,
     least(case when pacing.is_probe then 1 end, case when ${p.spacingMs} is not null then ${rateAllows} end)::bigint as allowance,
-    t.failed_at >= coalesce(t.accepted_at, '-infinity') as is_failing,
+    t.failing_since is not null as is_failing,
     t.resume_at, pacing.rate_at, lanes.shared as lanes, coalesce(lanes.needs_lanes, false) as needs_lanes
   from ${names.destination} t
   left join pacing on true
   cross join lanes
   where t.destination = ${p.destination}`;
+}
+
+/** Gives $2 ms of the rate limit back to destination $1. Locks its row; zero rows mean that its circuit breaker is open. */
+export function refundRateSql(names: OutboxNames): string {
+  return `update ${names.destination} set resume_at = resume_at - ${milliseconds('$2::float8')} where destination = $1 and failures = 0`;
 }
 
 /** Leases the probe, or charges the rate limit. A claim that saw work but could not take it leaves the probe to the next. */

@@ -31,7 +31,7 @@ export interface ClaimedDelivery {
   readonly ageMs: number;
   /** Milliseconds since its last redrive, if it had one. */
   readonly redriveAgeMs?: number | undefined;
-  /** When it last failed in a way that an outage can cause, in ms since 1970 by the database's clock. */
+  /** When it first failed since it was queued or redriven, in ms since 1970 by the database's clock. */
   readonly failedAtMs?: number | undefined;
   /** The key of the endpoint or host at which it last failed, or for which it was postponed. */
   readonly receiver?: string | undefined;
@@ -68,7 +68,7 @@ export interface Claim {
   readonly lane: number | undefined;
   /** The destination could not be reached before; this claim's single delivery finds out whether it can now. */
   readonly isProbe: boolean;
-  /** The destination has accepted nothing that was claimed after its last failure. */
+  /** The destination has accepted nothing since its last failure. */
   readonly isFailing?: true | undefined;
   /** The time of the claim, in ms since 1970 by the database's clock. */
   readonly atMs?: number | undefined;
@@ -114,7 +114,7 @@ export interface Rescheduled {
   readonly endpoint?: string | undefined;
   /** The key of the receiver at which it failed, or for which it is postponed. */
   readonly receiver?: string | undefined;
-  /** The time of that failure, if it was recorded. Otherwise the time of this write is used. */
+  /** @deprecated It is ignored. */
   readonly failedAtMs?: number | undefined;
   /** It was not sent. It keeps its last error, and becomes due early when its receiver is resumed. */
   readonly isPostponed?: boolean;

@@ -22,6 +22,15 @@ export interface Resume {
   readonly ignoresBreaker: boolean;
 }
 
+/** The deliveries that wait for a retry after a failure at one receiver. */
+export interface EarlyRetries {
+  readonly destination: string;
+  readonly receiver: string;
+  readonly afterId: string;
+  /** The time of each attempt from the first one. A delivery whose last attempt was not due yet keeps its backoff. */
+  readonly attemptTimesMs: readonly number[];
+}
+
 /** Outcomes of some deliveries of one claim. The others stay leased. */
 export interface ClaimOutcomes {
   readonly claim: Claim;
@@ -36,18 +45,20 @@ export interface Finalized {
 }
 
 /** What the dispatcher needs beyond the public store contract. */
-export interface DispatchStore extends Pick<DeliveryStore, 'prepare' | 'renew' | 'unblock'> {
+export interface DispatchStore extends Pick<DeliveryStore, 'prepare' | 'unblock'> {
   claim(request: WindowRequest): Promise<ClaimAnswer>;
+  /** Extends the leases, and returns the ids of the deliveries that are still held. */
+  renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]>;
   /** Writes all outcomes and then claims, in one round trip and one transaction. */
   finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized>;
   /** Refunds the expired leases of these aggregates, whose heads were reaped. */
   refundFollowers(destination: string, keys: readonly string[]): Promise<void>;
-  /**
-   * Returns the `fromUs` of a due delivery that has never failed, if bad events may have opened the circuit breaker.
-   *
-   * @param position from 0 (oldest) to 1 (newest).
-   */
-  findUntried(destination: string, position: number): Promise<number | undefined>;
+  /** Returns the `fromUs` of the newest due delivery that has never failed, if bad events may be holding it up. */
+  findUntried(destination: string): Promise<number | undefined>;
+  /** Makes some retries due. Returns the `afterId` for the next ones, or undefined if there are no more. */
+  retryEarly(request: EarlyRetries): Promise<string | undefined>;
+  /** Gives time back to the rate limit. */
+  refundRate(destination: string, ms: number): Promise<void>;
   /**
    * Makes due what waits for nothing: the head of an aggregate that a trigger should have resumed, and up to `perReceiver`
    * postponed deliveries of each receiver that can take them. Returns whether any delivery was postponed.

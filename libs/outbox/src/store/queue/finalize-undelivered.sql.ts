@@ -1,6 +1,6 @@
 import { DEAD, PENDING } from '../db/delivery-state.js';
 import { namedParameters } from '../db/parameters.js';
-import { milliseconds, timeOfMs } from '../db/sql-time.js';
+import { milliseconds } from '../db/sql-time.js';
 import type { OutboxNames } from '../table-names.js';
 import { withFailedAttempt } from './attempt-history.js';
 
@@ -33,10 +33,9 @@ export function finalizeUndeliveredSql(names: OutboxNames): string {
     last_error = case when o."isPostponed" then d.last_error else o.error end,
     history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error')} end,
     endpoint = coalesce(o.endpoint, d.endpoint), receiver = o.receiver, is_postponed = o."isPostponed" is true,
-    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at
-      else coalesce(${timeOfMs('o."failedAtMs"')}, clock_timestamp()) end
+    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at else coalesce(d.failed_at, now()) end
   from json_to_recordset(${p.rescheduled}) as o(id bigint, "delayMs" float8, "refundAttempt" boolean, error text,
-    endpoint text, receiver text, "failedAtMs" float8, "isPostponed" boolean)
+    endpoint text, receiver text, "isPostponed" boolean)
   where d.id = o.id and d.id = any (${p.rescheduledIds}) and ${isOurs}
   returning d.id
 ), dead as (

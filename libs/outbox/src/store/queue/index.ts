@@ -9,6 +9,6 @@ export type {
   ReapedDelivery,
   Rescheduled,
 } from './delivery-store.js';
-export type { ClaimOutcomes, DispatchStore, Finalized, Resume, WindowRequest } from './dispatch-store.js';
+export type { ClaimOutcomes, DispatchStore, EarlyRetries, Finalized, Resume, WindowRequest } from './dispatch-store.js';
 export { LANES, SHARED_LANE } from './lanes.js';
 export { PostgresDeliveryStore } from './postgres-delivery-store.js';

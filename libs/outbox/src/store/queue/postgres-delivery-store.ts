@@ -5,19 +5,21 @@ import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../db/sql
 import type { OutboxNames } from '../table-names.js';
 import { type ClaimFacts, factsOf, toAnswer } from './claim-answer.js';
 import { claimDeliveriesSql } from './claim-deliveries.sql.js';
+import { refundRateSql } from './claim-gate.js';
 import { claimValues } from './claim-parameters.js';
 import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
-import type { ClaimOutcomes, DispatchStore, Finalized, WindowRequest } from './dispatch-store.js';
+import type { ClaimOutcomes, DispatchStore, EarlyRetries, Finalized, WindowRequest } from './dispatch-store.js';
 import { FINALIZE_DELIVERED, finalizeDeliveredSql } from './finalize-delivered.sql.js';
 import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from './finalize-undelivered.sql.js';
 import { findBusySql } from './find-busy.sql.js';
-import { FIND_UNTRIED, findUntriedSql } from './find-untried.sql.js';
+import { findUntriedSql } from './find-untried.sql.js';
 import { NarrowClaims } from './narrow-claims.js';
 import { prepareDestinationSql } from './prepare-destination.sql.js';
 import { REFUND_FOLLOWERS, refundFollowersSql } from './refund-followers.sql.js';
 import { RENEW_LEASES, renewLeasesSql } from './renew-leases.sql.js';
 import { repairWaitingSql } from './repair-waiting.sql.js';
 import { RESUME_ALL, RESUME_CHOSEN, resumeAllSql, resumeChosenSql } from './resume-postponed.sql.js';
+import { RETRY_EARLY, retryEarlySql } from './retry-early.sql.js';
 import { SET_ASIDE, setAsideSql } from './set-aside.sql.js';
 import { SHARE_LANES, shareLanesSql } from './share-lanes.sql.js';
 import { unblockKeysSql } from './unblock-keys.sql.js';
@@ -42,6 +44,8 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     undelivered: statement('undelivered', finalizeUndeliveredSql(names)),
     refundFollowers: statement('refund-followers', refundFollowersSql(names)),
     findUntried: statement('find-untried', findUntriedSql(names)),
+    retryEarly: statement('retry-early', retryEarlySql(names)),
+    refundRate: statement('refund-rate', refundRateSql(names)),
     findBusy: statement('find-busy', findBusySql(names)),
     repairWaiting: statement('repair-waiting', repairWaitingSql(names)),
     resumeChosen: statement('resume-chosen', resumeChosenSql(names)),
@@ -81,13 +85,17 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   }
 
   async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
+    return (await this.renewHeld(claim, ids, leaseMs)).length;
+  }
+
+  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
     const { token, destination } = claim;
     const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs, destination });
     const steps: Step[] = [{ statement: this.sql.renew, values }];
     if (claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined)) {
       steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     }
-    return (await this.client.execute(steps)).at(-1)?.count ?? 0;
+    return (await this.client.execute(steps)).at(-1)?.rows.flatMap(([id]) => id ?? []) ?? [];
   }
 
   async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
@@ -131,9 +139,18 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     await this.client.execute([{ statement: this.sql.refundFollowers, values }]);
   }
 
-  async findUntried(destination: string, position: number): Promise<number | undefined> {
-    const values = FIND_UNTRIED.values({ destination, position });
-    const [result] = await this.client.execute([{ statement: this.sql.findUntried, values }]);
+  async retryEarly(request: EarlyRetries): Promise<string | undefined> {
+    const values = RETRY_EARLY.values({ ...request, attemptTimesMs: `{${request.attemptTimesMs}}` });
+    const [result] = await this.client.execute([{ statement: this.sql.retryEarly, values }]);
+    return result?.rows[0]?.[0] ?? undefined;
+  }
+
+  async refundRate(destination: string, ms: number): Promise<void> {
+    await this.client.execute([{ statement: this.sql.refundRate, values: [destination, ms] }]);
+  }
+
+  async findUntried(destination: string): Promise<number | undefined> {
+    const [result] = await this.client.execute([{ statement: this.sql.findUntried, values: [destination] }]);
     const fromUs = result?.rows[0]?.[0];
     return fromUs == null ? undefined : Number(fromUs);
   }

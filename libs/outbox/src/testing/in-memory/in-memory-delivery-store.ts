@@ -1,9 +1,11 @@
 import type { Completion } from '../../config/index.js';
+import { FAILURES_IN_A_ROW } from '../../store/destinations/index.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   DeliveryStore,
+  EarlyRetries,
   Finalization,
   ReapedDelivery,
   WindowRequest,
@@ -12,7 +14,6 @@ import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
-import { isFailing } from './in-memory-receiver-store.js';
 
 /** The queue of deliveries without a database, with the answers of the PostgreSQL store: one contract suite has both. It has no rate limit. */
 export class InMemoryDeliveryStore implements DeliveryStore {
@@ -30,7 +31,8 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     const passage = passBreaker(queue, request.destination, request.leaseMs);
     if (passage.kind !== 'open') return passage;
     const { taken, lastUs } = selectDue(queue, request, passage.isProbe ? 1 : Number.POSITIVE_INFINITY);
-    const state = { isProbe: passage.isProbe, isFailing: isFailing(queue.destinations.get(request.destination)) };
+    const isFailing = queue.destinations.get(request.destination)?.failingSince !== undefined || undefined;
+    const state = { isProbe: passage.isProbe, isFailing };
     if (taken.length === 0) {
       return { kind: 'nothing', ...state, nextDueMs: nextDueMs(queue, request.destination) };
     }
@@ -65,6 +67,10 @@ export class InMemoryDeliveryStore implements DeliveryStore {
   }
 
   async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
+    return (await this.renewHeld(claim, ids, leaseMs)).length;
+  }
+
+  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<string[]> {
     const { queue } = this;
     const token = Number(claim.token);
     const leaseUntil = queue.clock() + leaseMs;
@@ -75,7 +81,7 @@ export class InMemoryDeliveryStore implements DeliveryStore {
       .filter((one) => one.token === token && one.status === 'pending' && one.leaseUntil !== undefined)
       .filter((one) => one.lane === undefined || lanes?.has(one.lane));
     for (const delivery of held) delivery.leaseUntil = leaseUntil;
-    return held.length;
+    return held.map(({ id }) => id);
   }
 
   async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
@@ -102,14 +108,31 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     }
   }
 
-  async findUntried(destination: string, position: number): Promise<number | undefined> {
-    const { failures = 0, failingSince, isDown } = this.queue.destinations.get(destination) ?? {};
-    if (failures === 0 || failingSince === undefined || isDown) return undefined;
-    const untried = [...chainsByHead(this.queue, destination).keys()].filter(
+  async findUntried(destination: string): Promise<number | undefined> {
+    const now = this.queue.clock();
+    const {
+      failures = 0,
+      resumeAt = 0,
+      failingSince = now,
+      failedCount = 0,
+      isDown,
+    } = this.queue.destinations.get(destination) ?? {};
+    const isHeldUp = failures > 0 ? resumeAt <= now : failingSince < now - 5000;
+    if (failedCount < FAILURES_IN_A_ROW || isDown || !isHeldUp) return undefined;
+    const newest = [...chainsByHead(this.queue, destination).keys()].findLast(
       ({ lastError, leaseUntil }) => lastError === undefined && leaseUntil === undefined,
     );
-    const found = untried[Math.round(position * (untried.length - 1))];
-    return found && found.availableAt * 1000;
+    return newest && newest.availableAt * 1000;
+  }
+
+  async retryEarly({ destination, attemptTimesMs }: EarlyRetries): Promise<undefined> {
+    const now = this.queue.clock();
+    for (const one of this.queue.deliveriesOf(destination)) {
+      const scheduledAt = (one.failedAt ?? Number.NaN) + (attemptTimesMs[one.attempts - 1] ?? Number.NaN);
+      const isWaiting = one.status === 'pending' && one.awaitsReceiver && one.leaseUntil === undefined;
+      if (isWaiting && scheduledAt <= now) one.availableAt = Math.min(one.availableAt, now);
+    }
+    return undefined;
   }
 
   async unblock(ids: readonly string[]): Promise<void> {

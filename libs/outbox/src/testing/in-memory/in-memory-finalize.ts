@@ -60,7 +60,7 @@ function reschedule(delivery: InMemoryDelivery, outcome: Rescheduled, now: numbe
   delivery.holdsKey = delivery.orderingKey !== undefined;
   delivery.lastError = outcome.error;
   delivery.awaitsReceiver = outcome.receiver !== undefined;
-  if (delivery.awaitsReceiver) delivery.failedAt = outcome.failedAtMs ?? now;
+  if (delivery.awaitsReceiver) delivery.failedAt ??= now;
   delivery.attempts -= delivery.expiries + (outcome.refundAttempt ? 1 : 0);
 }
 

@@ -28,7 +28,7 @@ export interface InMemoryDelivery {
   token: number;
   lastError: string | undefined;
   redrivenAt?: number;
-  /** The time of its last failure that an outage can cause, and whether that was its last outcome. */
+  /** The time of its first failure, and whether its last outcome was a failure. */
   failedAt?: number | undefined;
   awaitsReceiver?: boolean;
 }
@@ -44,14 +44,11 @@ export interface InMemoryLane {
 export interface InMemoryDestination {
   failures: number;
   resumeAt: number;
-  /** The evidence, as in the columns of the same names. */
+  /** Its failures, as in the columns of the same names. */
   failingSince?: number | undefined;
   failedAt?: number;
   failedCount?: number;
-  onlyFailedId?: string | undefined;
   isDown?: boolean;
-  acceptedAt?: number;
-  recoveredAt?: number;
 }
 
 export interface NewDelivery {

@@ -130,7 +130,7 @@ export class HttpTransport implements Transport {
     if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
     if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
     const error = `the client certificate may be missing or rejected: ${outcome.error}`;
-    return withCause({ kind: 'unreachable', error, mayBeEvent: true }, outcome.cause);
+    return withCause({ kind: 'retry', error, mayBeOutage: true }, outcome.cause);
   }
 
   #headersOf(event: PreparedEvent, body: Buffer, { headers, signer }: Credentials): Record<string, string> {

@@ -19,8 +19,6 @@ import {
 import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transport.js';
-import { unanswered } from '../unanswered.js';
-import { untilAborted } from '../until-aborted.js';
 
 /** Settings of InProcessTransport. */
 export interface InProcessTransportOptions {
@@ -78,7 +76,7 @@ export class InProcessTransport implements Transport {
     const destination = batch[0]?.destination ?? '';
     const handlers = this.#handlers.get(destination);
     if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
-      return Promise.all(batch.map((event) => this.#handleUntilAborted(event, signal)));
+      return Promise.all(batch.map((event) => this.#handleToItsEnd(event, signal)));
     }
     const deliveries = batch.map(({ envelope, attempt }) => ({
       event: toReceivedEvent(envelope, this.#source),
@@ -87,16 +85,15 @@ export class InProcessTransport implements Transport {
     return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
-  #handleUntilAborted(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+  /** A listener that ignores its signal continues, and its result counts. */
+  async #handleToItsEnd(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     const handled = this.#handle(event, signal);
-    return untilAborted(handled, signal, () => {
-      // The listener continues and keeps its connection, so it still counts after the dispatcher frees its slot.
-      void handled.finally(
-        this.#handlers.get(event.destination)?.slots?.(event.destination)?.occupy(event.destination),
-      );
-      this.#waitAtShutdown?.(handled);
-      return unanswered;
-    });
+    signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled), { once: true });
+    const outcome = await handled;
+    if (!signal.aborted || outcome.kind === 'delivered' || outcome.kind === 'dead') return outcome;
+    // The listener may have done its work, even if it takes the abort for an outage.
+    const cause = 'cause' in outcome ? outcome.cause : undefined;
+    return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(cause)}` }, cause);
   }
 
   /** Never rejects. */

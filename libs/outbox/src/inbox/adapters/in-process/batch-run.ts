@@ -1,3 +1,4 @@
+import type { EntityManager } from 'typeorm';
 import {
   DeliveryError,
   DestinationUnavailableError,
@@ -5,7 +6,7 @@ import {
   RetryLaterError,
 } from '../../../errors/index.js';
 import { type BatchDelivery, type BatchOutcome, copyJson, type ReceivedEvent } from '../../../event/index.js';
-import { runIsolated } from '../../../runtime/index.js';
+import { abandon, runIsolated } from '../../../runtime/index.js';
 import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
 import { positionOf } from '../../core/order/position.js';
 import { headersKey, runInBatchContext } from './batch-context.js';
@@ -50,7 +51,7 @@ export class BatchRun {
   async run(deliveries: readonly BatchDelivery[]): Promise<BatchOutcome[]> {
     const items = deliveries.map((delivery) => this.toItem(delivery));
     this.finished = this.runAll(planBatches(items));
-    await this.untilAborted(this.finished).catch(() => this.noteTimeout());
+    if (!(await this.finishesInTime())) this.noteTimeout();
     return items.map(({ outcome }) => outcome ?? 'held');
   }
 
@@ -119,16 +120,16 @@ export class BatchRun {
   ): ApplyEvent {
     return async (handler, _first, call) => {
       const { service, options } = handler.inbox;
-      await service.processBatch(handler.consumer, events, (manager, fresh) => {
-        this.signal.throwIfAborted(); // The record can have waited for a lock.
+      const callWith = (manager: EntityManager, fresh: readonly [ReceivedEvent, ...ReceivedEvent[]]) => {
         onRecorded(fresh);
-        const work = runInBatchContext(fresh, options.aroundHandler, async () => {
+        return runInBatchContext(fresh, options.aroundHandler, async () => {
           const instances: (object | undefined)[] = [];
           for (const event of fresh) instances.push(await instanceFor(handler, event));
+          this.signal.throwIfAborted();
           return call({ manager, instance: instances, envelope: fresh });
         });
-        return this.untilAborted(work);
-      });
+      };
+      await service.processBatch(handler.consumer, events, callWith, this.signal);
       return { outcome: 'processed', result: undefined };
     };
   }
@@ -155,14 +156,17 @@ export class BatchRun {
     for (const { event } of items) this.smallerSizes.set(event.id, size);
   }
 
-  /** Rejects as soon as the signal aborts. */
-  private untilAborted<T>(work: Promise<T>): Promise<T> {
+  /** When the signal aborts, the running call is abandoned, which rolls it back. */
+  private finishesInTime(): Promise<boolean> {
     const { signal } = this;
-    return new Promise((resolve, reject) => {
-      const abort = (): void => reject(signal.reason);
-      signal.addEventListener('abort', abort);
+    return new Promise((resolve) => {
+      const abort = (): void => {
+        resolve(false);
+        abandon(signal);
+      };
+      signal.addEventListener('abort', abort, { once: true });
       if (signal.aborted) abort();
-      work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+      void this.finished.then(() => resolve(true));
     });
   }
 }

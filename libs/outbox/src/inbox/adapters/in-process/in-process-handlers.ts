@@ -79,7 +79,7 @@ export class InProcessHandlers implements EventHandlers {
     const run = new BatchRun(listener, smallerSizes, signal);
     const outcomes = await run.run(deliveries);
     if (signal.aborted) {
-      // The rollback waits for a statement that is running, and keeps its connection until then.
+      // The connection is in use until the rollback has ended.
       void run.finished.finally(this.slots(consumer)?.occupy(consumer));
       listener.handler.inbox.shutdown.unfinished.add(run.finished);
     }

@@ -66,8 +66,10 @@ export class Listener {
     return {
       isBatch: this.form.batch !== undefined,
       read: () => context.event,
-      apply: (handler, event, call) =>
-        apply(handler, event, (input) => this.idleWatch.during(handler.where, input.manager, () => call(input))),
+      apply: (handler, event, call) => {
+        const watched: typeof call = (input) => this.idleWatch.during(handler.where, input.manager, () => call(input));
+        return apply(handler, event, watched, context.attempt.signal);
+      },
       attemptOf: async ({ consumer }) => (this.form.batch ? context.attempt : withKey(consumer, context)),
       succeed(outcome) {
         if (outcome !== 'ignored') context.outcome = outcome;

@@ -52,7 +52,7 @@ function cause(destination) {
       if (failures === 0) return `${destination.reasons.join('; ')}; ${last}.`;
       return `${several(failures, 'probe')} in a row failed${resumeAt === undefined ? '' : `, next one at ${moment(resumeAt)}`}. ${error ?? ''}`;
     case 'failing':
-      return `All recent attempts failed; ${last}.`;
+      return `Attempts keep failing; ${last}.`;
     case 'undecided':
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;

@@ -13,7 +13,7 @@ import { openPostgresStore } from './delivery-store-contract-postgres.js';
 
 const receiver = destinationReceiver(DESTINATION);
 
-/** Emits, claims and reports random outcomes. Returns everything that the store said about the evidence. */
+/** Emits, claims and reports random outcomes. Returns everything that the store said about failures. */
 async function run(store: StoreUnderTest, seed: number): Promise<unknown[]> {
   const random = new SeededRandom(seed);
   const said: unknown[] = [];
@@ -33,23 +33,20 @@ async function run(store: StoreUnderTest, seed: number): Promise<unknown[]> {
     await store.passTime(1000);
     const { id } = delivery;
     if (random.chance(0.35)) {
-      said.push(await receivers.noteAcceptance({ destination: DESTINATION, receiver, claimedAtMs: atMs, isProbe }));
+      said.push(await receivers.noteDelivery(DESTINATION, ''));
       await receivers.close(DESTINATION);
       await store.deliveries.finalize(claim, finalization({ delivered: [id] }));
       continue;
     }
     const failure = { destination: DESTINATION, isProbe, error: 'failed' };
-    const only = { id, orderingKey: undefined };
     const note = {
       ...failure,
       receiver,
       count: 1,
-      only,
       queuedAtMs: atMs - delivery.ageMs,
       isDown: random.chance(0.3),
     };
-    const evidence = await receivers.noteFailure(note);
-    said.push(evidence);
+    said.push(await receivers.noteFailure(note));
     if (isProbe || random.chance(0.3)) await receivers.trip({ ...failure, baseMs: 500, capMs: 500, jitter: 1 });
     const waits = {
       id,
@@ -57,7 +54,6 @@ async function run(store: StoreUnderTest, seed: number): Promise<unknown[]> {
       refundAttempt: true,
       error: 'failed',
       receiver: '',
-      failedAtMs: evidence?.nowMs,
     };
     const dies = { id, error: 'failed', blocksKey: false };
     await store.deliveries.finalize(
@@ -68,7 +64,7 @@ async function run(store: StoreUnderTest, seed: number): Promise<unknown[]> {
   return said;
 }
 
-it('the simulated store gives the same evidence as PostgreSQL', { timeout: 120_000 }, async () => {
+it('the simulated store gives the same failure streaks as PostgreSQL', { timeout: 120_000 }, async () => {
   const postgres = await openPostgresStore();
   onTestFinished(() => postgres.close());
   for (const seed of [1, 2, 3, 4]) {

@@ -3,12 +3,12 @@ import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
 import { byHand } from '../support/by-hand.js';
 import { eventually } from '../support/eventually.js';
-import { type OutboxApp, skippable } from '../support/outbox-app.js';
+import { type OutboxApp } from '../support/outbox-app.js';
 import { LOOP, openSender, PATIENT, startReceiver } from './receiver-app.js';
 
 const healthOf = async (app: OutboxApp) => (await app.module.get(OutboxHealthService).check()).destinations[0];
 
-describe('the outage rule', { timeout: 90_000 }, () => {
+describe('the retry rule', { timeout: 90_000 }, () => {
   it.each([2, 6])('spends no attempt of %i events when the process restarts before each drain', async (count) => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     const ids = await sender.emit('o', count);
@@ -52,12 +52,12 @@ describe('the outage rule', { timeout: 90_000 }, () => {
       conditions: expect.arrayContaining(['undecided']),
     });
     await sender.passTime('7 days');
-    await drainFor(12, '10 minutes');
+    await drainFor(12, '27 hours');
     await sender.untilLeft(ids, { status: 1, attempts: 12 });
   });
 
-  it('sends a lone event exactly as often as an explicit maxAttempts says', async () => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
+  it('sends an event exactly as often as maxAttempts says', async () => {
+    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
     const [head, ...followers] = await sender.queue.emitOrdered('o', 3);
     await sender.start({ url: receiver.url }, { maxAttempts: 7, retryBaseMs: 1, retryCapMs: 1 }, LOOP);
     await eventually(async () => expect((await sender.queue.deliveries())[0]?.status).toBe(1));
@@ -67,36 +67,78 @@ describe('the outage rule', { timeout: 90_000 }, () => {
     expect(await sender.queue.deliveries()).toHaveLength(1 + followers.length);
   });
 
-  it('charges as in the example of the manual', async () => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
-    const app = await sender.start({ url: receiver.url }, { concurrency: 1, batchesInFlight: 1, retryBaseMs: 60_000 });
-    await sender.emit('A');
-    const [b] = await sender.emit('B');
-    const attemptsAfterDrain = async () => {
-      await sender.passTime('10 minutes');
-      await app.dispatcher.drain();
-      return (await sender.queue.deliveries()).find(({ eventId }) => eventId === b)?.attempts;
-    };
-    for (let round = 0; round < 6; round += 1) expect(await attemptsAfterDrain()).toBe(0);
-    receiver.answerWith(({ headers }) => ({ status: headers['webhook-id'] === b ? 500 : 200 }));
-    await eventually(async () => expect(await attemptsAfterDrain()).toBe(1));
-    expect(await attemptsAfterDrain()).toBe(1);
-    await sender.emit('C');
-    await app.dispatcher.drain();
-    expect(await attemptsAfterDrain()).toBe(2);
+  it('follows the default schedule of the manual', async () => {
+    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
+    const app = await sender.start({ url: receiver.url });
+    const ids = await sender.emit('o');
+    for (const seconds of [2, 10, 30, 120, 300, 900, 3600, 10_800, 28_800, 45_000, 86_400]) {
+      expect(await app.dispatcher.dispatchOnce()).toMatchObject({ retried: 1 });
+      const [row] = await sender.queue.database.query<{ delay: number }>(
+        "select extract(epoch from available_at - (history -> -1 ->> 'at')::timestamptz)::float8 as delay from outbox_delivery",
+      );
+      expect((row?.delay ?? 0) / seconds).toSatisfy((ratio: number) => ratio > 0.95 && ratio < 1.15);
+      await sender.queue.makeDue();
+    }
+    await app.dispatcher.dispatchOnce();
+    await sender.untilLeft(ids, { status: 1, attempts: 12 });
   });
 
-  it('ends two bad heads after maxOutageMs, and delivers what waited behind them', async () => {
+  describe.each([
+    ['a destination', (url: string) => url],
+    ['an endpoint', (url: string) => () => url],
+  ])('after an outage of %s', (_, urlOf) => {
+    /** Lets the events fail seven attempts, so that the next one is an hour away. */
+    async function failSevenTimes(count: number, destination = {}) {
+      const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
+      const app = await sender.start({ url: urlOf(receiver.url) }, destination);
+      const ids = await sender.emit('o', count);
+      await app.dispatcher.drain();
+      await sender.queue.database.query(
+        "update outbox_delivery set attempts = 7, available_at = now() + interval '90 minutes'",
+      );
+      await sender.passTime('30 minutes');
+      return { sender, receiver, app, ids };
+    }
+
+    it('the first delivery makes the waiting retries due', async () => {
+      const { sender, receiver, app, ids } = await failSevenTimes(5);
+      await sender.emit('more', 1100);
+      await sender.queue.database.query(`update outbox_delivery d set (attempts, available_at, failed_at, receiver) =
+        (select attempts, available_at, failed_at, receiver from outbox_delivery order by id limit 1)`);
+      receiver.answerWith(() => ({ status: 204 }));
+      await sender.emit('new');
+      expect(await app.dispatcher.drain()).toMatchObject({ delivered: ids.length + 1101 });
+    });
+
+    it('a retry that is ahead of its schedule keeps its backoff', async () => {
+      const { sender, receiver, app, ids } = await failSevenTimes(5);
+      receiver.answerWith(({ body }) => ({ status: body.includes('"new/') ? 204 : 500 }));
+      for (const retried of [5, 0]) {
+        await sender.emit('new');
+        expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1, retried });
+        await sender.passTime('2 minutes');
+      }
+      await sender.untilLeft(ids, { attempts: 8 });
+    });
+
+    it.each([{ backoff: () => 60_000 }, { retryCapMs: 600_000 }])('a delay of %o is kept', async (destination) => {
+      const { sender, receiver, app } = await failSevenTimes(5, destination);
+      receiver.answerWith(() => ({ status: 204 }));
+      await sender.emit('new');
+      expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+    });
+  });
+
+  it('ends an event that alone gets 503 after maxOutageMs', async () => {
     const sender = await openSender();
-    const receiver = await startReceiver(({ body }) => ({ status: body.includes('"step":0') ? 500 : 204 }));
-    const steps = Array.from({ length: 21 }, (_, number) => [skippable('a', number), skippable('b', number)]);
-    const heads = (await sender.queue.emit(...steps.flat())).slice(0, 2);
-    const destination = { maxAttempts: 3, retryBaseMs: 1, retryCapMs: 10, pauseBaseMs: 10, pauseCapMs: 50 };
-    const app = await sender.start({ url: receiver.url }, destination, LOOP);
-    await eventually(() => expect(receiver.requests.length).toBeGreaterThan(15), PATIENT);
-    expect(await healthOf(app)).toMatchObject({ conditions: ['undecided'] });
-    await sender.passTime('7 days');
-    await sender.untilLeft(heads, { status: 1 });
+    const receiver = await startReceiver(({ body }) => ({ status: body.includes('"bad/') ? 503 : 204 }));
+    const app = await sender.start({ url: receiver.url }, { maxAttempts: 1, pauseBaseMs: 60_000, pauseCapMs: 60_000 });
+    await sender.emit('bad');
+    for (const dead of [0, 0, 1]) {
+      await sender.emit('good');
+      expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1, dead });
+      await sender.passTime('4 days');
+    }
   });
 
   it('ends a backlog whose receiver is gone, and a redrive starts the wait afresh', async () => {
@@ -200,37 +242,19 @@ describe('the outage rule', { timeout: 90_000 }, () => {
     expect(receiver.requests.length - probe).toBeLessThan(200);
   });
 
-  it('spends an explicit maxAttempts on a lone event long after another one, but not right after it', async () => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
-    const app = await sender.start({ url: receiver.url }, { maxAttempts: 1 });
-    const deadAfter = async (interval: string) => {
-      await sender.passTime(interval);
-      await sender.emit('o');
-      await sender.queue.database.query('delete from outbox_delivery where status = 1');
-      return (await app.dispatcher.drain()).dead;
-    };
-    expect([await deadAfter('0'), await deadAfter('1 hour'), await deadAfter('1 second')]).toEqual([1, 1, 0]);
-  });
-
-  it('charges an event whose secret cannot be loaded only while others are delivered', async () => {
+  it('spends no attempt of an event whose credentials cannot be loaded', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver()];
-    const ids = await sender.emit('bad');
-    const headers = ({ envelope }: { envelope: { id: string } }) => (envelope.id === ids[0] ? JSON.parse('{') : {});
-    const app = await sender.start({ url: receiver.url, headers }, { maxAttempts: 1 });
+    const ids = await sender.emit('o');
+    const app = await sender.start({ url: receiver.url, headers: () => JSON.parse('{') }, { maxAttempts: 1 });
     for (const _ of [1, 2, 3]) {
       await app.dispatcher.drain();
       await sender.passTime('1 minute');
     }
     await sender.untilLeft(ids, { status: 0, attempts: 0 });
-    await eventually(async () => {
-      await sender.emit('good');
-      await sender.passTime('1 minute');
-      expect(await app.dispatcher.drain()).toMatchObject({ dead: 1 });
-    });
   });
 
-  it("is skipped by the testing kit's drain with retries: 'now'", async () => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
+  it.each([500, 503])("is skipped by the testing kit's drain with retries: 'now': %i", async (status) => {
+    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
     const app = await sender.start({ url: receiver.url });
     await sender.emit('o', 8);
     expect(await drain(app.module, { retries: 'now' })).toMatchObject({ dead: 8 });
