@@ -33,6 +33,14 @@ groups:
           summary: No process reports the backlog of the outbox.
           description: No application with an outbox is scraped, or none of them can read its database.
 
+      - alert: OutboxEventKeepsFailing
+        expr: max by (messaging_destination_name) (outbox_backlog_max_attempts) >= 5
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: An event for {{ $labels.messaging_destination_name }} has had {{ $value }} attempts, and is not delivered.
+          description: Run "outbox failures" for the cause, and "outbox events retry" once it is fixed.
+
       - alert: OutboxHasDeadLetters
         expr: max by (messaging_destination_name) (outbox_backlog_deliveries{outbox_delivery_state="dead"}) > 0
         labels: { severity: ticket }
