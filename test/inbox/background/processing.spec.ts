@@ -215,3 +215,15 @@ describe('the method of a background route', () => {
     expect(await deadLetters(after)).toEqual([]);
   });
 });
+
+describe('an event that only the route of a newer process takes', () => {
+  it('is left to that process, and spends no attempt', async () => {
+    const release = (events: string[]) => [route('github', { ...GITHUB, events })];
+    const newer = await start({ controllers: release(['issues', 'push']) });
+    const older = await start({ controllers: release(['issues']), database: newer.database });
+    await newer.github({ type: 'push' });
+    expect(await older.drain()).toMatchObject({ deferred: 1, retried: 0, dead: 0 });
+    await newer.database.query('update outbox_delivery set available_at = now()');
+    expect(await newer.drain()).toMatchObject({ delivered: 1 });
+  });
+});

@@ -11,8 +11,9 @@ import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
 import { positionOf } from '../../core/order/position.js';
 import { headersKey, runInBatchContext } from './batch-context.js';
 import { InProcessContext } from './in-process-context.js';
-import { type Listener, noListenerError } from './listener.js';
+import type { Listener } from './listener.js';
 import { type Plannable, planBatches } from './plan-batches.js';
+import { deferUnknownType } from './unknown-type.js';
 
 /** Bounds what is remembered about events that another process has finished. */
 const MAX_REMEMBERED = 10_000;
@@ -61,7 +62,7 @@ export class BatchRun {
     const maxSize = this.smallerSizes.get(event.id) ?? batch?.size ?? 1;
     const keyOf = batch?.groupBy ?? (this.listener.handler.inbox.options.aroundHandler && headersKey);
     try {
-      if (!this.listener.takes(event)) throw noListenerError(this.listener.handler.consumer, event);
+      if (!this.listener.takes(event)) throw deferUnknownType(this.listener.handler.consumer, event);
       return { ...delivery, maxSize, key: keyOf && runIsolated(() => keyOf(event)) };
     } catch (error) {
       return { ...delivery, maxSize: 1, key: event, problem: { error } };

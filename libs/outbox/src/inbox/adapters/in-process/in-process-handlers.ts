@@ -10,8 +10,9 @@ import { fromStoredEvent, isStoredEvent } from '../../core/stored-event.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
 import { BatchRun } from './batch-run.js';
-import { Listener, noListenerError } from './listener.js';
+import { Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
+import { deferUnknownType } from './unknown-type.js';
 
 /** The methods of one consumer. They all have the same form. */
 interface Consumer {
@@ -65,7 +66,7 @@ export class InProcessHandlers implements EventHandlers {
     const isStored = backgroundRoutes.length > 0 && isStoredEvent(consumer, event);
     const received = isStored ? fromStoredEvent(event) : event;
     const listener = (isStored ? backgroundRoutes : listeners).find((one) => one.takes(received));
-    if (listener === undefined) throw noListenerError(consumer, received);
+    if (listener === undefined) throw deferUnknownType(consumer, event);
     return listener.handle(received, attempt);
   }
 
@@ -75,7 +76,7 @@ export class InProcessHandlers implements EventHandlers {
     signal: AbortSignal,
   ): Promise<BatchOutcome[]> {
     const { listeners: [listener] = [], smallerSizes = new Map() } = this.prepare().get(consumer) ?? {};
-    if (listener === undefined) return deliveries.map(({ event }) => ({ error: noListenerError(consumer, event) }));
+    if (listener === undefined) return deliveries.map(({ event }) => ({ error: deferUnknownType(consumer, event) }));
     const run = new BatchRun(listener, smallerSizes, signal);
     const outcomes = await run.run(deliveries);
     if (signal.aborted) {

@@ -1,0 +1,68 @@
+import { Injectable } from '@nestjs/common';
+import type { TestingModule } from '@nestjs/testing';
+import {
+  AggregateId,
+  type EventClass,
+  OnOutboxEvent,
+  type OnOutboxEventOptions,
+  OutboxDispatcher,
+  OutboxEvent,
+} from 'nestjs-transactional-outbox';
+import { describe, expect, it } from 'vitest';
+import { emit, listening, query } from './batch-app.js';
+import { ItemSold, useApplications } from './listener-app.js';
+
+@OutboxEvent('item.returned', { aggregate: 'item' })
+class ItemReturned {
+  @AggregateId()
+  sku = 'lamp';
+}
+
+describe.each<OnOutboxEventOptions>([{}, { transaction: false }, { batch: {} }])(
+  'an event type that only a newer process has a listener for, with %j',
+  (options) => {
+    const { start, logs } = useApplications();
+
+    async function release(...added: EventClass[]): Promise<TestingModule> {
+      @Injectable()
+      class Stock {
+        @OnOutboxEvent('stock', ItemSold, ...added, { maxAttempts: 1, ...options })
+        count(event: unknown): void {
+          expect(event).toBeDefined();
+        }
+      }
+      return start({ outbox: listening(), providers: [Stock] });
+    }
+
+    async function rollOut(): Promise<{ older: TestingModule; newer: TestingModule }> {
+      const older = await release();
+      const newer = await release(ItemReturned);
+      await emit(newer, [new ItemReturned(), Object.assign(new ItemSold(), { sku: 'lamp' })]);
+      return { older, newer };
+    }
+
+    const drain = (app: TestingModule) => app.get(OutboxDispatcher).drain();
+
+    it('waits with its reason and without an attempt, until that process takes it', async () => {
+      const { older, newer } = await rollOut();
+      expect(await drain(older)).toMatchObject({ delivered: 1, dead: 0, retried: 0 });
+      const reason = 'no handler of consumer "stock" accepts "item.returned"';
+      expect(await query(older, 'select attempts, last_error from outbox_delivery')).toEqual([
+        { attempts: 0, last_error: expect.stringContaining(reason) },
+      ]);
+      expect(logs).toContainEqual(expect.stringMatching(/message deferred.*item.returned/));
+
+      await query(newer, 'update outbox_delivery set available_at = now()');
+      expect(await drain(newer)).toMatchObject({ delivered: 1 });
+    });
+
+    it('becomes a dead letter after maxDeferAgeMs', async () => {
+      const { older } = await rollOut();
+      await query(older, "update outbox_delivery set created_at = now() - interval '8 days'");
+      expect(await drain(older)).toMatchObject({ delivered: 1, dead: 1 });
+      expect(await query(older, 'select last_error from outbox_delivery')).toEqual([
+        { last_error: expect.stringMatching(/deferred for longer than .* "item.returned"/) },
+      ]);
+    });
+  },
+);
