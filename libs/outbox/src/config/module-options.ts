@@ -75,7 +75,10 @@ export interface DestinationOptions {
    * smaller while all destinations of the process together hold `batchBytes` × `batchesInFlight`.
    */
   readonly batchBytes?: number;
-  /** Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16, default 2. */
+  /**
+   * Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16, default 2. A batch listener gets
+   * concurrent calls only if this is set.
+   */
   readonly batchesInFlight?: number;
   /**
    * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256, default

@@ -94,7 +94,7 @@ function withListenerForm(
   const origins = new Map(given.map(({ key, where }) => [key, where]));
   return {
     ...resolveDestination(name, merged, undefined, origins),
-    ...(batch && { listenerBatch: { waitMs: batch.waitMs } }),
+    ...(batch && { listenerBatch: { waitMs: batch.waitMs, overlaps: settings.batchesInFlight !== undefined } }),
   };
 }
 

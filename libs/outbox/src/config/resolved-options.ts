@@ -26,7 +26,11 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
   /** Set if its listener takes batches. */
-  readonly listenerBatch?: { readonly waitMs: number };
+  readonly listenerBatch?: {
+    readonly waitMs: number;
+    /** False unless `batchesInFlight` is given, because concurrent calls can deadlock on the rows that they share. */
+    readonly overlaps: boolean;
+  };
 }
 
 export interface ResolvedDispatcher extends Required<DispatcherOptions> {

@@ -36,7 +36,8 @@ export class PublishWindow {
     private readonly batchesInFlight: number,
   ) {
     this.takesBatches = capabilitiesOf(destination).batch;
-    this.slots = batchesInFlight * (this.takesBatches ? 1 : destination.callsPerBatch);
+    const batches = destination.listenerBatch?.overlaps === false ? 1 : batchesInFlight;
+    this.slots = batches * (this.takesBatches ? 1 : destination.callsPerBatch);
   }
 
   private get jobs(): number {
@@ -59,7 +60,8 @@ export class PublishWindow {
     if (this.takesBatches) {
       // A job that needs further calls takes turns with new ones.
       const fresh = [...this.running, ...this.waiting].filter(({ hasRun }) => !hasRun).length;
-      if (fresh + reserved.size >= this.slots) return undefined;
+      const claimsAhead = rateLimit === undefined && this.typicalMs !== undefined && this.typicalMs < LONGEST_WAIT_MS;
+      if (fresh + reserved.size >= (claimsAhead ? batchesInFlight : this.slots)) return undefined;
     } else {
       const ahead = this.lookAhead();
       const free = this.slots + ahead - this.jobs - reservedOf('maxChains');
