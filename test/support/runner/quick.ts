@@ -24,6 +24,7 @@ const SLOW: readonly string[] = [
   'dispatch-claim-plan',
   'dispatch-hot-updates',
   'narrow-claims',
+  'long-aggregate',
   // Waits for leases and timeouts.
   'dispatch-lease',
   'dispatch-renewal',

@@ -200,15 +200,18 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     const claim = this.claimStep(request, { isAlone: writes.length === 0 });
     const results = await this.client.execute([...steps, claim]);
     const rows = results.at(-1)?.rows ?? [];
-    const facts = factsOf(rows);
+    const [hasChanged, mayOvertake, areLeased] =
+      (blocked && results.at(-2)?.rows[0]?.map((text) => text === 't')) ?? [];
+    // A head can lie before `fromUs`. The caller looks there after a claim that found nothing.
+    const isWayClear = mayOvertake && (areLeased || request.fromUs !== undefined);
+    const facts = isWayClear ? { ...factsOf(rows), blocked: null } : factsOf(rows);
     if (facts.token === undefined && this.prepared.has(destination) && !preparesAgain) {
       this.deleted.add(destination);
       return { results: results.slice(first.length), answer: { kind: 'contended', madeProgress: true } };
     }
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
-    const madeProgress = !blocked || results.at(-2)?.count !== 0;
-    const answer = toAnswer(destination, rows, facts, { madeProgress });
+    const answer = toAnswer(destination, rows, facts, { madeProgress: hasChanged ?? true });
     if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
     else this.narrowingOf(destination).noteOrdinary(request, facts);
     return { results: results.slice(first.length), answer };
