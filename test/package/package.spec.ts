@@ -138,6 +138,15 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       expect(entries.filter(({ specifier }) => !exported[specifier]?.length)).toEqual([]);
     });
 
+    it('importing the entries changes no global, and adds only symbols in the name of the library', async () => {
+      const program = join(FOLDER, 'changed-globals.mjs');
+      copyFileSync(new URL('changed-globals.mjs', import.meta.url), program);
+      const peers = Object.keys(library.peerDependencies).filter((name) => name !== 'typescript');
+      const { stdout } = await execute(process.execPath, [program, peers.join(), Object.keys(exported).join()]);
+      const changed: string[] = JSON.parse(stdout);
+      expect(changed.filter((key) => !key.startsWith(`Symbol(${library.name}/`))).toEqual([]);
+    });
+
     it('require() and import return the same classes', async () => {
       const program = join(FOLDER, 'require-all.cjs');
       copyFileSync(new URL('require-all.cjs', import.meta.url), program);

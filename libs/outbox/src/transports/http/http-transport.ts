@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { Agent, buildConnector } from 'undici';
+import type { Agent } from 'undici';
 import { halfJitterMs, systemRandom, wallClockMs } from '../../runtime/index.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
 import type { PreparedEvent } from '../custom-message.js';
@@ -14,6 +14,7 @@ import { exchangeOutcome } from './exchange-outcome.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
 import { proxyConnector } from './proxy-connector.js';
 import { TargetRefusedError } from './target.js';
+import { buildConnector, createAgent } from './undici.js';
 
 const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
 
@@ -47,7 +48,7 @@ export class HttpTransport implements Transport {
       ...(lookup && { lookup }),
       ...(secureContext && { secureContext }),
     };
-    this.#agent = new Agent({
+    this.#agent = createAgent({
       connections,
       // One deadline covers the whole exchange; these two of undici's would only restart with every byte.
       headersTimeout: 0,
