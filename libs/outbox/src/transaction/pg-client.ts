@@ -1,4 +1,4 @@
-import type { EventEmitter } from 'node:events';
+import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { OutboxError } from '../errors/index.js';
@@ -52,6 +52,18 @@ export function clientOf(runner: QueryRunner): PgClient | undefined {
 export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
   const postgres = (dataSource.driver as { postgres?: { Query?: unknown } }).postgres;
   return typeof postgres?.Query === 'function' ? (postgres.Query as PgQueryClass) : undefined;
+}
+
+/**
+ * Replaces methods of one query. All its other methods become own properties too, because instrumentation can pass
+ * `{ ...query }` on to node-postgres. A replacement must therefore use `this`.
+ */
+export function withMethods(query: PgQuery, replacements: object): PgQuery {
+  const { emit, listeners } = EventEmitter.prototype;
+  for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(query))) {
+    Reflect.set(query, name, Reflect.get(query, name));
+  }
+  return Object.assign(query, { emit, listeners }, replacements);
 }
 
 /** Gives the connection up instead of returning it to the pool: its transaction is in an unknown state. */

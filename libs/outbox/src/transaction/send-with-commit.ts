@@ -9,6 +9,7 @@ import {
   type PgQueryClass,
   type PgQueryConfig,
   type PgResult,
+  withMethods,
 } from './pg-client.js';
 import { commandsIn } from './transaction-commands.js';
 import { swallowedError } from './transaction-errors.js';
@@ -107,12 +108,12 @@ function runAndCommit(
         // Only an error from the server proves that COMMIT did not run.
         else reject(!isCommitting && 'severity' in error ? asNotStored(error) : error);
       });
-      const handleCommandComplete = (message: unknown, connection: unknown): void => {
+      function handleCommandComplete(this: PgQuery, message: unknown, connection: unknown): void {
         isCommitting = true;
         onStatementEnd();
-        Query.prototype.handleCommandComplete.call(query, message, connection);
-      };
-      send(Object.assign(query, { _getRows: executeAndCommit, handleCommandComplete }));
+        Query.prototype.handleCommandComplete.call(this, message, connection);
+      }
+      send(withMethods(query, { _getRows: executeAndCommit, handleCommandComplete }));
     };
     withWatchdog(runner, () => new Promise<void>(run)).catch(reject);
   });

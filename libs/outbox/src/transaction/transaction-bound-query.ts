@@ -13,6 +13,7 @@ import {
   type PgQueryConfig,
   type PgResult,
   queryClassOf,
+  withMethods,
 } from './pg-client.js';
 import { PreparedSession } from './prepared-session.js';
 import { joinRunner, scopeOn } from './runner-hooks.js';
@@ -113,8 +114,7 @@ function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): Tran
           resolve(result);
         });
         // A subclass per ticket would give every query a new shape and deoptimize node-postgres.
-        query.submit = submit;
-        client.query(query);
+        client.query(withMethods(query, { submit }));
       }),
     sendWithCommit(statement, onResult) {
       const isPossible =
