@@ -84,6 +84,8 @@ export class InboundMessage {
   outcome: Outcome | undefined;
   /** What a guard or interceptor of the application threw before `process()`. */
   stoppedBy: unknown;
+  /** Whether it was processed in a transaction of the application, such as an interceptor's, which commits later. */
+  isJoined = false;
 
   private verification: Promise<void> | undefined;
   private isVerified = false;
@@ -218,6 +220,7 @@ export class InboundMessage {
   private async apply(event: ReceivedEvent, callHandler: () => Promise<unknown>): Promise<unknown> {
     const { inbox, where, consumer } = this.handler;
     const endWatch = this.sender.hasTimeout ? undefined : inbox.health.watchForStall(where);
+    this.isJoined = inbox.service.currentManager() !== undefined;
     let handlerError: unknown;
     let events = [event];
     let applied: InboxResult<unknown>;

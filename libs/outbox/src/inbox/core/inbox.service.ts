@@ -131,6 +131,15 @@ export class InboxService {
     this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
   }
 
+  /**
+   * The manager of the transaction that `process()` would join.
+   *
+   * @internal
+   */
+  currentManager(): EntityManager | undefined {
+    return this.context.current();
+  }
+
   private async inOwnTransaction<T>(
     message: InboxMessage,
     entry: ProcessedEntry,

@@ -16,6 +16,7 @@ import { hasInboxInterceptor } from '../../nest/inbox.interceptor.js';
 import { allowAcknowledgement, withholdAcknowledgement } from './acknowledgement.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { HttpSender } from './http-sender.js';
+import { applyBehindMiddleware } from './request-transaction.js';
 
 /** Receives events over HTTP, on Express and on Fastify. */
 export class HttpAdapter extends RequestReceiver implements CanActivate {
@@ -75,8 +76,10 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     const { httpAdapter } = this.host;
     const limits = { maxBodyBytes: bodyLimitOf(handler), retryAfterSeconds: handler.inbox.options.retryAfterSeconds };
     const settings = { platform: httpAdapter.getType(), verifier: this.verifier, limits };
-    const store = handler.isBackground ? this.storeFor(handler) : undefined;
-    const sender = new HttpSender(handler, http.getRequest(), http.getResponse(), httpAdapter, settings, store);
+    // Guards run before interceptors, so only middleware can have opened a transaction by now.
+    const outer = handler.inbox.service.currentManager();
+    const apply = handler.isBackground ? this.storeFor(handler) : outer && applyBehindMiddleware(outer);
+    const sender = new HttpSender(handler, http.getRequest(), http.getResponse(), httpAdapter, settings, apply);
     const message = new InboundMessage(handler, sender);
     attachMessages(http.getRequest(), [message]);
     return message;

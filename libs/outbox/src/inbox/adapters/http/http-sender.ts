@@ -37,7 +37,7 @@ export class HttpSender implements Sender {
     private readonly response: Response,
     private readonly platform: AbstractHttpAdapter,
     private readonly settings: ReadSettings,
-    /** Set for a background route. */
+    /** Set for a background route, and for a request in a transaction of middleware. */
     readonly apply: ApplyEvent | undefined,
   ) {
     // A provider sends all types to one endpoint, and disables an endpoint that keeps failing.

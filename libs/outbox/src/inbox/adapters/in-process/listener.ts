@@ -43,11 +43,12 @@ export class Listener {
       throw new ConfigurationError(`${where} is request-scoped. Put it on a singleton provider or controller.`);
     }
     const hasSeveralEvents = this.form.batch !== undefined && Array.isArray(data) && data.length > 1;
+    const message = new InboundMessage(this.handler, this.senderFor(context, apply));
     try {
-      await this.callHandler(new InboundMessage(this.handler, this.senderFor(context, apply)), data, context);
+      await this.callHandler(message, data, context);
     } catch (thrown) {
       const error = this.enhancers.explain(thrown, where) ?? thrown;
-      const isCommitted = context.outcome !== undefined;
+      const isCommitted = context.outcome !== undefined && !message.isJoined;
       const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
       const phrase = isCommitted ? 'interceptor failed after the listener committed' : failure;
       const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
@@ -77,12 +78,6 @@ export class Listener {
       fail: ({ error }) => Promise.reject(error),
     };
   }
-}
-
-export function noListenerError(consumer: string, { type }: ReceivedEvent): ConfigurationError {
-  return new ConfigurationError(
-    `no handler of consumer "${consumer}" accepts "${type}". Put @OnOutboxEvent on a method of a singleton provider.`,
-  );
 }
 
 function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {

@@ -1,0 +1,38 @@
+import { type CallHandler, Injectable, type NestInterceptor, UseInterceptors } from '@nestjs/common';
+import { InboxTransaction, OnOutboxEvent, OutboxDispatcher, OutboxService } from 'nestjs-transactional-outbox';
+import { defer, lastValueFrom, type Observable } from 'rxjs';
+import { EntityManager } from 'typeorm';
+import { describe, expect, it } from 'vitest';
+import { listening, query } from './batch-app.js';
+import { ItemSold, sell, useApplications } from './listener-app.js';
+
+@Injectable()
+class InTransaction implements NestInterceptor {
+  constructor(private readonly outbox: OutboxService) {}
+
+  intercept(_context: unknown, next: CallHandler): Observable<unknown> {
+    return defer(() => this.outbox.transaction(() => lastValueFrom(next.handle())));
+  }
+}
+
+describe.each([{}, { batch: {} }])('a listener with %j in the transaction of an interceptor', (options) => {
+  const { start } = useApplications();
+
+  @Injectable()
+  @UseInterceptors(InTransaction)
+  class Sales {
+    @OnOutboxEvent('sales', ItemSold, { maxAttempts: 1, ...options })
+    async count(@InboxTransaction() manager: EntityManager): Promise<void> {
+      await manager.query('insert into sales values (1)');
+    }
+  }
+
+  it('delivers an event only if that transaction commits', async () => {
+    const app = await start({ outbox: listening(), providers: [Sales] });
+    await query(app, 'create table sales (id int unique deferrable initially deferred)');
+    await sell(app);
+    expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ delivered: 1 });
+    await sell(app);
+    expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ delivered: 0, dead: 1 });
+  });
+});
