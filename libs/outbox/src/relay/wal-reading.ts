@@ -2,6 +2,7 @@ import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ConnectionError } from '../errors/index.js';
 import { logLine, waitFor } from '../runtime/index.js';
+import { onDestroy } from '../store/db/index.js';
 import { type Reading, type ReadingStore, WalStream } from '../store/relay/index.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 
@@ -71,6 +72,7 @@ export class WalReading {
     const end = (): void => this.ended.abort();
     stop.addEventListener('abort', end, { once: true });
     if (stop.aborted) end();
+    const unregister = onDestroy(this.parts.dataSource, end);
     try {
       const { slot, position } = this.reading;
       this.stream = await WalStream.open(
@@ -88,6 +90,7 @@ export class WalReading {
       await this.lookAfter();
     } finally {
       stop.removeEventListener('abort', end);
+      unregister();
       this.ended.abort();
       await this.turn;
       await this.reader.settled;

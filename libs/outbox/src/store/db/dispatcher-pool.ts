@@ -1,7 +1,8 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../../errors/index.js';
-import { DEFAULT_TYPES } from '../../transaction/index.js';
+import { DEFAULT_TYPES, poolOf } from '../../transaction/index.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
+import { destroyedError, onDestroy } from './on-destroy.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
 import {
   AS_TEXT,
@@ -28,6 +29,7 @@ interface PooledClient extends PostgresConnection, StepClient {
 interface PgPool {
   readonly options: PgPoolOptions;
   readonly Client: new () => object;
+  readonly idleCount: number;
   connect(): Promise<PooledClient>;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'connect', listener: (client: PooledClient) => void): unknown;
@@ -89,6 +91,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly isNative: boolean;
   /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
   private readonly direct = new WeakSet<PooledClient>();
+  private readonly unregister: () => void;
 
   constructor(
     private readonly dataSource: DataSource,
@@ -129,6 +132,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     // The pool removes its listener before `connect()` resolves, and an error without a listener ends the process.
     // The connection's statements report the failure.
     this.pool.on('connect', (client) => client.on('error', () => undefined));
+    this.unregister = onDestroy(dataSource, () => this.closeIdle());
   }
 
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
@@ -177,6 +181,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
   }
 
   private async withClient<T>(work: (client: PooledClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    if (this.isDestroyed) throw destroyedError();
     const client = await this.pool.connect();
     const close = (): void => void client.end();
     signal?.addEventListener('abort', close);
@@ -189,12 +194,22 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     } finally {
       signal?.removeEventListener('abort', close);
       // After a failure nobody knows what state the connection is in; a new one costs little.
-      client.release(hasFailed);
+      client.release(hasFailed || this.isDestroyed);
     }
   }
 
   close(): Promise<void> {
+    this.unregister();
     return this.pool.end();
+  }
+
+  private get isDestroyed(): boolean {
+    return poolOf(this.dataSource) === undefined;
+  }
+
+  /** The pool stays usable, because the DataSource can be initialized again. */
+  private async closeIdle(): Promise<void> {
+    while (this.pool.idleCount > 0) (await this.pool.connect()).release(true);
   }
 
   private async settle(client: PooledClient): Promise<void> {

@@ -4,6 +4,7 @@ export { DataSourceClient } from './data-source-client.js';
 export { detectPooler, type PostgresConnection } from './detect-pooler.js';
 export { DispatcherPool } from './dispatcher-pool.js';
 export type { FailureCause } from './failure-cause.js';
+export { onDestroy } from './on-destroy.js';
 export type { SqlClient, SqlRow, SqlSteps } from './sql-client.js';
 export { isCanceled, isInaccessible, isLockTimeout, isReadOnly, isRejectedData } from './sql-state.js';
 export { ownTables } from './table-ownership.js';

@@ -3,6 +3,7 @@ import type { DataSource } from 'typeorm';
 import { ConnectionError } from '../../errors/index.js';
 import { waitFor, within } from '../../runtime/index.js';
 import { detectPooler, type PostgresConnection } from '../db/detect-pooler.js';
+import { destroyedError } from '../db/on-destroy.js';
 import { quoteIdentifier } from '../table-names.js';
 import { probeChannel } from './wake-up-channel.js';
 
@@ -114,7 +115,9 @@ interface Notification {
 }
 
 function newClient(dataSource: DataSource): ListenClient {
-  const { options, Client } = (dataSource.driver as unknown as { master: PoolWithClient }).master;
+  const { master } = dataSource.driver as { master?: PoolWithClient };
+  if (master === undefined) throw destroyedError();
+  const { options, Client } = master;
   return new Client({
     ...options,
     // pg-pool makes both non-enumerable, so the spread leaves them out.

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { DataSource } from 'typeorm';
 import { ConnectionError } from '../../errors/index.js';
 import { type Random, systemRandom, waitFor, within } from '../../runtime/index.js';
+import { onDestroy } from '../db/on-destroy.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { notifyDestinations, probeChannel } from './wake-up-channel.js';
 import { WakeUpConnection } from './wake-up-connection.js';
@@ -92,12 +93,13 @@ export class WakeUpListener {
     }
   }
 
-  /** Resolves when told to stop; rejects when the connection is lost or does not hear. */
+  /** Resolves when told to stop or the DataSource is destroyed; rejects when the connection is lost or does not hear. */
   private async listenOnce(): Promise<void> {
     const connection = new WakeUpConnection(this.dataSource, this.channel, this.events.onWake);
     const over = new AbortController();
     const end = (): void => over.abort();
     this.stopped.signal.addEventListener('abort', end);
+    const unregister = onDestroy(this.dataSource, end);
     try {
       await connection.open(this.times.checkTimeoutMs, this.stopped.signal);
       this.events.onWake(undefined);
@@ -106,6 +108,7 @@ export class WakeUpListener {
       // The checks of a connection end with it: what it once heard says nothing of the next one.
       this.stopped.signal.removeEventListener('abort', end);
       end();
+      unregister();
       await connection.close();
     }
   }
