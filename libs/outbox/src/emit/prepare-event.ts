@@ -90,7 +90,7 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
   const isUsable = (typeof id === 'string' && id !== '') || typeof id === 'bigint' || Number.isSafeInteger(id);
   if (!isUsable) {
     throw new InvalidEventError(
-      `${definition.eventClass.name}.${String(property)} has @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Use a non-empty string, a safe integer or a bigint.`,
+      `${definition.eventClass.name}.${String(property)} has @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Use a non-empty string, a safe integer or a bigint.${id === undefined ? " TypeORM's remove() clears the key of an entity, so read it before." : ''}`,
     );
   }
   const text = String(id);
