@@ -1,7 +1,7 @@
 import { PENDING } from '../db/delivery-state.js';
 import { namedParameters } from '../db/parameters.js';
 import type { OutboxNames } from '../table-names.js';
-import { headOf, IS_READY, timeOfUs } from './ordered-rows.js';
+import { headOf, IS_READY, ofAggregate, timeOfUs } from './ordered-rows.js';
 
 export const SET_ASIDE = namedParameters({
   destination: 'text',
@@ -14,10 +14,12 @@ const p = SET_ASIDE.placeholders;
 /** Heads overtake only if at most this many aggregates are in the way, and the destination has at most this many in all. */
 const MOST_IN_THE_WAY = 4;
 const MOST_AGGREGATES = 100;
+/** An aggregate with no more deliveries than this is cheap to set aside. */
+const SHORT_BACKLOG = 100;
 
 /**
- * Clears the way for a claim that met deliveries which wait behind the head of their aggregate. If the aggregates in the
- * way are making progress and there are few others, the heads of the others overtake them, and no waiting delivery is
+ * Clears the way for a claim that met deliveries which wait behind the head of their aggregate. If a long backlog is in the
+ * way and is making progress, and there are few other aggregates, their heads overtake it, and no waiting delivery is
  * written. Otherwise the waiting deliveries are set aside.
  *
  * Uses `…_key` and `…_ready`, and skips locked rows. Returns one row: whether a delivery was changed, whether heads could
@@ -35,9 +37,13 @@ function overtake(names: OutboxNames): string {
     `(select k.ordering_key from ${delivery} k
       where k.destination = ${p.destination} and k.lane is not null and (k.status = ${PENDING} or k.holds_key) and ${condition}
       order by k.ordering_key, k.id limit 1)`;
-  return `aggregates(key) as (
+  return `in_the_way as materialized (
+  select distinct unnest(${p.blockedKeys}) as key
+), aggregates(key) as (
   select ${firstKey('true')}
-  where (select count(distinct key) from unnest(${p.blockedKeys}) key) between 1 and ${MOST_IN_THE_WAY}
+  where (select count(*) from in_the_way) <= ${MOST_IN_THE_WAY} and exists (select from in_the_way w
+    where (select k.id ${ofAggregate(names, 'w.key', p.destination)}
+      order by k.ordering_key, k.id offset ${SHORT_BACKLOG} limit 1) is not null)
   union all
   select ${firstKey('k.ordering_key > a.key')} from aggregates a where a.key is not null
 ), heads as materialized (
