@@ -1,12 +1,15 @@
 import { setTimeout } from 'node:timers/promises';
-import { type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
-import { APP_GUARD, ModulesContainer } from '@nestjs/core';
+import { type CallHandler, type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
+import { APP_GUARD, APP_INTERCEPTOR, ModulesContainer } from '@nestjs/core';
 import { Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { defer, lastValueFrom } from 'rxjs';
+import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RabbitmqMessage } from '../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-message.js';
+import { TransactionContext } from '../../libs/outbox/src/transaction/index.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
@@ -115,5 +118,35 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
     );
     await expect.poll(effects, PATIENCE).toHaveLength(4);
     expect(await parked()).toEqual([]);
+  });
+});
+
+describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers in the transaction of an interceptor', () => {
+  const inTransaction = (lastStatement: string): Provider => ({
+    provide: APP_INTERCEPTOR,
+    inject: [DataSource],
+    useFactory(dataSource: DataSource) {
+      const transactions = new TransactionContext(dataSource, 'default', undefined);
+      const intercept = (_context: unknown, next: CallHandler) =>
+        defer(() =>
+          transactions.run(async (manager) => {
+            await lastValueFrom(next.handle(), { defaultValue: undefined });
+            await manager.query(lastStatement);
+          }),
+        );
+      return { intercept };
+    },
+  });
+
+  it('messages are processed if it commits', async () => {
+    const { effects, parked } = await consume([inTransaction('select 1')]);
+    await expect.poll(effects, PATIENCE).toHaveLength(4);
+    expect(await parked()).toEqual([]);
+  });
+
+  it('messages are retried and parked if it rolls back', async () => {
+    const { effects, parked } = await consume([inTransaction('select 1 / 0')]);
+    await expect.poll(parked, PATIENCE).toHaveLength(4);
+    expect(await effects()).toEqual([]);
   });
 });

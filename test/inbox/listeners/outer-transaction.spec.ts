@@ -1,6 +1,6 @@
 import { type CallHandler, Injectable, type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import { InboxTransaction, OnOutboxEvent, OutboxDispatcher, OutboxService } from 'nestjs-transactional-outbox';
-import { defer, lastValueFrom, type Observable } from 'rxjs';
+import { catchError, defer, lastValueFrom, type Observable, of } from 'rxjs';
 import { EntityManager } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { listening, query } from './batch-app.js';
@@ -15,11 +15,21 @@ class InTransaction implements NestInterceptor {
   }
 }
 
-describe.each([{}, { batch: {} }])('a listener with %j in the transaction of an interceptor', (options) => {
+class IgnoreErrors implements NestInterceptor {
+  intercept(_context: unknown, next: CallHandler): Observable<unknown> {
+    return next.handle().pipe(catchError(() => of(undefined)));
+  }
+}
+
+describe.each([
+  ['a listener', {}, []],
+  ['a batch listener', { batch: {} }, []],
+  ['a listener whose errors are ignored', {}, [IgnoreErrors]],
+])('%s in the transaction of an interceptor', (_, options, outer) => {
   const { start } = useApplications();
 
   @Injectable()
-  @UseInterceptors(InTransaction)
+  @UseInterceptors(...outer, InTransaction)
   class Sales {
     @OnOutboxEvent('sales', ItemSold, { maxAttempts: 1, ...options })
     async count(@InboxTransaction() manager: EntityManager): Promise<void> {

@@ -1,6 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError, describeError, InboxRefusedError } from '../../errors/index.js';
+import {
+  ConfigurationError,
+  describeError,
+  InboxRefusedError,
+  TransactionNotCommittedError,
+} from '../../errors/index.js';
 import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
+import { rollbackOf } from '../../transaction/index.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { isRealType } from '../sources/read-message.js';
 import { declaredTypeOf } from '../sources/unreadable-message.js';
@@ -87,6 +93,7 @@ export class InboundMessage {
   /** Whether it was processed in a transaction of the application, such as an interceptor's, which commits later. */
   isJoined = false;
 
+  private rollback: ReturnType<typeof rollbackOf> | undefined;
   private verification: Promise<void> | undefined;
   private isVerified = false;
   private processing: Promise<unknown> | undefined;
@@ -148,6 +155,19 @@ export class InboundMessage {
   abandon(error: Error): Promise<unknown> {
     this.applyEvent = failUnlessDuplicate(error);
     return this.process(() => Promise.reject(error));
+  }
+
+  /** Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all. */
+  async confirmCommit(): Promise<void> {
+    const rollback = this.outcome === 'processed' ? await this.rollback : undefined;
+    if (rollback === undefined) return;
+    const { handler, event } = this;
+    const error = new TransactionNotCommittedError(
+      `${handler.where} ran in the transaction of an interceptor, which was rolled back.`,
+      rollback.cause,
+    );
+    this.outcome = undefined;
+    await this.fail({ error, handler, event });
   }
 
   arriveAgain(): void {
@@ -227,6 +247,7 @@ export class InboundMessage {
     try {
       applied = await this.applyEvent(this.handler, event, async (input) => {
         this.input = input;
+        this.rollback = this.isJoined && input.manager ? rollbackOf(input.manager) : undefined;
         events = [input.envelope].flat();
         try {
           const result = await callHandler();

@@ -190,6 +190,7 @@ export class RetryLoop implements Sender {
       const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
       const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
       await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
+      await Promise.all(this.messages.map((message) => message.confirmCommit()));
       return call;
     } finally {
       await this.crashWatch.end();

@@ -46,6 +46,7 @@ export class Listener {
     const message = new InboundMessage(this.handler, this.senderFor(context, apply));
     try {
       await this.callHandler(message, data, context);
+      await message.confirmCommit();
     } catch (thrown) {
       const error = this.enhancers.explain(thrown, where) ?? thrown;
       const isCommitted = context.outcome !== undefined && !message.isJoined;
