@@ -34,7 +34,7 @@ export class DispatchRun {
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
   private readonly alarm = new Alarm(() => this.ring());
-  /** Whether the last claim that found anything was a whole batch. */
+  /** Whether the last claim that found anything, or one that it overlapped, was a whole batch. */
   private wasFull = false;
   private tasks = 0;
   /** Calls that were given up for lack of a slot. Nothing is claimed until the transport has one again. */
@@ -210,7 +210,9 @@ export class DispatchRun {
       });
     }
     if (claim.deliveries.length === 0) return;
-    this.wasFull = claim.lastUs !== undefined || claim.deliveries.length >= destination.batchSize;
+    const isFull = claim.lastUs !== undefined || claim.deliveries.length >= destination.batchSize;
+    // A claim beside a full one does not see what waits behind that one's aggregates.
+    this.wasFull = isFull || (this.wasFull && !this.writer.isEmpty);
     const chains = chainsOf(claim);
     const receiver = destinationReceiver(destination.name);
     const held: HeldClaim = {
