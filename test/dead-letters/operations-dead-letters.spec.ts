@@ -199,7 +199,7 @@ describe('a receiver that fails', () => {
   });
 
   it('an id that cannot be one, a change without a name, and one without a reason are refused', async () => {
-    await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('not a delivery id');
+    await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('an array of numeric ids');
     await expect(deadLetters().show('x')).rejects.toThrow('not a delivery id');
     const letters = { destination: 'receiver' };
     await expect(deadLetters().redrive(letters, { by: '', reason: 'x' })).rejects.toThrow(

@@ -151,7 +151,7 @@ describe.each(['plain', 'partitioned'])('erasing from a %s log', (layout) => {
   it('a request that does not name exactly one aggregate is rejected', async () => {
     const requests = [undefined, { aggregateType: 'customer' }, customer(''), { ...customer('a'), type: 'x' }];
     for (const request of requests)
-      await expect(app.outbox.erase(request as never)).rejects.toThrow('Nothing was erased');
+      await expect(app.outbox.erase(request as never)).rejects.toThrow('Nothing was changed');
     await expect(app.outbox.erase(app.dataSource.manager, customer('a'))).rejects.toThrow('outside a transaction');
   });
 

@@ -124,9 +124,9 @@ describe('discarding pending events', () => {
   it.each([
     [{}, 'empty filter'],
     [{ endpoint: undefined }, 'empty filter'],
-    [{ endpoint: null }, '"endpoint" is null'],
+    [{ endpoint: null }, 'needs "endpoint" as a string'],
     [{ destination: 'shipping', eventId: 'x' }, 'cannot filter by "eventId"'],
-    [{ eventIds: ['7'] }, 'not an event id'],
+    [{ eventIds: ['7'] }, 'an array of UUIDs'],
     [{ state: 'dead' }, 'cannot select the state "dead"'],
   ])('refuses the filter %j', async (filter, message) => {
     const discarding = app.events.discardPending(filter as PendingFilter, byHand); // as untyped code can pass it

@@ -2,7 +2,8 @@ import { wholeNumber } from '../config/index.js';
 import type { Signal } from '../runtime/index.js';
 import type { ManualChange } from '../store/audit/index.js';
 import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from '../store/dead-letters/index.js';
-import { checkChange, checkCondition } from './check-change.js';
+import { checkChange, checkFilter } from './check-change.js';
+import { BLOCKED_KEY_FILTER } from './conditions.js';
 
 const MAX_LISTED = 10_000;
 
@@ -28,12 +29,12 @@ export class BlockedKeyService {
    * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead.
    *
    * @returns the number of released aggregates.
-   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async release(filter: BlockedKeyFilter, change: ManualChange): Promise<number> {
-    checkCondition('release', filter);
+    const checked = checkFilter('release', filter, BLOCKED_KEY_FILTER);
     checkChange('release', change);
-    const { count, destinations } = await this.store.release(filter, change);
+    const { count, destinations } = await this.store.release(checked, change);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }

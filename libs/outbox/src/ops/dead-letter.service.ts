@@ -9,7 +9,8 @@ import type {
   DeadLetterReader,
   DeadLetterStore,
 } from '../store/dead-letters/index.js';
-import { checkChange, checkCondition, checkDeliveryIds } from './check-change.js';
+import { checkChange, checkDeliveryIds, checkFilter } from './check-change.js';
+import { DEAD_LETTER_FILTER } from './conditions.js';
 
 const MAX_LISTED = 10_000;
 /** PostgreSQL's largest integer: no limit. */
@@ -70,14 +71,15 @@ export class DeadLetterService {
    * its aggregate is sent before the aggregate's later events.
    *
    * @returns the number of redriven dead letters.
-   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async redrive(filter: DeadLetterFilter, change: ManualChange, options: RedriveOptions = {}): Promise<number> {
-    this.check('redrive', filter, change);
+    const checked = checkFilter('redrive', filter, DEAD_LETTER_FILTER);
+    checkChange('redrive', change);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
-    return this.announced(await this.store.redrive(filter, change, { limit, spacingMs }));
+    return this.announced(await this.store.redrive(checked, change, { limit, spacingMs }));
   }
 
   /**
@@ -85,22 +87,17 @@ export class DeadLetterService {
    *
    * @param options.limit maximum number, oldest first; default all.
    * @returns the number of discarded dead letters.
-   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async discard(
     filter: DeadLetterFilter,
     change: ManualChange,
     options: { readonly limit?: number } = {},
   ): Promise<number> {
-    this.check('discard', filter, change);
+    const checked = checkFilter('discard', filter, DEAD_LETTER_FILTER);
+    checkChange('discard', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
-    return this.announced(await this.store.discard(filter, change, limit));
-  }
-
-  private check(action: string, filter: DeadLetterFilter, change: ManualChange): void {
-    checkCondition(action, filter);
-    checkDeliveryIds(filter.ids);
-    checkChange(action, change);
+    return this.announced(await this.store.discard(checked, change, limit));
   }
 
   private announced({ count, destinations }: ChangedDeliveries): number {

@@ -19,8 +19,7 @@ export {
   type Finding,
   schemaVerdict,
 } from './doctor/index.js';
-export { PENDING_STATES } from './events/check-pending-filter.js';
-export { EVENT_NOT_FOUND, EventLogService } from './events/event-log.service.js';
+export { EVENT_NOT_FOUND, EventLogService, PENDING_STATES } from './events/event-log.service.js';
 export {
   type OutboxHealth,
   OutboxHealthService,

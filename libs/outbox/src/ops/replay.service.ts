@@ -3,8 +3,10 @@ import { ConfigurationError } from '../errors/index.js';
 import { type Signal, waitFor } from '../runtime/index.js';
 import type { ManualChange } from '../store/audit/index.js';
 import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from '../store/replay/index.js';
-import { checkChange, checkCondition, checkEventIds } from './check-change.js';
+import { checkChange, checkFilter } from './check-change.js';
+import { REPLAY_FILTER } from './conditions.js';
 
+const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
 const DEFAULT_AT_MOST = 100_000;
 const MAX_AT_MOST = 1_000_000;
 const QUEUED_AT_ONCE = 500;
@@ -38,12 +40,10 @@ export class ReplayService {
   /**
    * Returns what a replay would send, without changing anything.
    *
-   * @throws ConfigurationError for an empty filter.
+   * @throws ConfigurationError for an empty or invalid filter.
    */
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
-    checkCondition('preview', conditionsOf(filter));
-    checkEventIds(filter.eventIds);
-    return this.store.preview(filter);
+    return this.store.preview(checkFilter('preview', filter, FILTER));
   }
 
   /**
@@ -51,23 +51,22 @@ export class ReplayService {
    * number.
    *
    * @returns the number of queued deliveries. Undelivered events and dead letters are skipped.
-   * @throws ConfigurationError before queuing anything, for an empty filter, more than `atMost` matches, or a change
-   * without a name or a reason.
+   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, more than `atMost` matches, or a
+   * change without a name or a reason.
    */
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
-    checkCondition('replay', conditionsOf(filter));
-    checkEventIds(filter.eventIds);
+    const checked = checkFilter('replay', filter, FILTER);
     checkChange('replay', change);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
-    const selected = await this.store.select(filter, atMost + 1);
+    const selected = await this.store.select(checked, atMost + 1);
     if (selected.length > atMost) {
       throw new ConfigurationError(
         `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
       );
     }
     if (selected.length === 0) return 0;
-    return this.queueAll(selected, filter, change, { ...options, perSecond });
+    return this.queueAll(selected, checked, change, { ...options, perSecond });
   }
 
   private async queueAll(
@@ -88,9 +87,4 @@ export class ReplayService {
     }
     return queued;
   }
-}
-
-/** `includeDiscarded` widens a selection, so it is no condition. */
-function conditionsOf(filter: ReplayFilter): ReplayFilter {
-  return { ...filter, includeDiscarded: undefined };
 }

@@ -18,14 +18,16 @@ import {
   type SearchIndex,
   type TimelineStep,
 } from '../../store/search/index.js';
-import { checkChange, checkCondition, checkEventIds } from '../check-change.js';
+import { checkChange, checkEventIds, checkFilter } from '../check-change.js';
+import { PENDING_FILTER, RETRY_FILTER } from '../conditions.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';
-import { checkedPendingFilter } from './check-pending-filter.js';
 import { EventSearch, hasKey } from './event-search.js';
 import { consumerStep, timelineSteps } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
   'This outbox has no such event. It may be uncommitted, erased, removed by retention, or from another service.';
+
+export const PENDING_STATES: readonly NonNullable<PendingFilter['state']>[] = ['pending', 'waiting', 'retrying'];
 
 const TIME_BUDGET_MS = 5000;
 /** A timeline should open quickly, and few events are caused more than a day later. */
@@ -117,18 +119,18 @@ export class EventLogService {
 
   /** How many deliveries `retryNow` would change. */
   async countRetrying(filter: RetryFilter): Promise<number> {
-    return this.store.countRetrying(checkedRetry('countRetrying', filter));
+    return this.store.countRetrying(checkFilter('countRetrying', filter, RETRY_FILTER));
   }
 
   /**
    * Ends the backoff of retrying deliveries. Attempt counts, order, pauses and the circuit breaker still apply.
    *
    * @returns how many are due now.
-   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async retryNow(filter: RetryFilter, change: ManualChange): Promise<number> {
     checkChange('retryNow', change);
-    const { count, destinations } = await this.store.retryNow(checkedRetry('retryNow', filter), change);
+    const { count, destinations } = await this.store.retryNow(checkFilter('retryNow', filter, RETRY_FILTER), change);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }
@@ -143,7 +145,7 @@ export class EventLogService {
    * events stay in the event log. Deliveries in flight are skipped and counted. Dead letters are not selected.
    *
    * @param options.limit maximum number, oldest first; default all.
-   * @throws ConfigurationError for an empty filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async discardPending(
     filter: PendingFilter,
@@ -206,14 +208,11 @@ function inSeconds(time: Date): string {
   return time.toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
-/** A search filter is assignable to a retry filter. Ignoring its other conditions would widen the change. */
-function checkedRetry(action: string, { eventId, destination, endpoint, cause, ...rest }: RetryFilter): RetryFilter {
-  const [other] = Object.entries(rest).find(([, value]) => value !== undefined) ?? [];
-  if (other !== undefined)
-    throw new ConfigurationError(
-      `${action}() cannot filter by "${other}". Use eventId, destination, endpoint or cause.`,
-    );
-  const filter = { eventId, destination, endpoint, cause };
-  checkCondition(action, filter);
-  return checkedFilter(filter);
+function checkedPendingFilter(action: string, filter: PendingFilter): PendingFilter {
+  const checked = checkedFilter(checkFilter(action, filter, PENDING_FILTER));
+  const state = PENDING_STATES.find((known) => known === checked.state);
+  if (state === checked.state) return { ...checked, state };
+  throw new ConfigurationError(
+    `${action}() cannot select the state "${checked.state}". Use one of: ${PENDING_STATES.join(', ')}.`,
+  );
 }

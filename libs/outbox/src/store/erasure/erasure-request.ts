@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../../errors/index.js';
-import { checkChange, type ManualChange } from '../audit/index.js';
+import { checkChange, checkFilter, type ManualChange } from '../audit/index.js';
 
 /** Replaces a text that may have quoted erased data. */
 export const ERASED = '[erased]';
@@ -15,31 +15,15 @@ export interface CheckedErasure extends ManualChange {
   readonly aggregateId: string;
 }
 
-const KEYS = ['aggregateType', 'aggregateId', 'by', 'reason'];
+const KEYS = ['aggregateType', 'aggregateId', 'by', 'reason'] as const;
 
 /** @throws ConfigurationError unless the request names exactly one aggregate. */
 export function checkErasure(request: unknown): CheckedErasure {
-  const given: Partial<ErasureRequest> = Object(request);
+  const given = checkFilter<Partial<CheckedErasure>>('erase', Object(request), KEYS, { mayBeEmpty: true });
   const { aggregateType, aggregateId, by = 'the application', reason = 'no reason given' } = given;
-  const isNumber = typeof aggregateId === 'bigint' || Number.isSafeInteger(aggregateId);
-  const checked = {
-    aggregateType: requireName('aggregateType', aggregateType),
-    aggregateId: requireName('aggregateId', isNumber ? String(aggregateId) : aggregateId),
-    by,
-    reason,
-  };
-  // Ignoring a condition would erase more than the caller asked for.
-  const other = Object.keys(given).find((key) => !KEYS.includes(key));
-  if (other !== undefined) {
-    throw new ConfigurationError(`erase() has no option "${other}": it erases a whole aggregate. Nothing was erased.`);
+  if (!aggregateType || !aggregateId) {
+    throw new ConfigurationError('erase() needs a non-empty "aggregateType" and "aggregateId". Nothing was changed.');
   }
-  checkChange('erase', checked);
-  return checked;
-}
-
-function requireName(field: string, value: unknown): string {
-  if (typeof value === 'string' && value !== '' && value.isWellFormed() && !value.includes('\u0000')) return value;
-  throw new ConfigurationError(
-    `erase() needs "${field}" as a non-empty string without NUL or lone surrogates. Nothing was erased.`,
-  );
+  checkChange('erase', { by, reason });
+  return { ...given, aggregateType, aggregateId, by, reason };
 }

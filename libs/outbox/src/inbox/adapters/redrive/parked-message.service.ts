@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { wholeNumber } from '../../../config/index.js';
 import { runDetached } from '../../../runtime/index.js';
-import type { ManualChange, Operation } from '../../../store/audit/index.js';
+import { checkFilter, type ManualChange, type Operation } from '../../../store/audit/index.js';
 import type {
   FailedMessageStore,
   InboxAuditLog,
@@ -13,6 +13,8 @@ import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
 import { maskedBody } from './masked-body.js';
 import { redriveMessage } from './redrive-message.js';
+
+const CONDITIONS = ['consumer', 'ids', 'cause'] as const;
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -69,7 +71,7 @@ export class ParkedMessageService {
   ): Promise<RedriveResult> {
     const processed: string[] = [];
     const failed: string[] = [];
-    const messages = await this.list(filter);
+    const messages = await this.list(checkFilter('redrive', filter, [...CONDITIONS, 'limit'], { mayBeEmpty: true }));
     const work = async (): Promise<number> => {
       for (const message of messages) {
         if (await runDetached(() => redriveMessage(message, this.handlers, this.caller))) {
@@ -85,9 +87,9 @@ export class ParkedMessageService {
     return { processed, failed };
   }
 
-  /** Deletes parked messages permanently. @returns the number deleted. */
+  /** Deletes parked messages permanently. An empty filter selects all of them. @returns the number deleted. */
   async discard(filter: ParkedMessageFilter, change: Partial<ManualChange> = {}): Promise<number> {
-    const messages = await this.store.keys(filter);
+    const messages = await this.store.keys(checkFilter('discard', filter, CONDITIONS, { mayBeEmpty: true }));
     const work = (): Promise<number> => this.store.remove({ ids: messages.map(({ id }) => id) });
     return this.audit.record({ ...change, action: 'discard', messages }, work, this.warn);
   }

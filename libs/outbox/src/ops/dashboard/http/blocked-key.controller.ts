@@ -1,7 +1,8 @@
 import { Body, ConflictException, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
+import { BLOCKED_KEY_FILTER } from '../../conditions.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
-import { BLOCKED_KEY_FILTER, blockedKeyFilter } from './filters.js';
+import { blockedKeyFilter } from './filters.js';
 import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 

@@ -1,9 +1,10 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import type { DeadLetterDetails } from '../../../store/dead-letters/index.js';
+import { DEAD_LETTER_FILTER } from '../../conditions.js';
 import { dedupeWarning } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
-import { DEAD_LETTER_FILTER, deadLetterFilter } from './filters.js';
+import { deadLetterFilter } from './filters.js';
 import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 
@@ -32,7 +33,7 @@ export class DeadLetterController {
   /** What a change with this filter would reach. A body, because a list of ids has no room in an address. */
   @Post('count')
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const filter = deadLetterFilter(Fields.of(body, DEAD_LETTER_FILTER));
+    const filter = deadLetterFilter(Fields.ofFilter(body, DEAD_LETTER_FILTER));
     const { deadLetters, dedupeWindowMs } = this.services;
     const [count, oldest] = await Promise.all([deadLetters.count(filter), deadLetters.oldestEmittedAt(filter)]);
     this.replies.json(response, { count, warning: dedupeWarning([oldest], dedupeWindowMs) });
@@ -52,7 +53,7 @@ export class DeadLetterController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(body, [...DEAD_LETTER_FILTER, ...CHANGE, 'atMost', 'perSecond']);
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'perSecond']);
     const change = this.operator.changeOf(request, fields);
     const options = { limit: atMost(fields), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
     const count = await this.services.deadLetters.redrive(deadLetterFilter(fields), change, options);
@@ -61,7 +62,7 @@ export class DeadLetterController {
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(body, [...DEAD_LETTER_FILTER, ...CHANGE, 'atMost']);
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost']);
     const change = this.operator.changeOf(request, fields);
     const options = { limit: atMost(fields) };
     const count = await this.services.deadLetters.discard(deadLetterFilter(fields), change, options);

@@ -1,8 +1,9 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { RETRY_FILTER } from '../../conditions.js';
 import { EVENT_NOT_FOUND, parseId } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
-import { EVENT_FILTER, eventFilter, RETRY_FILTER } from './filters.js';
+import { EVENT_FILTER, eventFilter } from './filters.js';
 import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 
@@ -53,13 +54,13 @@ export class EventController {
 
   @Post('retry/count')
   async countRetrying(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const filter = eventFilter(Fields.of(body, RETRY_FILTER));
+    const filter = eventFilter(Fields.ofFilter(body, RETRY_FILTER));
     this.replies.json(response, { count: await this.services.events.countRetrying(filter) });
   }
 
   @Post('retry')
   async retry(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(body, [...RETRY_FILTER, ...CHANGE]);
+    const fields = Fields.ofFilter(body, RETRY_FILTER, CHANGE);
     const count = await this.services.events.retryNow(eventFilter(fields), this.operator.changeOf(request, fields));
     if (count === 0) throw new ConflictException('No matching event is retrying. Refresh the page.');
     this.replies.json(response, { count });

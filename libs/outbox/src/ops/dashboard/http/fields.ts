@@ -22,6 +22,14 @@ export class Fields {
     return new Fields({ ...given });
   }
 
+  /** For a change and its preview. The readers take an empty condition for an absent one, which would widen the change. */
+  static ofFilter(given: unknown, conditions: readonly string[], others: readonly string[] = []): Fields {
+    const fields = Fields.of(given, [...conditions, ...others]);
+    const empty = conditions.find((name) => isBlank(fields.values[name]));
+    if (empty !== undefined) throw new BadRequestException(`"${empty}" is empty. Give it a value or omit it.`);
+    return fields;
+  }
+
   /** A text, without blanks around it; undefined when it is missing or empty. */
   text(name: string, longest = LONGEST_TEXT): string | undefined {
     const value = this.values[name];
@@ -67,6 +75,10 @@ export class Fields {
     if (text === undefined) return undefined;
     return parsed(name, () => parseTime(text));
   }
+}
+
+function isBlank(value: unknown): boolean {
+  return value === null || (typeof value === 'string' && value.trim() === '');
 }
 
 function parsed<Value>(name: string, parse: () => Value): Value {

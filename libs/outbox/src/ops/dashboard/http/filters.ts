@@ -1,35 +1,10 @@
 import type { BlockedKeyFilter, DeadLetterFilter } from '../../../store/dead-letters/index.js';
 import type { ReplayFilter } from '../../../store/replay/index.js';
 import type { EventFilter } from '../../../store/search/index.js';
+import { RETRY_FILTER } from '../../conditions.js';
 import { eventState } from '../../events/check-event-filter.js';
 import { parseCause, parseId } from '../../input/index.js';
 import type { Fields } from './fields.js';
-
-export const DEAD_LETTER_FILTER = [
-  'destination',
-  'endpoint',
-  'ids',
-  'cause',
-  'type',
-  'aggregateType',
-  'aggregateId',
-  'createdBefore',
-  'createdAfter',
-] as const;
-
-export const REPLAY_FILTER = [
-  'destination',
-  'eventIds',
-  'type',
-  'aggregateType',
-  'aggregateId',
-  'emittedBefore',
-  'emittedAfter',
-] as const;
-
-export const BLOCKED_KEY_FILTER = ['destination', 'aggregateType', 'aggregateId'] as const;
-
-export const RETRY_FILTER = ['eventId', 'destination', 'endpoint', 'cause'] as const;
 
 export const EVENT_FILTER = [
   ...RETRY_FILTER,

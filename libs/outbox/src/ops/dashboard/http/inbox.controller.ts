@@ -58,7 +58,7 @@ export class InboxController {
 
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(body, ['ids', 'consumer', 'cause']);
+    const fields = Fields.ofFilter(body, ['ids', 'consumer', 'cause']);
     const { parked, dedupeWindowMs } = this.inbox();
     const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
     const messages = await parked.list({ ...filter, limit: LARGEST_REDRIVE });

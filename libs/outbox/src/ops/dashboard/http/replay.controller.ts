@@ -1,9 +1,10 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
+import { REPLAY_FILTER } from '../../conditions.js';
 import { dedupeWarning } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
 import { Fields } from './fields.js';
-import { REPLAY_FILTER, replayFilter } from './filters.js';
+import { replayFilter } from './filters.js';
 import { CHANGE, Operator } from './operator.js';
 import { Replies } from './replies.js';
 
@@ -18,7 +19,7 @@ export class ReplayController {
 
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const filter = replayFilter(Fields.of(body, REPLAY_FILTER));
+    const filter = replayFilter(Fields.ofFilter(body, REPLAY_FILTER));
     const destinations = await this.services.replays.preview(filter);
     const times = destinations.map(({ oldest }) => oldest);
     this.replies.json(response, { destinations, warning: dedupeWarning(times, this.services.dedupeWindowMs) });
@@ -26,7 +27,7 @@ export class ReplayController {
 
   @Post()
   async start(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.of(body, [...REPLAY_FILTER, ...CHANGE, 'atMost', 'perSecond']);
+    const fields = Fields.ofFilter(body, REPLAY_FILTER, [...CHANGE, 'atMost', 'perSecond']);
     const change = this.operator.changeOf(request, fields);
     const limits = {
       atMost: fields.requiredNumber('atMost', 1, 1_000_000),
