@@ -81,6 +81,25 @@ it('a listener that is restored without new events receives the scheduled ones, 
   expect([app.get(Mail).seen, app.get(Reminder).seen]).toEqual([['sofa'], ['lamp']]);
 });
 
+it('a dispatcher that cannot record its destinations says so once, and still delivers', async () => {
+  const app = await start({ outbox: automatic(), providers: [Mail] });
+  await app.get(OutboxDispatcher).drain();
+  await app.get(DataSource).query(`update outbox_destination set unconfigured_at = '2020-01-01';
+    alter table outbox_destination add constraint stays_marked check (unconfigured_at < '2021-01-01')`);
+  const outbox = app.get(OutboxService);
+  await outbox.transaction(() => outbox.emit(Object.assign(new ItemSold(), { sku: 'sofa' }), { delayMs: 1 }));
+  await expect
+    .poll(() =>
+      app
+        .get(OutboxDispatcher)
+        .drain()
+        .then(() => app.get(Mail).seen),
+    )
+    .toEqual(['sofa']);
+  await app.get(OutboxDispatcher).drain();
+  expect(logs.filter((line) => line.includes('stays_marked'))).toEqual([expect.stringContaining('as unconfigured')]);
+});
+
 it('health is up while another process delivers to the destination, and once nothing is scheduled for it', async () => {
   const app = await startRenamed();
   const dataSource = app.get(DataSource);

@@ -23,6 +23,7 @@ export class ScheduledEvents {
   private isWoken = false;
   private isStopped = false;
   private isFailing = false;
+  private areMarksFailing = false;
   private hasEvents = false;
 
   constructor(
@@ -90,14 +91,26 @@ export class ScheduledEvents {
       this.hasEvents = Number.isFinite(dueInMs);
       const promoted = dueInMs > 0 ? 0 : await this.promote();
       const pruned = hasExpiredKeys ? await this.store.pruneKeys() : 0;
-      // The marks only feed reports, so a failure is left to the next pass.
-      if (hasMarks) await this.store.postponeMarks().catch(() => undefined);
+      if (hasMarks) await this.postponeMarks();
       this.isFailing = false;
       if (promoted + pruned > 0) return { promoted, waitMs: 0 };
       return { promoted, waitMs: dueInMs > 0 ? Math.ceil(dueInMs) : LOCKED_RETRY_MS };
     } catch (error) {
       this.report(error);
       return { promoted: 0, waitMs: this.hasEvents ? FAILED_RETRY_MS : Number.POSITIVE_INFINITY };
+    }
+  }
+
+  /** The marks only feed reports, so a failure does not fail the pass. The next one tries again. */
+  private async postponeMarks(): Promise<void> {
+    try {
+      await this.store.postponeMarks();
+      this.areMarksFailing = false;
+    } catch (error) {
+      if (this.areMarksFailing) return;
+      this.areMarksFailing = true;
+      const phrase = 'could not record the destinations of this dispatcher, so health may report them as unconfigured';
+      this.logger.warn(logLine(phrase, { error: describeError(error) }));
     }
   }
 
