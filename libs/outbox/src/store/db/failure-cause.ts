@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
 
 const WORD = '[A-Za-z0-9_-]';
+/** An error status of HTTP or SMTP, unless it is part of a path, an id, a longer number or a quantity. */
+const STATUS = `(?<![/#]|[0-9][.,:])(?:4[0-2][0-9]|431|45[0-5]|50[0-8]|52[0-9]|535|55[0-4])(?!${WORD}|[.,:][0-9]| (?:ms|s|bytes)(?!${WORD}))`;
 /** A word with a digit, unless it is a status or error code. Valid in PostgreSQL and in JavaScript. */
-const VARIABLE = `(?<!${WORD}|HTTP |answered |responded |status |code )(?![0-9A-Z]{5}]|[45][0-9]{2} [A-Z])[A-Za-z_-]*[0-9]${WORD}*`;
+const VARIABLE = `(?<!${WORD}|HTTP |answered |responded |status |code )(?![0-9A-Z]{5}]|[45][0-9]{2} [A-Z]|${STATUS})[A-Za-z_-]*[0-9]${WORD}*`;
 const PATTERN_LENGTH = 200;
 const ID_LENGTH = 12;
 
