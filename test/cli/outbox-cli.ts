@@ -40,11 +40,14 @@ export async function outboxHere(
     env = {},
     cwd = process.cwd(),
     answers,
+    whileAsking,
   }: {
     readonly env?: Readonly<Record<string, string>>;
     readonly cwd?: string;
     /** Somebody is there, who says this to each question. */
     readonly answers?: boolean;
+    /** Runs between a question and its answer. */
+    readonly whileAsking?: () => Promise<unknown>;
   } = {},
 ): Promise<CliResult> {
   let [out, err] = ['', ''];
@@ -63,6 +66,7 @@ export async function outboxHere(
     showProgress: () => undefined,
     ask: async (question) => {
       err += `${question}\n`;
+      await whileAsking?.();
       return answers ?? false;
     },
   });

@@ -46,9 +46,11 @@ describe('what an inbox in the same database did with an event', () => {
     expect(await cli(app.database.url, 'list', '--aggregate-id', 'A')).toMatch(
       /delivered, retrying at points, parked at stock +unknown SKU/,
     );
-    expect(await cli(app.database.url, 'show', id)).toMatch(
-      /consumer mail: processed.*Processed after 3 failed.*points: retrying.*stock: parked.*Parked as message 3.*unknown SKU/s,
+    const timeline = await cli(app.database.url, 'show', id);
+    expect(timeline).toMatch(
+      /stock: parked.*Parked as message 3.*unknown SKU.*points: retrying.*mail: delivered.*Processed after 3 failed/s,
     );
+    expect(timeline).not.toContain('consumer mail');
   });
 
   it('is absent without an inbox', async () => {

@@ -94,6 +94,16 @@ describe('discarding pending events', () => {
     }
   });
 
+  it('reports the events that an endpoint filter leaves because they have no label yet', async () => {
+    await app.emit(step('acmeRetrying', 2), step('acmeRetrying', 3), step('acmeRetrying', 4));
+    const filter = { endpoint: 'acme' };
+    expect(await app.events.countPending(filter)).toEqual({ discardable: 2, inFlight: 0, unlabeled: 3 });
+    const dryRun = await app.cli('events', 'discard', '--endpoint', 'acme', '--dry-run');
+    expect(dryRun.out).toContain('This leaves 3 events without an endpoint label');
+    expect(await app.events.discardPending(filter, byHand)).toEqual({ discarded: 2, inFlight: 0, unlabeled: 3 });
+    expect(await discarded()).toEqual(['acmePostponed', 'acmeRetrying']);
+  });
+
   it('takes the oldest ones up to a limit', async () => {
     const result = await app.events.discardPending({ destination: 'shipping' }, byHand, { limit: 1 });
     expect(result).toEqual({ discarded: 1, inFlight: 0 });

@@ -78,6 +78,20 @@ describe('the event log during an incident', () => {
     expect(await show(app.ids.scheduled, '--payload')).toContain('"step": 3');
   });
 
+  it('lists the worst destination first, in a timeline and in the status', async () => {
+    const { dead } = app.ids;
+    await app.database.query("update outbox_event set destinations = destinations || '{accounts}' where id = $1", [
+      dead,
+    ]);
+    await app.database.query("insert into outbox_destination (destination) values ('accounts')");
+    expect((await app.events.timeline(dead))?.deliveries.map(({ destination }) => destination)).toEqual([
+      'billing',
+      'accounts',
+      'shipping',
+    ]);
+    expect((await app.cli('status')).out).toMatch(/\nbilling .*\naccounts .*\nshipping /);
+  });
+
   it('retries one event now, in order, and leaves the others', async () => {
     const { retrying, waiting, dead } = app.ids;
     app.recover();
@@ -140,6 +154,10 @@ describe('the event log during an incident', () => {
   it('masks ids and keeps error codes, identically in SQL and JavaScript', async () => {
     for (const [error, pattern] of Object.entries({
       [`no order [${randomUUID()}] after 512 ms`]: 'no order [*] after * ms',
+      'mail API 500': 'mail API 500',
+      'upstream failed (502): status=429, smtp 550.': 'upstream failed (502): status=429, smtp 550.',
+      'order 5001 of 1.500 or 500.25 at 10.0.0.1:443, 500 ms, /orders/404, #404':
+        'order * of *.* or *.* at *.*.*.*:*, * ms, /orders/*, #*',
       'https://billing answered 503': 'https://billing answered 503',
       'Error [23505]: key (42) at 2030-01-31T10:00:00Z': 'Error [23505]: key (*) at *:*:*',
       '404 Not Found\ncus_9xK': '404 Not Found\n*',

@@ -1,6 +1,6 @@
 import { wholeNumber } from '../config/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { ManualChange } from '../store/audit/index.js';
+import type { Confirmed, ManualChange } from '../store/audit/index.js';
 import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from '../store/dead-letters/index.js';
 import { checkChange, checkFilter } from './check-change.js';
 import { BLOCKED_KEY_FILTER } from './conditions.js';
@@ -31,10 +31,10 @@ export class BlockedKeyService {
    * @returns the number of released aggregates.
    * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
-  async release(filter: BlockedKeyFilter, change: ManualChange): Promise<number> {
+  async release(filter: BlockedKeyFilter, change: ManualChange, options: Confirmed = {}): Promise<number> {
     const checked = checkFilter('release', filter, BLOCKED_KEY_FILTER);
     checkChange('release', change);
-    const { count, destinations } = await this.store.release(checked, change);
+    const { count, destinations } = await this.store.release(checked, change, options.confirmedIds);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }

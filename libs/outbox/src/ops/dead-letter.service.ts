@@ -1,7 +1,7 @@
 import { wholeNumber } from '../config/index.js';
 import { maskStoredEvent } from '../event/index.js';
 import type { Signal } from '../runtime/index.js';
-import type { ChangedDeliveries, ManualChange } from '../store/audit/index.js';
+import type { ChangedDeliveries, Confirmed, ManualChange } from '../store/audit/index.js';
 import type {
   DeadLetter,
   DeadLetterDetails,
@@ -17,7 +17,7 @@ const MAX_LISTED = 10_000;
 const NO_LIMIT = 2_147_483_647;
 
 /** Limits the size and rate of a redrive. */
-export interface RedriveOptions {
+export interface RedriveOptions extends Confirmed {
   /** Dead letters per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
   /** Maximum number of dead letters, oldest first; default all. */
@@ -53,6 +53,11 @@ export class DeadLetterService {
     return this.store.count(filter);
   }
 
+  /** @internal The ids of all matches, oldest first, for `confirmedIds`. */
+  async ids(filter: DeadLetterFilter): Promise<readonly string[]> {
+    return this.store.ids(checkFilter('count', filter, DEAD_LETTER_FILTER, { mayBeEmpty: true }));
+  }
+
   /** When the oldest selected event was emitted. Compare it with the consumers' dedupe window before a redrive. */
   async oldestEmittedAt(filter: DeadLetterFilter = {}): Promise<Date | undefined> {
     checkDeliveryIds(filter.ids);
@@ -79,7 +84,9 @@ export class DeadLetterService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
-    return this.announced(await this.store.redrive(checked, change, { limit, spacingMs }));
+    return this.announced(
+      await this.store.redrive(checked, change, { limit, spacingMs, confirmedIds: options.confirmedIds }),
+    );
   }
 
   /**
@@ -92,12 +99,12 @@ export class DeadLetterService {
   async discard(
     filter: DeadLetterFilter,
     change: ManualChange,
-    options: { readonly limit?: number } = {},
+    options: { readonly limit?: number } & Confirmed = {},
   ): Promise<number> {
     const checked = checkFilter('discard', filter, DEAD_LETTER_FILTER);
     checkChange('discard', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
-    return this.announced(await this.store.discard(checked, change, limit));
+    return this.announced(await this.store.discard(checked, change, limit, options.confirmedIds));
   }
 
   private announced({ count, destinations }: ChangedDeliveries): number {

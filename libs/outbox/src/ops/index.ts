@@ -20,6 +20,7 @@ export {
   schemaVerdict,
 } from './doctor/index.js';
 export { EVENT_NOT_FOUND, EventLogService, PENDING_STATES } from './events/event-log.service.js';
+export { worstFirst } from './events/timeline-steps.js';
 export {
   type OutboxHealth,
   OutboxHealthService,

@@ -82,14 +82,14 @@ type Change = DedupeWindowOptions &
 async function redrive(call: Call<Change>): Promise<Answer> {
   const { options, terminal } = call;
   const change = changeBy(options);
-  const { filter, count, deadLetters } = await selected(call);
+  const { filter, confirmedIds, deadLetters } = await selected(call);
   warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
   const { limit, perSecond } = options;
-  const chosen = Math.min(count, limit ?? count);
+  const chosen = Math.min(confirmedIds.length, limit ?? Number.POSITIVE_INFINITY);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
   const plan = { says: `Redrive ${counted(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
   return approved(plan, options, terminal, async () => {
-    const redriven = await deadLetters.redrive(filter, change, givenOf({ limit, perSecond }));
+    const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, confirmedIds });
     return { data: { redriven }, text: `${counted(redriven, 'dead letter')} redriven.` };
   });
 }
@@ -97,10 +97,11 @@ async function redrive(call: Call<Change>): Promise<Answer> {
 async function discard(call: Call<Change>): Promise<Answer> {
   const { options, terminal } = call;
   const change = changeBy(options);
-  const { filter, count, deadLetters } = await selected(call);
+  const { filter, confirmedIds, deadLetters } = await selected(call);
+  const count = confirmedIds.length;
   const says = `Discard ${counted(count, 'dead letter')}: they will never be delivered.`;
   return approved({ says, data: { selected: count } }, options, terminal, async () => {
-    const discarded = await deadLetters.discard(filter, change);
+    const discarded = await deadLetters.discard(filter, change, { confirmedIds });
     return { data: { discarded }, text: `${counted(discarded, 'dead letter')} discarded.` };
   });
 }
@@ -108,18 +109,18 @@ async function discard(call: Call<Change>): Promise<Answer> {
 /** @throws UsageError when that would be everything; Failure when it is nothing. */
 async function selected({ session, options, args }: Call<Change>): Promise<{
   readonly filter: DeadLetterFilter;
-  readonly count: number;
+  readonly confirmedIds: readonly string[];
   readonly deadLetters: OutboxServices['deadLetters'];
 }> {
   const given = filterOf(options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
   await requireKnownDestination(given.destination, session, services);
-  // Not what dies while somebody thinks about the answer.
+  // The service rejects an empty filter.
   const filter = options.all ? { createdBefore: await services.database.clock() } : given;
-  const count = await services.deadLetters.count(filter);
-  if (count === 0) throw new Failure('no dead letter matches. Nothing was changed.');
-  return { filter, count, deadLetters: services.deadLetters };
+  const confirmedIds = await services.deadLetters.ids(filter);
+  if (confirmedIds.length === 0) throw new Failure('no dead letter matches. Nothing was changed.');
+  return { filter, confirmedIds, deadLetters: services.deadLetters };
 }
 
 function filterOf(options: FilterOptions, ids: readonly string[]): DeadLetterFilter {

@@ -11,7 +11,7 @@ type DiscardOptions = Omit<PendingFilter, 'eventIds'> & RecordedChangeOptions;
 
 const IN_FLIGHT_ADVICE = 'Run the command again after the attempt, or pause the destination first.';
 
-/** `outbox events discard`. It discards no more events than the operator was shown. */
+/** `outbox events discard`. It discards only the events that were counted for the prompt. */
 export async function discardEvents({ session, options, args, terminal }: Call<DiscardOptions>): Promise<Answer> {
   const change = changeBy(options);
   const filter = filterOf(options, args);
@@ -20,7 +20,8 @@ export async function discardEvents({ session, options, args, terminal }: Call<D
   }
   const services = await session.outbox();
   await requireKnownDestination(filter.destination, session, services);
-  const { discardable, inFlight } = await services.events.countPending(filter);
+  const { ids: confirmedIds, inFlight, unlabeled } = await services.events.findPending(filter);
+  const discardable = confirmedIds.length;
   if (discardable === 0 && inFlight > 0) {
     throw new Failure(`every matching event is in flight. ${IN_FLIGHT_ADVICE} Nothing was changed.`);
   }
@@ -30,13 +31,21 @@ export async function discardEvents({ session, options, args, terminal }: Call<D
     );
   }
   const skips = inFlight === 0 ? '' : ` This skips ${counted(inFlight, 'event')} in flight.`;
-  const says = `Discard ${counted(discardable, 'pending event')}: they will never be delivered.${skips}`;
-  return approved({ says, data: { selected: discardable, inFlight } }, options, terminal, async () => {
-    const result = await services.events.discardPending(filter, change, { limit: discardable });
+  const says = `Discard ${counted(discardable, 'pending event')}: they will never be delivered.${skips}${unlabeledText(unlabeled)}`;
+  return approved({ says, data: { selected: discardable, inFlight, unlabeled } }, options, terminal, async () => {
+    const result = await services.events.discardPending(filter, change, { confirmedIds });
     const skipped =
       result.inFlight === 0 ? '' : ` Skipped ${counted(result.inFlight, 'event')} in flight. ${IN_FLIGHT_ADVICE}`;
-    return { data: result, text: `${counted(result.discarded, 'pending event')} discarded.${skipped}` };
+    return {
+      data: result,
+      text: `${counted(result.discarded, 'pending event')} discarded.${skipped}${unlabeledText(result.unlabeled)}`,
+    };
   });
+}
+
+function unlabeledText(count: number | undefined): string {
+  if (count === undefined) return '';
+  return ` This leaves ${counted(count, 'event')} without an endpoint label, which may still be sent there. Select those by aggregate.`;
 }
 
 function filterOf(options: DiscardOptions, ids: readonly string[]): PendingFilter {

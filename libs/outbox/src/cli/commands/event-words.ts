@@ -1,3 +1,4 @@
+import { worstFirst } from '../../ops/index.js';
 import type {
   ConsumerOutcome,
   EventDelivery,
@@ -18,13 +19,12 @@ export function eventPageText({ events, next, searchedFrom, notes }: EventPage):
 
 export function timelineText(event: EventTimeline & { readonly payload?: string; readonly headers?: object }): string {
   const { cancellation } = event;
-  const deliveries = event.deliveries.map(({ destination, endpoint, state }) =>
-    sectionText(
-      `${receiverText(destination, endpoint)}: ${state}`,
-      event.steps.filter((step) => step.destination === destination),
-    ),
-  );
-  const consumers = event.consumerSteps.map((step) => sectionText(`consumer ${step.consumer}: ${step.state}`, [step]));
+  const deliveries = event.deliveries.map(({ destination, endpoint, state }) => ({
+    state,
+    title: receiverText(destination, endpoint),
+    steps: event.steps.filter((step) => step.destination === destination),
+  }));
+  const consumers = event.consumerSteps.map((step) => ({ ...step, title: `consumer ${step.consumer}`, steps: [step] }));
   return paragraphs([
     facts([
       ['id', event.id],
@@ -40,8 +40,9 @@ export function timelineText(event: EventTimeline & { readonly payload?: string;
       ['headers', event.headers && JSON.stringify(event.headers)],
       ['payload', event.payload],
     ]),
-    ...deliveries,
-    ...consumers,
+    ...worstFirst([...deliveries, ...consumers]).map(({ title, state, steps }) =>
+      sectionText(`${title}: ${state}`, steps),
+    ),
     event.caused.length === 0 ? 'No caused events found in this outbox.' : `Caused events\n${eventTable(event.caused)}`,
     event.notes.join('\n'),
   ]);

@@ -57,9 +57,10 @@ async function release({
   const filters = options.all
     ? [...new Set(dead.map(({ destination }) => destination))].map((destination) => ({ destination }))
     : [filter];
+  const confirmedIds = keys.length === MOST ? undefined : dead.map(({ heldBy }) => heldBy.id);
   return approved({ says, data: { selected: dead.length, followers } }, options, terminal, async () => {
     let released = 0;
-    for (const each of filters) released += await services.blockedKeys.release(each, change);
+    for (const each of filters) released += await services.blockedKeys.release(each, change, { confirmedIds });
     return { data: { released }, text: `${counted(released, 'aggregate')} released.` };
   });
 }

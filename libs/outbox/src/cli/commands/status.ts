@@ -131,7 +131,8 @@ function stateOf(conditions: readonly DestinationCondition[]): readonly string[]
 
 function inWords(rows: readonly DestinationStatus[]): string {
   if (rows.length === 0) return 'No destinations yet: no dispatcher has run and the queue is empty.';
-  const shown = table(rows, [
+  const worstFirst = ['down', 'degraded', 'up'].flatMap((status) => rows.filter((row) => row.status === status));
+  const shown = table(worstFirst, [
     ['destination', ({ destination }) => destination],
     ['state', ({ conditions }) => conditions.join(', ') || 'ok'],
     [

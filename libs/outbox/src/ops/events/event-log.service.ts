@@ -2,7 +2,7 @@ import { wholeNumber } from '../../config/index.js';
 import { ConfigurationError } from '../../errors/index.js';
 import { type EventHeaders, maskStoredEvent } from '../../event/index.js';
 import { type Signal, wallClockMs } from '../../runtime/index.js';
-import type { ManualChange } from '../../store/audit/index.js';
+import type { Confirmed, ManualChange } from '../../store/audit/index.js';
 import { DAY_MS } from '../../store/partitions/index.js';
 import {
   type DiscardedPending,
@@ -11,6 +11,7 @@ import {
   type EventTimeline,
   type FailureGroup,
   type FoundEvent,
+  type FoundPending,
   type PendingCount,
   type PendingFilter,
   type PostgresSearchStore,
@@ -22,7 +23,7 @@ import { checkChange, checkEventIds, checkFilter } from '../check-change.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../conditions.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';
 import { EventSearch, hasKey } from './event-search.js';
-import { consumerStep, timelineSteps } from './timeline-steps.js';
+import { consumerStep, isOfListener, timelineSteps, worstFirst } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
   'This outbox has no such event. It may be uncommitted, erased, removed by retention, or from another service.';
@@ -78,15 +79,19 @@ export class EventLogService {
   async timeline(eventId: string): Promise<EventTimeline | undefined> {
     const event = await this.find(eventId);
     if (event === undefined) return undefined;
+    const deliveries = worstFirst(event.deliveries);
+    const consumerSteps = worstFirst(event.consumers ?? [])
+      .filter((outcome) => !deliveries.some((delivery) => isOfListener(outcome, delivery)))
+      .map(consumerStep);
     const steps: TimelineStep[] = [];
-    for (const delivery of event.deliveries) {
+    for (const delivery of deliveries) {
       const head = delivery.waitsBehind === undefined ? undefined : await this.find(delivery.waitsBehind);
       steps.push(...timelineSteps(event, delivery, head));
     }
     const { caused, notes } = await this.causedBy(event);
     if (steps.length === 0 && event.cancellation === undefined)
       notes.push('The event has no destination. Deliveries by an external relay are not recorded.');
-    return { ...event, steps, consumerSteps: (event.consumers ?? []).map(consumerStep), caused, notes };
+    return { ...event, deliveries, steps, consumerSteps, caused, notes };
   }
 
   /** How many events are scheduled; 10,000 stands for that many or more. Undefined if the role has no grant on them. */
@@ -137,7 +142,13 @@ export class EventLogService {
 
   /** How many deliveries `discardPending` would discard, and how many it would skip. */
   async countPending(filter: PendingFilter): Promise<PendingCount> {
-    return this.store.countPending(checkedPendingFilter('countPending', filter));
+    const { ids, ...left } = await this.findPending(filter);
+    return { discardable: ids.length, ...left };
+  }
+
+  /** @internal As `countPending`, with the ids for `confirmedIds`. */
+  async findPending(filter: PendingFilter): Promise<FoundPending> {
+    return this.store.findPending(checkedPendingFilter('countPending', filter));
   }
 
   /**
@@ -150,12 +161,12 @@ export class EventLogService {
   async discardPending(
     filter: PendingFilter,
     change: ManualChange,
-    options: { readonly limit?: number } = {},
+    options: { readonly limit?: number } & Confirmed = {},
   ): Promise<DiscardedPending> {
     const checked = checkedPendingFilter('discardPending', filter);
     checkChange('discardPending', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
-    const { destinations, ...result } = await this.store.discardPending(checked, change, limit);
+    const { destinations, ...result } = await this.store.discardPending(checked, change, limit, options.confirmedIds);
     for (const destination of destinations) this.emitted.announce(destination);
     return result;
   }

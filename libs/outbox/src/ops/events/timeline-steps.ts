@@ -8,6 +8,18 @@ import type {
 
 type Step = Omit<TimelineStep, 'destination'>;
 
+/** The states that are not listed are better than these. */
+const BEST_TO_WORST = ['discarded', 'unread', 'pending', 'in-flight', 'waiting', 'retrying', 'parked', 'dead'];
+
+export function worstFirst<Item extends { readonly state: string }>(items: readonly Item[]): Item[] {
+  return items.toSorted((one, other) => BEST_TO_WORST.indexOf(other.state) - BEST_TO_WORST.indexOf(one.state));
+}
+
+/** A listener is a destination and a consumer of one name, so its success is a step of that delivery. */
+export function isOfListener({ consumer, state }: ConsumerOutcome, { destination }: EventDelivery): boolean {
+  return consumer === destination && state === 'processed';
+}
+
 /** The history of one delivery, as the CLI and the dashboard show it. @param head the event that it waits behind. */
 export function timelineSteps(event: FoundEvent, delivery: EventDelivery, head?: FoundEvent): TimelineStep[] {
   const { destination, history = [], heldBecause } = delivery;
@@ -21,6 +33,10 @@ export function timelineSteps(event: FoundEvent, delivery: EventDelivery, head?:
     ),
     ...unrecordedError(delivery),
     ...(heldBecause === undefined ? [] : [{ text: `The destination is ${heldBecause}` }]),
+    ...(event.consumers ?? [])
+      .filter((outcome) => isOfListener(outcome, delivery))
+      .map(consumerStep)
+      .map(({ at, text, error }) => ({ at, text, error })),
     currentStep(event, delivery, head),
   ];
   return steps.map((step) => ({ destination, ...step }));

@@ -6,6 +6,12 @@ export interface ManualChange {
   readonly reason: string;
 }
 
+/** Limits a change to what an operator was shown. The audit log still records the filter. */
+export interface Confirmed {
+  /** @internal Delivery ids. */
+  readonly confirmedIds?: readonly string[];
+}
+
 /** The deliveries affected by an operator action. */
 export interface ChangedDeliveries {
   readonly count: number;

@@ -31,5 +31,5 @@ export interface BlockedKeyFilter {
 export interface BlockedKeyStore {
   list(filter: BlockedKeyFilter, limit: number): Promise<readonly BlockedKey[]>;
   /** Lets the followers of the selected dead letters pass. */
-  release(filter: BlockedKeyFilter, change: ManualChange): Promise<ChangedDeliveries>;
+  release(filter: BlockedKeyFilter, change: ManualChange, confirmedIds?: readonly string[]): Promise<ChangedDeliveries>;
 }

@@ -22,11 +22,14 @@ where ${SELECTED}
 order by h.id limit $4`;
 }
 
-/** Lets the followers of the selected dead letters pass; they stay dead. Locks those rows. One row for each destination. */
+/**
+ * Lets the followers of the selected dead letters pass; they stay dead. $7 is null, or has the ids that an
+ * operator has confirmed. Locks those rows. One row for each destination.
+ */
 export function releaseBlockedKeysSql(names: OutboxNames): string {
   return `with ${operationId(names)}, changed as (
   update ${names.delivery} d set holds_key = false
-  where d.status = ${DEAD} and d.id = any (array(
+  where d.status = ${DEAD} and ($7::bigint[] is null or d.id = any ($7)) and d.id = any (array(
     select h.id from ${names.delivery} h left join ${names.event} e on e.id = h.event_id where h.status = ${DEAD} and ${SELECTED}))
   returning d.destination
 ), ${recordOperation(names, 'release', { actor: '$4', reason: '$5', details: '$6' })}

@@ -1,5 +1,5 @@
 import type { EventHeaders } from '../../event/index.js';
-import type { ChangedDeliveries, ManualChange } from '../audit/manual-change.js';
+import type { ChangedDeliveries, Confirmed, ManualChange } from '../audit/manual-change.js';
 
 /** An event whose delivery to one destination has failed permanently. */
 export interface DeadLetter {
@@ -62,7 +62,7 @@ export interface DeadLetterFilter {
 }
 
 /** The size and rate of a redrive. */
-export interface RedriveRequest {
+export interface RedriveRequest extends Confirmed {
   /** Maximum number of dead letters, oldest first. */
   readonly limit: number;
   /** Interval between deliveries in ms; 0 makes all due immediately. */
@@ -72,6 +72,7 @@ export interface RedriveRequest {
 /** Contract: shows dead letters only. */
 export interface DeadLetterReader {
   count(filter: DeadLetterFilter): Promise<number>;
+  ids(filter: DeadLetterFilter): Promise<readonly string[]>;
   oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined>;
   show(id: string): Promise<DeadLetterDetails | undefined>;
 }
@@ -83,5 +84,10 @@ export interface DeadLetterStore {
   /** Queues the dead letters again and resets their attempts. */
   redrive(filter: DeadLetterFilter, change: ManualChange, request?: RedriveRequest): Promise<ChangedDeliveries>;
   /** Discards the dead letters and unblocks their aggregates. The events stay in the event log. */
-  discard(filter: DeadLetterFilter, change: ManualChange, limit?: number): Promise<ChangedDeliveries>;
+  discard(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    limit?: number,
+    confirmedIds?: readonly string[],
+  ): Promise<ChangedDeliveries>;
 }

@@ -34,6 +34,12 @@ from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}`;
 }
 
+/** Their ids, oldest first. Locks nothing. */
+export function listDeadLetterIdsSql(names: OutboxNames): string {
+  return `select d.id::text from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+where ${SELECTED} order by d.id`;
+}
+
 /** When the oldest of their events was emitted; null if there is none. Locks nothing. */
 export function oldestDeadLetterSql(names: OutboxNames): string {
   return `select min(least(e.created_at, d.created_at)) as oldest
@@ -53,7 +59,7 @@ where d.id = $1 and d.status = ${DEAD}`;
 }
 
 /**
- * Puts dead letters back, the oldest $10 at most, one every $14 ms where that is not null. A key that one of them holds stays
+ * Puts dead letters back, the oldest $10 at most, one every $15 ms where that is not null. A key that one of them holds stays
  * held by it until it is claimed; those that have to wait hold theirs. Locks those rows. One row for each destination.
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
@@ -64,8 +70,8 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
 ), changed as (
   update ${names.delivery} d
   set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
-    available_at = clock_timestamp() + n.place * coalesce($14::float8, 0) * interval '1 millisecond',
-    holds_key = d.holds_key or (d.lane is not null and n.place > 0 and $14::float8 > 0),
+    available_at = clock_timestamp() + n.place * coalesce($15::float8, 0) * interval '1 millisecond',
+    holds_key = d.holds_key or (d.lane is not null and n.place > 0 and $15::float8 > 0),
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     history = ${withRedrive('$11::text')}
   from numbered n where d.id = n.id and d.status = ${DEAD}
@@ -88,8 +94,9 @@ export function discardDeadLettersSql(names: OutboxNames): string {
 select destination, count(*)::int as count from changed group by destination`;
 }
 
+/** $14 is null, or has the ids that an operator has confirmed. */
 function selectedForChange(names: OutboxNames): string {
   return `select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-  where ${SELECTED}
+  where ${SELECTED} and ($14::bigint[] is null or d.id = any ($14))
   order by d.id limit $10 for update of d`;
 }

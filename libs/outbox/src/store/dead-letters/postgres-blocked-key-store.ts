@@ -29,8 +29,12 @@ export class PostgresBlockedKeyStore implements BlockedKeyStore {
     return (rows as unknown as readonly BlockedKeyRow[]).map(toBlockedKey);
   }
 
-  async release(filter: BlockedKeyFilter, change: ManualChange): Promise<ChangedDeliveries> {
-    const values = [...valuesOf(filter), ...operationValues(change, filter)];
+  async release(
+    filter: BlockedKeyFilter,
+    change: ManualChange,
+    confirmedIds?: readonly string[],
+  ): Promise<ChangedDeliveries> {
+    const values = [...valuesOf(filter), ...operationValues(change, filter), confirmedIds];
     return changedIn((await this.client.query(releaseBlockedKeysSql(this.names), values)).rows);
   }
 }

@@ -14,6 +14,7 @@ import type {
 import {
   countDeadLettersSql,
   discardDeadLettersSql,
+  listDeadLetterIdsSql,
   listDeadLettersSql,
   oldestDeadLetterSql,
   redriveDeadLettersSql,
@@ -75,6 +76,11 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     return Number(rows[0]?.total);
   }
 
+  async ids(filter: DeadLetterFilter): Promise<readonly string[]> {
+    const { rows } = await this.client.query(listDeadLetterIdsSql(this.names), valuesOf(filter));
+    return rows.map(({ id }) => String(id));
+  }
+
   async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
     const { rows } = await this.client.query(oldestDeadLetterSql(this.names), valuesOf(filter));
     return (rows[0]?.oldest as Date | null) ?? undefined; // a timestamptz
@@ -90,10 +96,10 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
   async redrive(
     filter: DeadLetterFilter,
     change: ManualChange,
-    { limit, spacingMs } = EVERYTHING_AT_ONCE,
+    { limit, spacingMs, confirmedIds } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
     const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
-    const values = [...valuesOf(filter), limit, ...operationValues(change, details), spacingMs];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, details), confirmedIds, spacingMs];
     return changedIn((await this.client.query(redriveDeadLettersSql(this.names), values)).rows);
   }
 
@@ -101,8 +107,9 @@ export class PostgresDeadLetterStore implements DeadLetterStore, DeadLetterReade
     filter: DeadLetterFilter,
     change: ManualChange,
     limit = EVERYTHING_AT_ONCE.limit,
+    confirmedIds?: readonly string[],
   ): Promise<ChangedDeliveries> {
-    const values = [...valuesOf(filter), limit, ...operationValues(change, filter)];
+    const values = [...valuesOf(filter), limit, ...operationValues(change, filter), confirmedIds];
     return changedIn((await this.client.query(discardDeadLettersSql(this.names), values)).rows);
   }
 }

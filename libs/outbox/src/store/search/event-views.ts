@@ -145,10 +145,10 @@ export interface ConsumerStep extends Omit<TimelineStep, 'destination'> {
   readonly state: ConsumerOutcome['state'];
 }
 
-/** An event with its history and the events that its handlers emitted. */
+/** An event with its history and the events that its handlers emitted. Deliveries and consumers are sorted worst first. */
 export interface EventTimeline extends FoundEvent {
   readonly steps: readonly TimelineStep[];
-  /** One for each of `consumers`. */
+  /** One for each of `consumers`, except listeners that have processed the event: those are in `steps`. */
   readonly consumerSteps: readonly ConsumerStep[];
   readonly caused: readonly FoundEvent[];
   /** What the timeline does not cover. */
@@ -178,10 +178,12 @@ export interface PendingCount {
   readonly discardable: number;
   /** Under a valid lease. They cannot be discarded until their attempt has ended. */
   readonly inFlight: number;
+  /** Set if a filter by endpoint leaves deliveries of the same destination that have no label yet. They may be for it. */
+  readonly unlabeled?: number;
 }
 
 /** The result of discarding pending deliveries. */
-export interface DiscardedPending {
+export interface DiscardedPending extends Pick<PendingCount, 'unlabeled'> {
   readonly discarded: number;
   /** Selected, but skipped because a dispatcher held them. They may still be delivered. */
   readonly inFlight: number;

@@ -18,5 +18,11 @@ export {
   type TimelineStep,
 } from './event-views.js';
 export { type InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
-export { type FoundRow, PostgresSearchStore, type SearchRequest, startOf } from './postgres-search-store.js';
+export {
+  type FoundPending,
+  type FoundRow,
+  PostgresSearchStore,
+  type SearchRequest,
+  startOf,
+} from './postgres-search-store.js';
 export { SearchIndex } from './search-index.js';

@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import type { EventHeaders } from '../../event/index.js';
 import { type ChangedDeliveries, changedIn, type ManualChange, operationValues } from '../audit/manual-change.js';
-import type { SqlClient } from '../db/sql-client.js';
+import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';
 import { countPendingSql, discardPendingSql } from './discard-pending.sql.js';
@@ -36,6 +36,11 @@ export interface SearchRequest {
 export interface FoundRow {
   readonly cursor: string;
   readonly event: FoundEvent;
+}
+
+export interface FoundPending extends Omit<PendingCount, 'discardable'> {
+  /** The deliveries that can be discarded. */
+  readonly ids: readonly string[];
 }
 
 /** The table that a search starts from. Only the log needs an index or a time bound. */
@@ -132,21 +137,22 @@ export class PostgresSearchStore {
     return changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
   }
 
-  async countPending(filter: PendingFilter): Promise<PendingCount> {
+  async findPending(filter: PendingFilter): Promise<FoundPending> {
     const [row] = (await this.client.query(countPendingSql(this.names), pendingValues(filter))).rows;
-    return { discardable: Number(row?.discardable), inFlight: Number(row?.in_flight) };
+    return { ids: row?.ids as string[], ...leftIn(row) }; // a text[]
   }
 
   async discardPending(
     filter: PendingFilter,
     change: ManualChange,
     limit: number,
+    confirmedIds: readonly string[] | undefined,
   ): Promise<DiscardedPending & Pick<ChangedDeliveries, 'destinations'>> {
-    const values = [...pendingValues(filter), limit, ...operationValues(change, filter)];
+    const values = [...pendingValues(filter), limit, ...operationValues(change, filter), confirmedIds];
     const [row] = (await this.client.query(discardPendingSql(this.names), values)).rows;
     return {
       discarded: Number(row?.discarded),
-      inFlight: Number(row?.in_flight),
+      ...leftIn(row),
       destinations: JSON.parse(String(row?.destinations)),
     };
   }
@@ -155,6 +161,11 @@ export class PostgresSearchStore {
     const values = [...operationValues(change, { eventId }), eventId];
     return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
   }
+}
+
+function leftIn(row: SqlRow | undefined): Omit<PendingCount, 'discardable'> {
+  const unlabeled = Number(row?.unlabeled);
+  return { inFlight: Number(row?.in_flight), ...(unlabeled > 0 && { unlabeled }) };
 }
 
 function retryValues({ eventId, destination, cause, endpoint }: RetryFilter): unknown[] {

@@ -1,7 +1,8 @@
+import { hash } from 'node:crypto';
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import type { DeadLetterDetails } from '../../../store/dead-letters/index.js';
 import { DEAD_LETTER_FILTER } from '../../conditions.js';
-import { dedupeWarning } from '../../index.js';
+import { dedupeWarning, type RedriveOptions } from '../../index.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { deadLetterFilter } from './filters.js';
@@ -35,8 +36,12 @@ export class DeadLetterController {
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = deadLetterFilter(Fields.ofFilter(body, DEAD_LETTER_FILTER));
     const { deadLetters, dedupeWindowMs } = this.services;
-    const [count, oldest] = await Promise.all([deadLetters.count(filter), deadLetters.oldestEmittedAt(filter)]);
-    this.replies.json(response, { count, warning: dedupeWarning([oldest], dedupeWindowMs) });
+    const [ids, oldest] = await Promise.all([deadLetters.ids(filter), deadLetters.oldestEmittedAt(filter)]);
+    this.replies.json(response, {
+      count: ids.length,
+      digest: digestOf(ids),
+      warning: dedupeWarning([oldest], dedupeWindowMs),
+    });
   }
 
   @Get(':id')
@@ -53,20 +58,32 @@ export class DeadLetterController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'perSecond']);
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest', 'perSecond']);
     const change = this.operator.changeOf(request, fields);
-    const options = { limit: atMost(fields), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
+    const options = { ...(await this.confirmed(fields)), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
     const count = await this.services.deadLetters.redrive(deadLetterFilter(fields), change, options);
     this.replies.json(response, { count: some(count) });
   }
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost']);
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest']);
     const change = this.operator.changeOf(request, fields);
-    const options = { limit: atMost(fields) };
+    const options = await this.confirmed(fields);
     const count = await this.services.deadLetters.discard(deadLetterFilter(fields), change, options);
     this.replies.json(response, { count: some(count) });
+  }
+
+  /** The oldest `atMost` matches. With the `digest` of a count, they must be the ones that were counted. */
+  private async confirmed(fields: Fields): Promise<RedriveOptions> {
+    const limit = fields.requiredNumber('atMost', 1, MOST);
+    const digest = fields.text('digest');
+    if (digest === undefined) return { limit };
+    const confirmedIds = (await this.services.deadLetters.ids(deadLetterFilter(fields))).slice(0, limit);
+    if (digestOf(confirmedIds) === digest) return { confirmedIds };
+    throw new ConflictException(
+      'The dead letters have changed since they were counted, so nothing was changed. Refresh the page.',
+    );
   }
 
   private async find(id: string): Promise<DeadLetterDetails> {
@@ -77,9 +94,8 @@ export class DeadLetterController {
   }
 }
 
-/** As many as the person was shown, and not those that have come since. */
-function atMost(fields: Fields): number {
-  return fields.requiredNumber('atMost', 1, MOST);
+function digestOf(ids: readonly string[]): string {
+  return hash('sha256', ids.join(), 'hex');
 }
 
 function some(count: number): number {

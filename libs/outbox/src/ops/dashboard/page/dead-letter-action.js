@@ -25,6 +25,7 @@ export function openDeadLetterAction(verb, filter, onDone) {
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
       return {
         count: reached.count,
+        digest: reached.digest,
         warning: isRedrive && reached.warning,
         isPossible: reached.count > 0,
         lines: [
@@ -43,7 +44,13 @@ export function openDeadLetterAction(verb, filter, onDone) {
     },
     perform: async (change, described) => {
       const perSecond = isRedrive && pace.value !== '' ? Number(pace.value) : undefined;
-      const done = await post(`dead-letters/${verb}`, { ...filter, ...change, atMost: described.count, perSecond });
+      const done = await post(`dead-letters/${verb}`, {
+        ...filter,
+        ...change,
+        atMost: described.count,
+        digest: described.digest,
+        perSecond,
+      });
       return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}.`;
     },
     onDone,

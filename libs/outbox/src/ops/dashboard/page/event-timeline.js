@@ -28,6 +28,7 @@ export function timeline(event, onDone) {
     ['Correlation id', eventsLink(correlationId, { correlationId })],
     ['Caused by', causationId && eventsLink(causationId, { show: causationId })],
   ];
+  const section = (/** @type {Timeline['deliveries'][number]} */ delivery) => deliverySection(event, delivery, onDone);
   const cancel = () => openCancel(event, onDone);
   return [
     el(
@@ -42,8 +43,10 @@ export function timeline(event, onDone) {
       event.dueAt && button('Cancel event', { class: 'danger-quiet', onclick: cancel }),
     ),
     notice(event.notes),
-    ...event.deliveries.map((delivery) => deliverySection(event, delivery, onDone)),
-    ...event.consumerSteps.map(consumerSection),
+    ...event.deliveries.filter(({ state }) => state !== 'delivered').map(section),
+    ...event.consumerSteps.filter(({ state }) => state !== 'processed').map(consumerSection),
+    ...event.deliveries.filter(({ state }) => state === 'delivered').map(section),
+    ...event.consumerSteps.filter(({ state }) => state === 'processed').map(consumerSection),
     el('h3', {}, 'Caused events'),
     event.caused.length === 0
       ? el('p', { class: 'minor' }, 'None found in this outbox.')
