@@ -35,6 +35,7 @@ create table outbox_delivery (
   endpoint text,
   receiver text,
   is_postponed boolean not null default false,
+  is_erased boolean not null default false,
   CHECK ((ordering_key IS NULL) = (lane IS NULL)),
   PRIMARY KEY (id),
   CHECK (status = ANY (ARRAY[0, 1, 2]))
@@ -56,6 +57,7 @@ create table outbox_delivery_archive (
   attempts integer not null,
   done_at timestamp with time zone not null,
   outcome text not null default 'delivered'::text,
+  history jsonb,
   CHECK (outcome = ANY (ARRAY['delivered'::text, 'discarded'::text])),
   PRIMARY KEY (id)
 );

@@ -37,6 +37,15 @@ it('an emit that follows a running erasure is kept', async () => {
   expect(recorded()).toEqual(['b #1', 'a #2']);
 });
 
+it('a dry run only counts, and includeCaused follows what an event caused', async () => {
+  const causedBy = (id = '') => ({ headers: { 'causation-id': id } });
+  const [copy] = await outbox.emit(changed('b'), causedBy(outbox.events[0]?.id));
+  await outbox.emit(changed('c'), causedBy(copy));
+  expect(await outbox.erase({ ...customer('a'), dryRun: true })).toMatchObject({ events: 1, causedLeft: 1 });
+  expect(await outbox.erase({ ...customer('a'), includeCaused: true })).toMatchObject({ events: 3, caused: 2 });
+  expect(recorded()).toEqual(['b #1']);
+});
+
 it('a rollback restores the events', async () => {
   const erasing = outbox.transaction(() => outbox.erase(customer('a')).then(() => Promise.reject(new Error('undo'))));
   await expect(erasing).rejects.toThrow('undo');
@@ -69,6 +78,7 @@ it('the inbox erases the events of a background route, unless the transaction is
   }
   const erase = () => app.get(InboxService).erase(customer('a'));
 
+  expect(await app.get(InboxService).erase({ ...customer('a'), dryRun: true })).toMatchObject({ stored: 1 });
   const undone = app.get(RecordingOutbox).transaction(() => erase().then(() => Promise.reject(new Error('undo'))));
   await expect(undone).rejects.toThrow('undo');
   expect(await erase()).toMatchObject({ stored: 1 });

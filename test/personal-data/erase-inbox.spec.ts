@@ -105,15 +105,21 @@ describe('erasing from an inbox', () => {
         throw new Error('rolled back');
       });
       await expect(rolledBack).rejects.toThrow('rolled back');
+      const counts = { parked: 2, results: 1, unattributed: 1, stored: 0 };
+      expect(await inbox.erase({ ...customer('a'), dryRun: true })).toEqual(counts);
       expect(await dump()).toBe(before);
 
-      expect(await inbox.erase(customer('a'))).toEqual({ parked: 2, results: 1, unattributed: 1, stored: 0 });
+      expect(await inbox.erase(customer('a'))).toEqual(counts);
       expect(await dump()).not.toContain(SECRET);
       expect((await parked.list()).map(({ messageId }) => messageId)).toEqual(['ofB', 'garbage']);
       expect((await parked.operations())[0]).toMatchObject({ action: 'inbox-erase', affected: 3 });
       expect(await apply(eventOf('kept', 'a', 1n), 'again')).toEqual({ outcome: 'duplicate', result: undefined });
       expect(await apply(eventOf('other', 'b', 1n), 'again')).toEqual({ outcome: 'duplicate', result: 'of b' });
       expect(await apply(eventOf('later', 'a', 9n), 'applied')).toEqual({ outcome: 'processed', result: 'applied' });
+
+      const anonymous = { id: 'anonymous', type: 'customer.changed', payload: {} };
+      await inbox.process({ consumer: 'crm', event: anonymous, keepResult: true }, async () => SECRET);
+      expect(await inbox.erase(customer('a'))).toMatchObject({ unattributed: 2 });
     },
   );
 
@@ -149,6 +155,15 @@ describe('erasing from an inbox', () => {
       cloudEvent('document', 'a', { email: SECRET }),
       cloudEvent('text', 'a', { email: SECRET, note: '\u0000' }),
       cloudEvent('of-b', 'b', { note: '\u0000', ...customer('a') }),
+      ...['plain', '\u0000'].map((note, id) =>
+        JSON.stringify({
+          specversion: '1.0',
+          id: `anonymous-${id}`,
+          source: '/crm',
+          type: 'customer.changed',
+          data: { note },
+        }),
+      ),
     ];
     for (const body of bodies) {
       const response = await fetch(`${await app.getUrl()}/crm`, {
@@ -169,7 +184,7 @@ describe('erasing from an inbox', () => {
       throw new Error('rolled back');
     });
     await expect(rolledBack).rejects.toThrow('rolled back');
-    expect(await app.get(InboxService).erase(customer('a'))).toMatchObject({ stored: 2 });
+    expect(await app.get(InboxService).erase(customer('a'))).toMatchObject({ stored: 2, unattributed: 2 });
     expect(await columnsWith(database, SECRET)).toEqual([]);
     const url = String('url' in options && options.url);
     const args = [

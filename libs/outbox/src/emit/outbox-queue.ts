@@ -32,7 +32,7 @@ export class OutboxQueue implements EventQueue {
     return storedId === id;
   }
 
-  async erase(request: CheckedErasure): Promise<number> {
-    return (await this.outbox.eraseEvents(request, 'received')).events;
+  erase(request: CheckedErasure): ReturnType<EventQueue['erase']> {
+    return this.outbox.eraseEvents(request, 'received');
   }
 }

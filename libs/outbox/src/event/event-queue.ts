@@ -26,6 +26,10 @@ export interface EventQueue {
   delivers(destination: string): boolean;
   /** Resolves after the commit, with false for a duplicate. */
   add(event: QueuedEvent): Promise<boolean>;
-  /** Deletes the received events of an aggregate, in the current transaction if there is one. Returns their number. */
-  erase(request: Readonly<Record<'aggregateType' | 'aggregateId' | 'by' | 'reason', string>>): Promise<number>;
+  /** Deletes the received events of an aggregate, in the current transaction if there is one. Also counts those that name none. */
+  erase(
+    request: Readonly<Record<'aggregateType' | 'aggregateId' | 'by' | 'reason', string>> & {
+      readonly dryRun?: boolean;
+    },
+  ): Promise<{ readonly events: number; readonly unattributed?: number }>;
 }

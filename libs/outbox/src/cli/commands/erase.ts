@@ -1,4 +1,3 @@
-import type { EntityManager } from 'typeorm';
 import { type InboxErasureResult, inboxErasure } from '../../inbox/index.js';
 import {
   type CheckedErasure,
@@ -15,6 +14,7 @@ import { sidesOf } from '../sides.js';
 interface EraseOptions extends RecordedChangeOptions {
   readonly aggregateType: string;
   readonly aggregateId: string;
+  readonly includeCaused?: boolean;
 }
 
 /** A side is undefined if the database or the configuration does not have it. */
@@ -26,51 +26,61 @@ interface Erased {
 export function addErase(shelf: Shelf): void {
   withRecordedChange(addCommand(shelf, shelf.program, 'erase', 'permanently delete the data of one aggregate', erase))
     .requiredOption('--aggregate-type <type>', 'type of the aggregate')
-    .requiredOption('--aggregate-id <id>', 'id of the aggregate');
+    .requiredOption('--aggregate-id <id>', 'id of the aggregate')
+    .option('--include-caused', 'also erase the events of other aggregates that its events caused');
 }
 
 async function erase({ session, options, terminal }: Call<EraseOptions>): Promise<Answer> {
-  const { aggregateType, aggregateId } = options;
-  const request = checkErasure({ aggregateType, aggregateId, ...changeBy(options) });
+  const { aggregateType, aggregateId, includeCaused } = options;
+  const request = checkErasure({ aggregateType, aggregateId, includeCaused, ...changeBy(options) });
   const { hasOutbox, hasInbox } = await sidesOf(session);
   if (hasOutbox) await session.outbox(); // checks the tables
   const events = hasOutbox ? new PostgresEventErasure(session.outboxNames) : undefined;
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
-  const eraseIn = async (manager: EntityManager): Promise<Erased> => {
-    const queue = events && {
-      erase: async (checked: CheckedErasure) => (await events.erase(manager, checked, 'received')).events,
-    };
-    return {
-      outbox: await events?.erase(manager, request, 'emitted'),
-      inbox: messages && (await inboxErasure(messages, () => (queue ? [queue] : []))(manager, request)),
-    };
-  };
+  const dataSource = await session.dataSource();
+  const run = (checked: CheckedErasure): Promise<Erased> =>
+    dataSource.transaction(async (manager) => {
+      const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
+      return {
+        outbox: await events?.erase(manager, checked, 'emitted'),
+        inbox: messages && (await inboxErasure(messages, () => queues)(manager, checked)),
+      };
+    });
 
   const sides = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
   const says = `Erase ${aggregateType} ${aggregateId} from the ${sides.join(' and the ')}: its undelivered events will never be delivered.`;
-  return approved({ says, data: { aggregateType, aggregateId, sides } }, options, terminal, async () => {
-    const erased = await (await session.dataSource()).transaction(eraseIn);
-    return { data: erased, text: inWords(erased) };
-  });
+  const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
+  const details = preview && inWords(preview, 'would erase');
+  return approved(
+    { says, details, data: { aggregateType, aggregateId, sides, ...preview } },
+    options,
+    terminal,
+    async () => {
+      const erased = await run(request);
+      return { data: erased, text: inWords(erased, 'erased') };
+    },
+  );
 }
 
-function inWords({ outbox, inbox }: Erased): string {
+function inWords({ outbox, inbox }: Erased, verb: string): string {
   const lines: string[] = [];
   if (outbox !== undefined) {
-    lines.push(
-      `Outbox: erased ${counted(outbox.events, 'event')} and ${counted(outbox.scheduled, 'scheduled event')}.`,
-    );
-    if (outbox.inFlight > 0) lines.push(`${counted(outbox.inFlight, 'event')} in flight may still arrive.`);
+    const { events, scheduled, caused, causedLeft, inFlight } = outbox;
+    lines.push(`Outbox: ${verb} ${counted(events, 'event')} and ${counted(scheduled, 'scheduled event')}.`);
+    if (caused) lines.push(`This includes ${counted(caused, 'caused event')} of other aggregates.`);
+    if (causedLeft)
+      lines.push(`Without --include-caused, this leaves ${counted(causedLeft, 'caused event')} of other aggregates.`);
+    if (inFlight > 0) lines.push(`${counted(inFlight, 'event')} in flight may still arrive.`);
   }
   if (inbox !== undefined) {
     const { parked, results, stored, unattributed } = inbox;
     lines.push(
-      `Inbox: erased ${counted(parked, 'parked message')}, ${counted(results, 'result')} and ${counted(stored, 'stored event')}.`,
+      `Inbox: ${verb} ${counted(parked, 'parked message')}, ${counted(results, 'result')} and ${counted(stored, 'stored event')}.`,
     );
     if (unattributed > 0) {
       lines.push(
-        `Left ${counted(unattributed, 'parked message')} of an unknown aggregate. See \`outbox inbox parked\`.`,
+        `This leaves ${counted(unattributed, 'record')} of an unknown aggregate: parked messages, results, errors or stored events.`,
       );
     }
   }

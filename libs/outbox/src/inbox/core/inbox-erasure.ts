@@ -18,8 +18,13 @@ export function inboxErasure(
   queues: () => readonly Pick<EventQueue, 'erase'>[],
 ): EraseFromInbox {
   return async (manager, request) => {
-    let stored = 0;
-    for (const queue of queues()) stored += await queue.erase(request);
-    return { ...(await messages.erase(manager, request, peekMessage)), stored };
+    let [stored, unattributed] = [0, 0];
+    for (const queue of queues()) {
+      const received = await queue.erase(request);
+      stored += received.events;
+      unattributed += received.unattributed ?? 0;
+    }
+    const erased = await messages.erase(manager, request, peekMessage);
+    return { ...erased, stored, unattributed: unattributed + erased.unattributed };
   };
 }

@@ -86,7 +86,7 @@ function currentStep({ dueAt, cancellation }: FoundEvent, delivery: EventDeliver
     case 'dead':
       return { text: `Dead letter ${delivery.id}` };
     case 'discarded':
-      return { at: finishedAt, text: 'Discarded; see the audit log. Its errors were not kept' };
+      return { at: finishedAt, text: 'Discarded; see the audit log' };
     case 'delivered': {
       if (finishedAt === undefined) return { text: 'Delivered. The time and the attempts were not kept' };
       const lost = history === undefined && attempts !== 1 ? '. Earlier errors were not kept' : '';

@@ -31,6 +31,8 @@ const TYPES: Readonly<Record<string, ValueType>> = {
   emittedAfter: TIME,
   limit: { description: 'a number', read: (value) => (typeof value === 'number' ? value : undefined) },
   includeDiscarded: FLAG,
+  includeCaused: FLAG,
+  dryRun: FLAG,
 };
 
 /**

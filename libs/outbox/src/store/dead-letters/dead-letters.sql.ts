@@ -86,10 +86,10 @@ export function discardDeadLettersSql(names: OutboxNames): string {
   ${selectedForChange(names)}
 ), changed as (
   delete from ${names.delivery} d using selected s where d.id = s.id and d.status = ${DEAD}
-  returning d.id, d.event_id, d.destination, d.attempts
+  returning d.id, d.event_id, d.destination, d.attempts, d.history
 ), kept as (
-  insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
-  select id, event_id, destination, attempts, clock_timestamp(), 'discarded' from changed
+  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
+  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from changed
 ), ${recordOperation(names, 'discard', OPERATION)}
 select destination, count(*)::int as count from changed group by destination`;
 }

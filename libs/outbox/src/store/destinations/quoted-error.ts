@@ -6,6 +6,6 @@ import type { OutboxNames } from '../table-names.js';
  * an erasure that has not committed yet.
  */
 export function unlessErased(names: OutboxNames, p: { readonly error: string; readonly deliveryId: string }): string {
-  return `case when ${p.deliveryId} is null or exists (select from ${names.delivery} where id = ${p.deliveryId} for key share)
+  return `case when ${p.deliveryId} is null or exists (select from ${names.delivery} where id = ${p.deliveryId} and not is_erased for key share)
     then ${p.error} else '${ERASED}' end`;
 }

@@ -5,20 +5,20 @@ import type { OutboxNames } from '../table-names.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
 
-/**
- * Deletes the scheduled events of aggregate $1, $2 and frees their dedupe keys. Reads the whole table. Waits for a
- * dispatcher that is moving one to the log, so the next statement finds it there. One row for each event.
- */
-export function eraseScheduledSql(names: OutboxNames): string {
-  return `with erased as (
-  delete from ${names.scheduled} where aggregatetype = $1 and aggregateid = $2 returning id, due_at, dedupe_digest
-), ${releaseDedupeKeys(names, 'erased')}
-select id::text from erased`;
+const IS_RECEIVED = "aggregatetype = 'inbox.' || destinations[1]";
+
+/** The ids of the scheduled and logged events of aggregate $1, $2. Uses the search index, or reads the whole log. Locks no row. */
+export function findEmittedSql(names: OutboxNames): string {
+  return scheduledOrLogged(names, 'aggregatetype = $1 and aggregateid = $2');
 }
 
-/** The ids of the logged events of aggregate $1, $2. Uses the search index, or reads the whole log. Locks no row. */
-export function findEmittedSql(names: OutboxNames): string {
-  return `select id::text from ${names.event} where aggregatetype = $1 and aggregateid = $2`;
+/** The same for the events that the events $1 caused directly. The expression is that of the search index. */
+export function findCausedSql(names: OutboxNames): string {
+  return scheduledOrLogged(names, "left(headers ->> 'causation-id', 255) = any ($1::text[])");
+}
+
+function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string): string {
+  return `select id::text from ${scheduled} where ${condition} union all select id::text from ${event} where ${condition}`;
 }
 
 /**
@@ -27,8 +27,31 @@ export function findEmittedSql(names: OutboxNames): string {
  */
 export function findReceivedSql(names: OutboxNames): string {
   return `select id::text, payload ->> 'json' as json from ${names.event}
-where aggregatetype = 'inbox.' || destinations[1]
+where ${IS_RECEIVED}
   and (payload ->> 'aggregateType' = $1 and payload ->> 'aggregateId' = $2 or strpos(payload ->> 'json', $3) > 0)`;
+}
+
+/** Counts the events of background routes that name no aggregate. Reads the whole log and locks no row. One row. */
+export function countUnattributedSql(names: OutboxNames): string {
+  const has = (key: string): string => `(payload ->> '${key}' is not null or payload ->> 'json' like '%"${key}":"%')`;
+  return `select count(*)::text as count from ${names.event}
+where ${IS_RECEIVED} and (${has('aggregateType')} and ${has('aggregateId')}) is not true`;
+}
+
+/** Those of the events $1 that are scheduled. Locks no row. */
+export function findScheduledSql(names: OutboxNames): string {
+  return `select id::text from ${names.scheduled} where id = any ($1::uuid[])`;
+}
+
+/**
+ * Deletes those of the events $1 that are scheduled, and frees their dedupe keys. Waits for a dispatcher that is moving one
+ * to the log, so the next statement finds it there. One row for each event.
+ */
+export function eraseScheduledSql(names: OutboxNames): string {
+  return `with erased as (
+  delete from ${names.scheduled} where id = any ($1::uuid[]) returning id, due_at, dedupe_digest
+), ${releaseDedupeKeys(names, 'erased')}
+select id::text from erased`;
 }
 
 /**
@@ -53,25 +76,40 @@ select json_build_object('count', (select count(*) from erased), 'fences', array
 }
 
 /**
- * Deletes the deliveries of the events $1, except $2, and those with the ordering key $3 whose event was deleted by other
- * means. A late finalize finds no row, and the delete trigger resumes the aggregate. Reads the queue for $3, and locks
- * only these rows. One row for each delivery.
- *
- * The delete is a join, because PostgreSQL would process an array of ids again for each row that a dispatcher has updated.
+ * The deliveries of the events $1, except $2, and those with the ordering key $3 whose event was deleted by other means. Reads
+ * the queue for $3 and locks no row. One row for each delivery.
  */
-export function eraseDeliveriesSql(names: OutboxNames): string {
+export function findDeliveriesSql(names: OutboxNames): string {
   return `with found as materialized (
   select id from ${names.delivery} where event_id = any ($1::uuid[]) and id <> all ($2::bigint[])
   union
   select d.id from ${names.delivery} d
   where d.ordering_key = $3::bigint and not exists (select from ${names.event} e where e.id = d.event_id)
-), erased as (
-  delete from ${names.delivery} d using found f where d.id = f.id
-  returning d.id, d.destination, d.endpoint, d.status, d.lease_until
-), unarchived as (
-  delete from ${names.archive} where event_id = any ($1::uuid[])
 )
-select id::text, destination, endpoint, (status <> ${DONE})::text as is_undelivered,
-  (lease_until > clock_timestamp())::text as is_in_flight
-from erased`;
+select d.id::text, d.destination, d.endpoint, (d.status <> ${DONE})::text as is_undelivered,
+  (d.lease_until > clock_timestamp())::text as is_in_flight
+from ${names.delivery} d join found f on f.id = d.id`;
+}
+
+/** The same, and locks them. It is a join, because PostgreSQL would process an array again for each row that was updated. */
+export function lockDeliveriesSql(names: OutboxNames): string {
+  return `${findDeliveriesSql(names)} for update of d`;
+}
+
+/**
+ * Deletes the locked deliveries $1, and the archived ones of the events $2. The delete trigger resumes their aggregates. An
+ * ordered delivery in flight is only emptied, so that no later event overtakes its call: another trigger deletes it when its
+ * lease ends. One row for each archived delivery.
+ */
+export function eraseDeliveriesSql(names: OutboxNames): string {
+  return `with emptied as (
+  update ${names.delivery} set is_erased = true, last_error = null, history = null, endpoint = null, receiver = null
+  where id = any ($1::bigint[]) and ordering_key is not null and lease_until > clock_timestamp()
+  returning id
+), deleted as (
+  delete from ${names.delivery} where id = any ($1::bigint[]) and id not in (select id from emptied)
+), unarchived as (
+  delete from ${names.archive} where event_id = any ($2::uuid[]) returning id
+)
+select id::text from unarchived`;
 }

@@ -22,6 +22,42 @@ update ${names.receiver} set last_error = '${ERASED}'
 where ${hasError} and (destination, receiver) not in (select destination, receiver from forgotten)`;
 }
 
+/**
+ * Removes the strings of the events $1 from the errors of other deliveries to their destinations, because all events of a batch
+ * get its error. A string stays if the other event has it too. Reads the queue and the archive, and locks the rows that it
+ * changes. Returns no rows.
+ */
+export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): string {
+  const asPattern = String.raw`regexp_replace(q.value, '[][$^(){}.*+?|\\]', '\\\&', 'g')`;
+  const history = `(select jsonb_agg(jsonb_set_lax(entry, '{error}', c.texts -> (entry ->> 'error'), false, 'return_target') order by place)
+    from jsonb_array_elements(d.history) with ordinality as h(entry, place))`;
+  return `with errors as materialized (
+  select d.id, d.event_id, t.error
+  from (select id, event_id, destination, history, last_error from ${delivery}
+    union all select id, event_id, destination, history, null from ${archive}) d,
+    lateral (select d.last_error union select jsonb_array_elements(d.history) ->> 'error') t(error)
+  where (d.history is not null or d.last_error is not null) and d.event_id <> all ($1::uuid[])
+    and d.destination in (select unnest(destinations) from ${event} where id = any ($1))
+), strings as materialized (
+  select distinct s #>> '{}' as value from ${event} e, jsonb_path_query(e.payload, 'strict $.** ? (@.type() == "string")') s
+  where e.id = any ($1) and length(s #>> '{}') >= 3 and exists (select from errors)
+), quotes as materialized (
+  select error, value from (select distinct error from errors) t join strings on strpos(error, value) > 0
+), replaced as (
+  select r.id, r.error,
+    regexp_replace(r.error, string_agg(${asPattern}, '|'), '${ERASED}', 'g') as text
+  from errors r join quotes q using (error)
+  where not exists (select from ${event} e where e.id = r.event_id and strpos(e.payload::text, q.value) > 0)
+  group by r.id, r.error
+), cleaned as (
+  select id, jsonb_object_agg(error, text) as texts from replaced group by id
+), archived as (
+  update ${archive} d set history = ${history} from cleaned c where d.id = c.id
+)
+update ${delivery} d set last_error = coalesce(c.texts ->> d.last_error, d.last_error), history = ${history}
+from cleaned c where d.id = c.id`;
+}
+
 export const ERASE_OPERATIONS = namedParameters({
   aggregateType: 'text',
   aggregateId: 'text',

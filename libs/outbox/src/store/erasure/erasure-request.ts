@@ -8,14 +8,21 @@ export const ERASED = '[erased]';
 export interface ErasureRequest extends Partial<ManualChange> {
   readonly aggregateType: string;
   readonly aggregateId: string | number | bigint;
+  /**
+   * Also erases the events of other aggregates that handlers emitted for this aggregate's events, and those that these caused
+   * in turn; default false. An inbox ignores it.
+   */
+  readonly includeCaused?: boolean;
+  /** Returns the counts and changes nothing; default false. */
+  readonly dryRun?: boolean;
 }
 
-export interface CheckedErasure extends ManualChange {
+export interface CheckedErasure extends ManualChange, Pick<ErasureRequest, 'includeCaused' | 'dryRun'> {
   readonly aggregateType: string;
   readonly aggregateId: string;
 }
 
-const KEYS = ['aggregateType', 'aggregateId', 'by', 'reason'] as const;
+const KEYS = ['aggregateType', 'aggregateId', 'includeCaused', 'dryRun', 'by', 'reason'] as const;
 
 /** @throws ConfigurationError unless the request names exactly one aggregate. */
 export function checkErasure(request: unknown): CheckedErasure {

@@ -10,6 +10,12 @@ export interface ErasedEvents {
   readonly undelivered: number;
   /** Those of `undelivered` that a dispatcher had claimed. They may still reach their receivers. */
   readonly inFlight: number;
+  /** With `includeCaused`: those of `events` and `scheduled` that belong to other aggregates. Absent if there are none. */
+  readonly caused?: number;
+  /** Without `includeCaused`: events of other aggregates that were caused directly, and stay. Absent if there are none. */
+  readonly causedLeft?: number;
+  /** @internal Received events that name no aggregate. */
+  readonly unattributed?: number;
 }
 
 /** `received` events are those that background routes of an inbox have stored. */

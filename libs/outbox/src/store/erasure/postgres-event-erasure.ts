@@ -6,16 +6,28 @@ import type { SqlRow } from '../db/sql-client.js';
 import { outboxTables, requireVisibleRows } from '../recovery/index.js';
 import type { OutboxNames } from '../table-names.js';
 import {
+  countUnattributedSql,
   eraseDeliveriesSql,
   eraseLoggedSql,
   eraseScheduledSql,
+  findCausedSql,
+  findDeliveriesSql,
   findEmittedSql,
   findReceivedSql,
+  findScheduledSql,
+  lockDeliveriesSql,
 } from './erase-events.sql.js';
-import { ERASE_OPERATIONS, eraseOperationsSql, eraseReceiverErrorsSql, recordErasureSql } from './erase-traces.sql.js';
+import {
+  ERASE_OPERATIONS,
+  eraseOperationsSql,
+  eraseQuotesSql,
+  eraseReceiverErrorsSql,
+  recordErasureSql,
+} from './erase-traces.sql.js';
 import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
 import type { CheckedErasure } from './erasure-request.js';
 import type { ErasedEvents, EventErasure, EventOrigin } from './event-erasure.js';
+import { type Selection, withCaused } from './with-caused.js';
 
 type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
 
@@ -40,53 +52,61 @@ export class PostgresEventErasure implements EventErasure {
     const { aggregateType, aggregateId } = request;
     const isEmitted = origin === 'emitted';
     await requireVisibleRows(manager, outboxTables(this.names));
-
-    const scheduled = isEmitted ? await query(eraseScheduledSql, [aggregateType, aggregateId]) : [];
-    const found = await (isEmitted
-      ? query(findEmittedSql, [aggregateType, aggregateId])
-      : findReceived(query, request));
+    const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
     // The inbox records its own erasure, and most have stored nothing here.
-    if (!isEmitted && found.length === 0) return { events: 0, scheduled: 0, undelivered: 0, inFlight: 0 };
+    if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
 
-    const eventIds = columnOf(found, 'id');
-    await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
-    const [logged] = await query(eraseLoggedSql, [eventIds]);
-    const log: ErasedLog = JSON.parse(String(logged?.result));
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
-    const deliveries = await query(eraseDeliveriesSql, [eventIds, log.fences, key]);
+    const scheduledSql = request.dryRun ? findScheduledSql : eraseScheduledSql;
+    const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
+    if (request.dryRun) {
+      const deliveries = await query(findDeliveriesSql, [ids, [], key]);
+      return { events: ids.length - scheduled, scheduled, ...countsOf(deliveries), ...counts };
+    }
+
+    await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
+    await query(eraseQuotesSql, [ids]);
+    const [logged] = await query(eraseLoggedSql, [ids]);
+    const log: ErasedLog = JSON.parse(String(logged?.result));
+    const deliveries = await query(lockDeliveriesSql, [ids, log.fences, key]);
+    const archived = await query(eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
 
     const endpoints = columnOf(deliveries, 'endpoint');
+    const deliveryIds = columnOf([...deliveries, ...archived], 'id');
     await query(eraseReceiverErrorsSql, [[...log.destinations, ...columnOf(deliveries, 'destination')], endpoints]);
     await query(
       eraseOperationsSql,
-      ERASE_OPERATIONS.values({
-        aggregateType,
-        aggregateId,
-        eventIds: [...eventIds, ...columnOf(scheduled, 'id')],
-        deliveryIds: columnOf(deliveries, 'id'),
-        endpoints,
-      }),
+      ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
     );
 
-    const erased = {
-      events: log.count,
-      scheduled: scheduled.length,
-      undelivered: deliveries.filter((row) => row.is_undelivered === 'true').length,
-      inFlight: deliveries.filter((row) => row.is_in_flight === 'true').length,
-    };
+    const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
     const entry = operationValues(request, { aggregateType, ...erased });
     await query(recordErasureSql, [...entry, erased.events + erased.scheduled]);
     return erased;
   }
 }
 
-async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<SqlRow[]> {
+async function findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
+  const own = columnOf(await query(findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
+  return withCaused(request, own, async (ids) => columnOf(await query(findCausedSql, [ids]), 'id'));
+}
+
+async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<Selection> {
   const rows = await query(findReceivedSql, [aggregateType, aggregateId, JSON.stringify(aggregateId)]);
-  return rows.filter(({ json }) => {
+  const own = rows.filter(({ json }) => {
     if (json === null) return true;
     const event = peekJson(String(json));
     return memberAt(event, 'aggregateType') === aggregateType && memberAt(event, 'aggregateId') === aggregateId;
   });
+  const [unattributed] = await query(countUnattributedSql, []);
+  return { ids: columnOf(own, 'id'), counts: { unattributed: Number(unattributed?.count) } };
+}
+
+function countsOf(deliveries: readonly SqlRow[]): Pick<ErasedEvents, 'undelivered' | 'inFlight'> {
+  return {
+    undelivered: deliveries.filter((row) => row.is_undelivered === 'true').length,
+    inFlight: deliveries.filter((row) => row.is_in_flight === 'true').length,
+  };
 }
 
 /** The distinct values of a column, without null. */

@@ -9,6 +9,14 @@ export function listUnattributedSql({ failed }: InboxNames): string {
 where parked_at is not null and aggregate_digest is null and id > $1 order by id limit 100`;
 }
 
+/** Counts the parked messages with digest $1, the results with digest $2, and the results and errors without one. One row. */
+export function countErasableSql({ failed, processed }: InboxNames): string {
+  return `select (select count(*) from ${failed} where aggregate_digest = $1 and parked_at is not null) as parked,
+  (select count(*) from ${processed} where aggregate_digest = $2) as results,
+  (select count(*) from ${processed} where aggregate_digest is null and result is not null)
+    + (select count(*) from ${failed} where aggregate_digest is null and parked_at is null) as unattributed`;
+}
+
 /** Gives the message $2 the digest $1. Locks that row. */
 export function attributeMessageSql({ failed }: InboxNames): string {
   return `update ${failed} set aggregate_digest = $1 where id = $2 returning id`;

@@ -10,6 +10,7 @@ import { aggregateDigest } from './aggregate-digest.js';
 import { toRawMessage, withQuestionMarks } from './database-failed-message-store.js';
 import {
   attributeMessageSql,
+  countErasableSql,
   eraseFailuresSql,
   eraseOperationSql,
   eraseParkedSql,
@@ -25,7 +26,7 @@ export interface ErasedMessages {
   readonly parked: number;
   /** Kept results. */
   readonly results: number;
-  /** Parked messages that were left because their aggregate is unknown. Inspect and discard them manually. */
+  /** Parked messages, results, errors and stored events that were left because their aggregate is unknown. */
   readonly unattributed: number;
 }
 
@@ -44,7 +45,13 @@ export class MessageErasure {
     if (this.database === 'postgres') await requireVisibleRows(manager, inboxTables(this.names));
     const query = this.queryIn(manager);
     const digest = aggregateDigest(request);
-    const unattributed = await attributeMessages(query, request, read);
+    const { own, unknown } = await readUnattributed(query, request, read);
+    const [counts] = await query(countErasableSql, digest, digest);
+    const unattributed = unknown + Number(counts?.unattributed);
+    if (request.dryRun)
+      return { parked: own.length + Number(counts?.parked), results: Number(counts?.results), unattributed };
+
+    for (const id of own) await query(attributeMessageSql, digest, id);
     // Results come first: finding them takes longest, and a message may be parked meanwhile.
     const results = await query(eraseResultsSql, digest);
     const failing = await query(eraseFailuresSql, digest);
@@ -70,20 +77,22 @@ export class MessageErasure {
   }
 }
 
-/** Gives the aggregate's messages their digest, and returns the number of messages that name no aggregate. */
-async function attributeMessages(query: Query, request: CheckedErasure, read: ReadMessage): Promise<number> {
-  let unattributed = 0;
+/** Among the parked messages without a digest: the ids of the aggregate's, and the number of those that name no aggregate. */
+async function readUnattributed(
+  query: Query,
+  request: CheckedErasure,
+  read: ReadMessage,
+): Promise<{ own: unknown[]; unknown: number }> {
+  const own: unknown[] = [];
+  let unknown = 0;
   for (let after: unknown = 0; after !== undefined; ) {
     const rows = await query(listUnattributedSql, after);
     for (const row of rows) {
-      const event = read(toRawMessage(row));
-      const digest = aggregateDigest(event);
-      if (digest === undefined) unattributed += 1;
-      else if (event?.aggregateType === request.aggregateType && event.aggregateId === request.aggregateId) {
-        await query(attributeMessageSql, digest, row.id);
-      }
+      const digest = aggregateDigest(read(toRawMessage(row)));
+      if (digest === undefined) unknown += 1;
+      else if (digest === aggregateDigest(request)) own.push(row.id);
     }
     after = rows.at(-1)?.id;
   }
-  return unattributed;
+  return { own, unknown };
 }

@@ -100,7 +100,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
 }
 
 /** A role that dispatches needs the new table as soon as it exists. A role that may update a row may also prune it. */
-function copyGrants(from: string, to: string): string {
+export function copyGrants(from: string, to: string): string {
   const body = `declare
   given record;
 begin

@@ -7,6 +7,7 @@ import { relay } from './outbox-0003-relay.js';
 import { scheduledEventsAndDedupeKeys } from './outbox-0004-scheduled-events-and-dedupe-keys.js';
 import { streamingDispatch } from './outbox-0005-streaming-dispatch.js';
 import { failingReceivers } from './outbox-0006-failing-receivers.js';
+import { historyAndErasure } from './outbox-0007-history-and-erasure.js';
 import type { SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
@@ -31,6 +32,7 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       scheduledEventsAndDedupeKeys(names),
       streamingDispatch(names),
       failingReceivers(names),
+      historyAndErasure(names),
     ],
     markers: [
       { table: names.lane, column: 'lease_version' },
@@ -39,6 +41,7 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       { table: names.scheduled, column: 'due_at' },
       { table: names.delivery, column: 'is_waiting' },
       { table: names.delivery, column: 'is_postponed' },
+      { table: names.delivery, column: 'is_erased' },
     ],
   };
 }

@@ -34,10 +34,10 @@ export function discardPendingSql(names: OutboxNames): string {
   for update skip locked
 ), changed as (
   delete from ${names.delivery} where id = any (array(select id from locked))
-  returning id, event_id, destination, attempts
+  returning id, event_id, destination, attempts, history
 ), archived as (
-  insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
-  select id, event_id, destination, attempts, clock_timestamp(), 'discarded' from changed
+  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
+  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from changed
 ), ${recordOperation(names, 'discard-pending', { actor: '$14', reason: '$15', details: '$16' })}
 select count(*)::int as discarded, coalesce(json_agg(distinct destination), '[]')::text as destinations,
   ((select count(*) from matching where not is_free) + (select count(*) from chosen) - count(*))::int as in_flight,
@@ -53,7 +53,7 @@ function matching(names: OutboxNames): string {
   return `candidates as materialized (
   select d.id, d.destination, ${IS_FREE} as is_free, $3::text is null or d.endpoint is not null as is_match
   from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-  where d.status = ${PENDING} and ($1::uuid[] is null or d.event_id = any ($1))
+  where d.status = ${PENDING} and not d.is_erased and ($1::uuid[] is null or d.event_id = any ($1))
     and ($2::text is null or d.destination = $2) and ($3::text is null or d.endpoint = $3 or d.endpoint is null)
     and ($4::text is null or ${queueState(names)} = $4) and ${hasCause('$5')}
     and ($6::text is null or e.type = $6)

@@ -98,7 +98,7 @@ function canceledEvents(names: OutboxNames): string {
 function deliveries(names: OutboxNames): string {
   return `from unnest(e.destinations) as t(destination)
     left join lateral (select * from ${names.delivery} where event_id = e.id and destination = t.destination limit 1) d on true
-    left join lateral (select attempts, done_at, outcome from ${names.archive}
+    left join lateral (select attempts, history, done_at, outcome from ${names.archive}
       where event_id = e.id and destination = t.destination and d.id is null order by done_at desc limit 1) a on true`;
 }
 
@@ -112,7 +112,7 @@ function delivery(names: OutboxNames): string {
   return `json_build_object('destination', t.destination, 'id', d.id::text, 'endpoint', d.endpoint,
     'state', case when e.due_at is not null then 'scheduled' when e.cancellation is not null then 'canceled' else ${state(names)} end,
     'attempts', coalesce(d.attempts, a.attempts), 'error', case when d.status <> ${DONE} then d.last_error end,
-    'history', case when d.id is not null then coalesce(d.history, '[]') end,
+    'history', case when d.id is not null then coalesce(d.history, '[]') else a.history end,
     'isPostponed', case when d.is_postponed and ${queueState(names)} = 'pending' then true end,
     'nextAttemptAt', case when not d.is_postponed and ${queueState(names)} in ('pending', 'retrying') then d.available_at end,
     'finishedAt', coalesce(d.done_at, a.done_at),

@@ -39,15 +39,19 @@ export class MemoryEventQueue implements EventQueue {
     return true;
   }
 
-  async erase({ aggregateType, aggregateId }: Parameters<EventQueue['erase']>[0]): Promise<number> {
+  async erase({
+    aggregateType,
+    aggregateId,
+    dryRun,
+  }: Parameters<EventQueue['erase']>[0]): ReturnType<EventQueue['erase']> {
     const erased = this.waiting.filter(({ event }) => {
       const received = fromStoredEvent(event);
       return received.aggregateType === aggregateType && received.aggregateId === aggregateId;
     });
     this.transactions.onCommit(() => {
-      this.waiting = this.waiting.filter((delivery) => !erased.includes(delivery));
+      if (!dryRun) this.waiting = this.waiting.filter((delivery) => !erased.includes(delivery));
     });
-    return erased.length;
+    return { events: erased.length };
   }
 
   /** Delivers the waiting events in turn, and returns their number. An event that fails stays first, unless no retry can help. */

@@ -1,6 +1,6 @@
 import { splitMarks } from '../../event/index.js';
 import { wallClockMs } from '../../runtime/index.js';
-import type { CheckedErasure, ErasedEvents, EventErasure } from '../../store/erasure/index.js';
+import { type CheckedErasure, type ErasedEvents, type EventErasure, withCaused } from '../../store/erasure/index.js';
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../store/event-log/index.js';
 import type { EmittedEvent } from '../../store/testing/index.js';
 import type { MemoryTransactions } from './memory-transactions.js';
@@ -21,7 +21,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
   /** By event id. */
   private readonly scheduled = new Map<string, ScheduledEntry>();
   /** By event id. Unlike `events`, it has those of open transactions. */
-  private readonly aggregates = new Map<string, string>();
+  private readonly origins = new Map<string, { readonly aggregate: string; readonly cause: string }>();
   /** The last sequence of each aggregate, which outlives an erasure. */
   private readonly sequences = new Map<string, bigint>();
   private readonly dedupeKeys = new Map<string, DedupeEntry>();
@@ -41,7 +41,8 @@ export class MemoryEventStore implements EventStore, EventErasure {
     const entry = deliverAt && { cancelKey: schedule?.cancelKey, dueAtMs: deliverAt.getTime() };
     for (const event of events) {
       this.transactions.onCommit(() => this.append(event, deliverAt));
-      this.transactions.write(this.aggregates, event.id, aggregateOf(event));
+      const cause = JSON.parse(event.headers)['causation-id'];
+      this.transactions.write(this.origins, event.id, { aggregate: aggregateOf(event), cause });
       if (entry !== undefined) this.transactions.write(this.scheduled, event.id, entry);
     }
     if (dedupe !== undefined) {
@@ -63,18 +64,29 @@ export class MemoryEventStore implements EventStore, EventErasure {
   }
 
   async erase(_manager: unknown, request: CheckedErasure): Promise<ErasedEvents> {
-    const aggregate = aggregateOf(request);
-    const ids = [...this.aggregates].filter(([, other]) => other === aggregate).map(([id]) => id);
+    const origins = [...this.origins];
+    const own = origins.filter(([, { aggregate }]) => aggregate === aggregateOf(request)).map(([id]) => id);
+    const { ids, counts } = await withCaused(request, own, async (causes) =>
+      origins.filter(([, { cause }]) => causes.includes(cause)).map(([id]) => id),
+    );
     const scheduled = ids.filter((id) => this.scheduled.has(id));
-    this.releaseDedupeKeys(scheduled);
-    this.remove(ids);
-    return { events: ids.length - scheduled.length, scheduled: scheduled.length, undelivered: 0, inFlight: 0 };
+    if (!request.dryRun) {
+      this.releaseDedupeKeys(scheduled);
+      this.remove(ids);
+    }
+    return {
+      events: ids.length - scheduled.length,
+      scheduled: scheduled.length,
+      undelivered: 0,
+      inFlight: 0,
+      ...counts,
+    };
   }
 
   clear(): void {
     this.events = [];
     this.scheduled.clear();
-    this.aggregates.clear();
+    this.origins.clear();
     this.sequences.clear();
     this.dedupeKeys.clear();
   }
@@ -85,7 +97,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
     });
     for (const id of ids) {
       this.transactions.write(this.scheduled, id, undefined);
-      this.transactions.write(this.aggregates, id, undefined);
+      this.transactions.write(this.origins, id, undefined);
     }
   }
 

@@ -45,9 +45,9 @@ export function memoryInboxProviders(
         const store = new MemoryInboxStore(transactions);
         return new InboxService(transactions, store, options, telemetry, async (_manager, request) => ({
           parked: 0,
-          results: store.eraseResults(aggregateDigest(request)),
+          results: store.eraseResults(aggregateDigest(request), request),
           unattributed: 0,
-          stored: await queue.erase(request),
+          stored: (await queue.erase(request)).events,
         }));
       },
       inject: [RecordingOutbox, InboxTelemetry, MemoryEventQueue],

@@ -50,8 +50,9 @@ export class MemoryInboxStore implements InboxStore {
   }
 
   /** Removes the kept results of an aggregate, and returns their number. */
-  eraseResults(aggregateDigest: string | undefined): number {
+  eraseResults(aggregateDigest: string | undefined, { dryRun }: { readonly dryRun?: boolean }): number {
     const erased = [...this.records].filter(([, record]) => record.aggregateDigest === aggregateDigest);
+    if (dryRun) return erased.length;
     this.transactions.onCommit(() => {
       for (const [key, { contentDigest }] of erased) this.records.set(key, { contentDigest, result: undefined });
     });
