@@ -108,7 +108,7 @@ it('a step on existing tables warns if new tables keep it in the transaction', a
   const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
   await (await connect(database.url, [...outboxMigrations(named), ...outboxMigrations()])).runMigrations();
   const warned = warn.mock.calls.map(([line]) => /holds its locks.*(outbox \d)/.exec(line)?.[1]);
-  expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6']);
+  expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7']);
 });
 
 it('a step is refused if an earlier one was only faked', async () => {
