@@ -109,7 +109,7 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
     now: () => now,
     passTime: (ms) => setClock(now + ms),
     async state() {
-      const [row] = await rows<{ state: QueueState }>(STATE_SQL);
+      const [row] = await rows<{ state: QueueState }>(stateSql(completion));
       return withUndefined(row?.state, tokens);
     },
     async reset() {
@@ -150,7 +150,7 @@ function toStorable({ aggregate, bytes = 10, destination = DESTINATION }: Emitte
 }
 
 /** One statement, so that the differential test asks once for each step. */
-const STATE_SQL = `select jsonb_build_object(
+const stateSql = (completion: Completion): string => `select jsonb_build_object(
   'deliveries', (select coalesce(jsonb_agg(jsonb_build_object('id', d.id::text,
       'status', case d.status when 0 then 'pending' when 1 then 'dead' else 'done' end, 'holdsKey', d.holds_key,
       'attempts', d.attempts, 'availableAt', ${MS('d.available_at')}, 'leaseUntil', ${MS('d.lease_until')},
@@ -161,7 +161,9 @@ const STATE_SQL = `select jsonb_build_object(
   'breakers', (select coalesce(jsonb_agg(jsonb_build_object('destination', t.destination, 'failures', t.failures,
       'resumeAt', ${MS('t.resume_at')}) order by t.destination), '[]')
     from ${names.destination} t),
-  'archive', (select coalesce(jsonb_agg(a.id::text order by a.id), '[]') from ${names.archive} a)) as state`;
+  'archive', (select coalesce(jsonb_agg(a.id::text order by a.id), '[]') from ${names.archive} a
+    -- The in-memory store keeps no history, so the rows that are archived only for theirs are left out.
+    where ${completion === 'archive'} or a.outcome = 'discarded' or a.history is null)) as state`;
 
 /** SQL says null where the stores say undefined. */
 function withUndefined(state: QueueState | undefined, tokens: string[]): QueueState {
