@@ -39,6 +39,13 @@ async function plainTransaction(dataSource: DataSource, orders: Repository<Order
   });
 }
 
+async function placeExplicitly(source: DataSource, outbox: OutboxService, order: Order, event: object): Promise<void> {
+  await source.transaction(async (manager) => {
+    await manager.save(Order, order);
+    await outbox.emit(manager, event);
+  });
+}
+
 async function emitAsTenant(tenants: AsyncLocalStorage<string>, outbox: OutboxService, event: object): Promise<void> {
   await tenants.run('north', () => outbox.transaction(() => outbox.emit(event)));
 }
@@ -113,5 +120,13 @@ describe('the examples of the transaction rules', () => {
   it("a transport does not see the emitter's context", async () => {
     await emitAsTenant(tenants, app.outbox, noted(randomUUID()));
     await eventually(() => expect(seenTenants).toEqual([undefined]));
+  });
+
+  it('an explicit manager commits the row only with its event', async () => {
+    await expect(placeExplicitly(app.dataSource, app.outbox, order(1), noted('not a UUID'))).rejects.toThrow(
+      'not valid',
+    );
+    await placeExplicitly(app.dataSource, app.outbox, order(2), noted(randomUUID()));
+    expect(await amounts()).toEqual([2]);
   });
 });

@@ -156,6 +156,25 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
+  it.each<[string, (manager: EntityManager) => Promise<unknown>]>([
+    ['emit()', () => app.outbox.emit(noted(randomUUID()))],
+    ['emit() with the manager', (manager) => app.outbox.emit(manager, noted(randomUUID()))],
+    ['a nested call', () => app.service.place(order())],
+  ])('%s names the lost connection in a retryable error', async (_, next) => {
+    const transaction = app.outbox.transaction((manager) => terminateBackendOf(manager).then(() => next(manager)));
+    await expect(transaction).rejects.toMatchObject({ retryable: true, message: expect.stringContaining('was lost') });
+    await expectNothingLeft();
+  });
+
+  it('an emit whose backend is terminated names the lost connection in a retryable error', async () => {
+    await app.database.query(`create function die() returns trigger language plpgsql
+      as 'begin perform pg_terminate_backend(pg_backend_pid()), pg_sleep(10); return null; end';
+      create trigger die before insert on outbox_event execute function die()`);
+    const placed = app.service.place(order()).finally(() => app.database.query('drop function die cascade'));
+    await expect(placed).rejects.toMatchObject({ retryable: true, message: expect.stringContaining('was lost') });
+    await expectNothingLeft();
+  });
+
   it('a backend that is lost after the last statement rejects the transaction', async () => {
     const transaction = app.outbox.transaction(async (manager) => {
       await app.outbox.emit(noted(randomUUID()));

@@ -25,6 +25,7 @@ import {
   dataSourceOf,
   type IsolationLevel,
   outsideTransaction,
+  rejectEmit,
   type TransactionContext,
 } from '../transaction/index.js';
 import { cancelTargetOf, storeOptionsOf } from './check-options.js';
@@ -73,9 +74,9 @@ export class OutboxService {
     try {
       const call = readCall(args);
       this.unknownEmitOptions.warnAbout(call.options);
-      return this.context.withTicket(call.manager, 'emit()', (ticket) => this.storeAll(ticket, [call]));
+      return this.storeAll([call], (store) => this.withTicket(call.manager, 'emit()', store));
     } catch (error) {
-      return Promise.reject(error);
+      return rejectEmit(error);
     }
   }
 
@@ -92,11 +93,12 @@ export class OutboxService {
     const target = cancelTargetOf(args.at(-1));
     // An absent manager must be rejected, and not fall back to the ambient transaction.
     const manager = args.length === 1 ? undefined : Object(args[0]);
-    return this.context.withTicket(manager, 'cancel()', (ticket) =>
-      this.store.cancel(ticket, target).catch((error) => {
-        throw asNotStored(error, 'the cancellation');
-      }),
-    );
+    return this.withTicket(manager, 'cancel()', async (ticket) => {
+      await ticket.takeTurn();
+      return this.store.cancel(ticket, target).catch((error) => {
+        throw asNotStored(error, ticket.runner, 'the cancellation');
+      });
+    });
   }
 
   /**
@@ -154,10 +156,14 @@ export class OutboxService {
       async () => {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
-          // The span of a traced emit has to report the outcome of the statement.
-          await this.context.withLastTicket((ticket) =>
-            this.storeAll(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket, emissions),
-          );
+          await this.storeAll(emissions, async (store, prepared) => {
+            // A validator may query the database, which a closing call no longer admits.
+            await prepared;
+            // The span of a traced emit has to report the outcome of the statement.
+            return this.context.withLastTicket((ticket) =>
+              store(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket),
+            );
+          });
         }
         return result;
       },
@@ -186,29 +192,46 @@ export class OutboxService {
     return outsideTransaction(() => this.context.run(store));
   }
 
-  private storeAll(ticket: BoundTicket, emissions: readonly Emission[]): Promise<string[]> {
-    // Events that all belong to a trace of the caller's choice have been created there.
-    if (emissions.every(({ options }) => carriesTrace(options.headers)))
-      return this.writeAll(ticket, emissions, undefined);
-    const events = emissions.flatMap((emission) => emission.events);
-    return this.telemetry.emitting(events, (trace) => this.writeAll(ticket, emissions, trace));
+  private withTicket<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
+    try {
+      return this.context.withTicket(manager, caller, store);
+    } catch (error) {
+      return rejectEmit(error);
+    }
   }
 
-  private async writeAll(
-    ticket: BoundTicket,
+  /** Takes the content of the events at once, and writes it when `withTicket` provides the transaction. */
+  private storeAll(
     emissions: readonly Emission[],
-    trace: EventHeaders | undefined,
+    withTicket: (store: Store<string[]>, prepared: Promise<unknown>) => Promise<string[]>,
   ): Promise<string[]> {
-    const checked = emissions.map(({ events, options }) => storeOptionsOf(events, options));
-    const prepare = ({ events, options }: Emission): Promise<StorableEvent>[] =>
-      events.map((event) => prepareEvent(event, options, this.options, trace));
-    if (checked.every((options) => options === undefined))
-      return this.write(ticket, await Promise.all(emissions.flatMap(prepare)));
+    const store = (trace: EventHeaders | undefined): Promise<string[]> => {
+      const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
+      prepared.catch(() => undefined); // reported below, unless there is no transaction
+      return withTicket(async (ticket) => this.writeAll(ticket, await prepared), prepared);
+    };
+    // Events that all belong to a trace of the caller's choice have been created there.
+    if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);
+    const events = emissions.flatMap((emission) => emission.events);
+    return this.telemetry.emitting(events, store);
+  }
+
+  private async prepare({ events, options }: Emission, trace: EventHeaders | undefined): Promise<PreparedEmission> {
+    const storeOptions = storeOptionsOf(events, options);
+    const prepared = events.map((event) => prepareEvent(event, options, this.options, trace));
+    return { events: await Promise.all(prepared), options: storeOptions };
+  }
+
+  private async writeAll(ticket: BoundTicket, emissions: readonly PreparedEmission[]): Promise<string[]> {
+    const all = emissions.flatMap(({ events }) => events);
+    const hasOptions = emissions.some(({ options }) => options !== undefined);
+    // The order also decides which event a dedupe key keeps, and which one a cancellation finds.
+    if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await ticket.takeTurn();
+    if (!hasOptions) return this.write(ticket, all);
     // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
-    const prepared = await Promise.all(emissions.map((emission) => Promise.all(prepare(emission))));
     const immediate = { ...ticket, sendWithCommit: undefined };
     const ids: string[][] = [];
-    for (const [index, events] of prepared.entries()) ids.push(await this.write(immediate, events, checked[index]));
+    for (const { events, options } of emissions) ids.push(await this.write(immediate, events, options));
     return ids.flat();
   }
 
@@ -218,7 +241,7 @@ export class OutboxService {
     options?: StoreOptions,
   ): Promise<string[]> {
     const { areQueued, firstIds } = await this.store.insert(ticket, events, options).catch((error) => {
-      throw asNotStored(error);
+      throw asNotStored(error, ticket.runner);
     });
     this.detector?.noteEmitted(ticket.runner);
     if (firstIds !== undefined) return [...firstIds];
@@ -250,6 +273,13 @@ export interface EmittingResult<T> {
   readonly result: T;
   readonly emissions: readonly Emission[];
 }
+
+interface PreparedEmission {
+  readonly events: readonly StorableEvent[];
+  readonly options: StoreOptions | undefined;
+}
+
+type Store<T> = (ticket: BoundTicket) => Promise<T>;
 
 type TransactionOptions = NonNullable<Parameters<OutboxService['transaction']>[1]>;
 

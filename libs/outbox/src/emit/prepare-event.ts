@@ -19,12 +19,13 @@ import { adviseOnRoute } from './advise-on-route.js';
 import type { EmitOptions } from './emit-options.js';
 import { headersJson } from './headers-json.js';
 import { matchRoutes } from './match-routes.js';
-import { validateAsReceived, validateEvent } from './validate-event.js';
+import { readAsReceived, validateEvent } from './validate-event.js';
 
 const MAX_ID_CHARACTERS = 255;
 
 /**
  * Checks one event completely before any SQL is sent, so that the caller's transaction stays usable when it is refused.
+ * The content is taken before the first await, because the caller may change the event afterwards.
  *
  * @param trace headers of the active span; the caller's own go before.
  * @throws InvalidEventError, UnserializablePayloadError, LimitExceededError, UnroutedEventError
@@ -42,16 +43,37 @@ export async function prepareEvent(
       `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. ${adviseOnRoute(definition.type, options)}`,
     );
   }
-  await validateEvent(event, definition.type);
+  const validation = validateEvent(event, definition.type);
+  try {
+    const content = contentOf(event, definition, options, idFor(emit));
+    const { received, validate } = readAsReceived(event, content.payload, definition);
+    const headers = headersJson(event, emit, options, trace);
+    const conditional = options.routes.conditionalRoutesOf(definition.type);
+    const storable = {
+      ...content,
+      headers: withMarks(headers, sensitivePaths(event, received)),
+      destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
+    };
+    await validation;
+    await validate?.();
+    return storable;
+  } catch (error) {
+    await validation; // a broken rule is the likely cause of any other error
+    throw error;
+  }
+}
+
+function contentOf(
+  event: object,
+  definition: EventDefinition,
+  options: ResolvedOptions,
+  id: string,
+): Omit<StorableEvent, 'headers' | 'destinations'> {
   const aggregateId = aggregateIdOf(event, definition);
   requireLength('aggregateId', aggregateId);
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
-  const id = idFor(emit); // before the await, so that the ids of one call ascend
-  const received = await validateAsReceived(event, payload.text, definition);
-  const headers = headersJson(event, emit, options, trace);
-  const conditional = options.routes.conditionalRoutesOf(definition.type);
   return {
     id,
     type: definition.type,
@@ -59,10 +81,8 @@ export async function prepareEvent(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
-    headers: withMarks(headers, sensitivePaths(event, received)),
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
-    destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
   };
 }
 

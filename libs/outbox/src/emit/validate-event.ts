@@ -32,30 +32,30 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
  * rejected, because the receiver may use another class or language.
  *
- * @returns the handler's instance, if the event has nested values and can be read back.
- * @throws InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
+ * @returns the handler's instance, if the event has nested values and can be read back, and a function that rejects with
+ *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
-export async function validateAsReceived(
+export function readAsReceived(
   event: object,
   json: string,
   definition: EventDefinition,
-): Promise<object | undefined> {
-  if (!Object.values(event).some(isComposite)) return undefined;
+): { readonly received?: object; readonly validate?: () => Promise<void> } {
+  if (!Object.values(event).some(isComposite)) return {};
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
-  if (received === undefined) return undefined;
+  if (received === undefined) return {};
   const differences: Differences = { changed: new Set(), hasNewInstances: false };
   compare(event, received, '', differences);
   const { changed, hasNewInstances } = differences;
-  // Earlier versions accepted the nested objects of a class that requires arguments, so only its handlers check them.
-  if (hasNewInstances && !requiresArguments) {
-    const violations = await findViolations(received);
+  const validate = async (): Promise<void> => {
+    // Earlier versions accepted the nested objects of a class that requires arguments, so only its handlers check them.
+    const violations = hasNewInstances && !requiresArguments ? await findViolations(received) : [];
     rejectViolations(
       definition.type,
       violations.filter(({ path }) => !overlaps(path, changed)),
     );
-  }
-  warnAboutChange(definition, changed);
-  return received;
+    warnAboutChange(definition, changed);
+  };
+  return { received, validate };
 }
 
 function warnAboutChange(definition: EventDefinition, [path]: ReadonlySet<string>): void {

@@ -1,9 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { DataSource } from 'typeorm';
+import type { DataSource, QueryRunner } from 'typeorm';
 import { processWide } from './process-state.js';
 
 interface Entry {
   readonly dataSource: DataSource;
+  /** Undefined once the transaction has ended. */
+  readonly openRunner: QueryRunner | undefined;
 }
 
 /**
@@ -17,6 +19,10 @@ export interface AmbientContext {
   plain: readonly Entry[];
   /** Inside `outsideTransaction()`. Transactions that are not listed above were opened around it. */
   readonly isOutside?: boolean;
+  /** The scopes and plain transactions that the running code has left. They may still be waiting for it. */
+  readonly left?: readonly Entry[];
+  /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
+  readonly operation?: { hasWritten: boolean };
   /** The enclosing statement or operation, which a scope waits for. */
   readonly task?: { readonly isRunning: boolean };
   /** The values of each TransactionLocal. */
@@ -26,7 +32,6 @@ export interface AmbientContext {
 }
 
 const EMPTY: AmbientContext = { scopes: [], plain: [] };
-const OUTSIDE: AmbientContext = { scopes: [], plain: [], isOutside: true };
 
 export const ambient = processWide('ambient', () => new AsyncLocalStorage<AmbientContext>());
 
@@ -36,8 +41,13 @@ export function currentContext(): AmbientContext {
 
 /** A copy of the current context with some of its fields replaced. All contexts have one shape, which keeps this fast. */
 export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
-  const { scopes, plain, isOutside, task, locals, commandOf } = currentContext();
-  return Object.assign({ scopes, plain, isOutside, task, locals, commandOf }, fields);
+  const { scopes, plain, isOutside, left, operation, task, locals, commandOf } = currentContext();
+  return Object.assign({ scopes, plain, isOutside, left, operation, task, locals, commandOf }, fields);
+}
+
+export function noteWriteOfOperation(): void {
+  const { operation } = currentContext();
+  if (operation !== undefined) operation.hasWritten = true;
 }
 
 export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
@@ -49,14 +59,21 @@ export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
  * or rolls back, and so are those of the timers and queues that it creates.
  */
 export function outsideTransaction<T>(work: () => T): T {
-  return ambient.getStore() === undefined ? work() : ambient.run(OUTSIDE, work);
+  if (ambient.getStore() === undefined) return work();
+  return ambient.run({ scopes: [], plain: [], isOutside: true, left: enclosingEntries() }, work);
+}
+
+/** The open transactions around the running code, including those that it has left. */
+export function enclosingEntries(): readonly Entry[] {
+  const { scopes, plain, left = [] } = currentContext();
+  return [...scopes, ...plain, ...left].filter(({ openRunner }) => openRunner !== undefined);
 }
 
 /** The current context without the transactions of one DataSource. */
 export function contextOutside(dataSource: DataSource): AmbientContext {
   const { scopes, plain, isOutside } = currentContext();
   const isOfAnother = (entry: Entry): boolean => entry.dataSource !== dataSource;
-  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother), isOutside };
+  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother), isOutside, left: enclosingEntries() };
 }
 
 /** Like AsyncLocalStorage, but `outsideTransaction()` clears it. For the transactions of unit tests. */

@@ -2,14 +2,17 @@ import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../errors/index.js';
 import { outsideTransaction } from './ambient-context.js';
 import { hookWritingBuilders } from './builder-hooks.js';
+import { hasSingleConnection } from './exclusive-turn.js';
 import { runNestedTransaction } from './joined-call.js';
 import { readOnlyRunner } from './late-statements.js';
 import { connectTypeormTransactional } from './libraries/typeorm-transactional.js';
 import { dataSourceOf } from './pg-client.js';
 import { PlainTransaction } from './plain-transaction.js';
 import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from './process-state.js';
+import { hookQueryCache } from './query-cache.js';
 import { scopeOn } from './runner-hooks.js';
 import { ambientScope, currentScopes, type Scope } from './scope.js';
+import { hookSecondConnections } from './second-connections.js';
 import { committedError, rolledBackError } from './transaction-errors.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
@@ -45,6 +48,8 @@ export function enlistDataSource(dataSource: DataSource): void {
   if (needsHooks(dataSource)) {
     hookDataSource(dataSource);
     hookWritingBuilders(dataSource);
+    hookQueryCache(dataSource);
+    if (!hasSingleConnection(dataSource)) hookSecondConnections(dataSource);
   }
   enlisted.add(dataSource);
   connectTypeormTransactional(dataSource);
@@ -113,8 +118,10 @@ function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[])
 function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
+  const work = async (): Promise<unknown> => method.apply(manager, args);
+  const isAtomic = manager[OWN_RUNNER] === undefined && (args.length < 2 || Object(args.at(-1)).transaction !== false);
   return scope.admit('task', {
-    open: (open) => open.runTask(async () => method.apply(manager, args), scope.part),
+    open: (open) => (isAtomic ? open.runAtomicTask(work, scope.part) : open.runTask(work, scope.part)),
     committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
   });
 }
@@ -134,10 +141,11 @@ function asTransaction(manager: Manager, method: Method, args: unknown[]): unkno
       );
     return new PlainTransaction(dataSource).run(transact, work);
   }
-  // On the manager of a transaction TypeORM ignores the level. Without the library, other managers would apply it.
-  const isolation = manager[OWN_RUNNER] === undefined && typeof args[0] === 'string' ? args[0] : undefined;
+  // On the manager of a transaction TypeORM sets a savepoint and ignores the level. Other managers would start afresh.
+  const hasOwnSettings = manager[OWN_RUNNER] === undefined;
+  const isolation = hasOwnSettings && typeof args[0] === 'string' ? args[0] : undefined;
   return scope.admit('call', {
-    open: (open) => runNestedTransaction(open, scope, isolation, work),
+    open: (open) => runNestedTransaction(open, scope, { isolation, hasOwnSettings }, work),
     committed: () => afterCommit(manager, () => asTransaction(manager, method, args)),
   });
 }

@@ -22,6 +22,17 @@ const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select cas
     else 'working' end
   ${BACKEND}), 'stranded') as state`;
 
+/**
+ * Follows the chain of waiters, because another session may be ahead in the queue for the same lock. Behind a pooler, the
+ * statement is recognized by its text, which the server may have truncated.
+ */
+const CANCEL_WAIT_FOR_SQL = `with recursive
+    waiting as (select pid, query from pg_stat_activity where wait_event_type = 'Lock'),
+    blocked as (
+      select pid, query from waiting where pg_blocking_pids(pid) && $2
+      union select waiting.pid, waiting.query from waiting join blocked on blocked.pid = any(pg_blocking_pids(waiting.pid)))
+  select pg_cancel_backend(pid) from blocked where coalesce(starts_with($3, query), pid = $1)`;
+
 /** Inspects the backend of a silent connection through a temporary connection outside the pool. Never rejects. */
 export class BackendProbe {
   private readonly client: ProbeClient;
@@ -54,6 +65,15 @@ export class BackendProbe {
     await this.query(`select pg_cancel_backend(pid) ${BACKEND} and wait_event_type = 'Lock'`);
   }
 
+  /** Cancels the silent connection's statement if it waits for a lock of one of these, which are in a transaction. */
+  async cancelWaitFor(holders: readonly PgClient[], sql: string): Promise<boolean> {
+    const state = await this.read();
+    if (state !== 'locked' && state !== 'unknown') return false;
+    const pids =
+      state === 'locked' ? holders.map(({ processID }) => processID) : await Promise.all(holders.map(askForPid));
+    return (await this.query(CANCEL_WAIT_FOR_SQL, pids, state === 'locked' ? null : sql)).length > 0;
+  }
+
   /** Frees the locks of a stranded backend, which cannot notice that its client is gone. */
   async endTransaction(): Promise<void> {
     await this.query(`select pg_terminate_backend(pid) ${BACKEND} and state like 'idle in transaction%'`);
@@ -70,11 +90,19 @@ export class BackendProbe {
     this.client.end().catch(() => undefined); // already closed
   }
 
-  private async query(text: string): Promise<PgResult['rows']> {
+  private async query(text: string, ...values: unknown[]): Promise<PgResult['rows']> {
     try {
-      return ((await this.client.query(text, [this.silent.processID])) as PgResult).rows;
+      return ((await this.client.query(text, [this.silent.processID, ...values])) as PgResult).rows;
     } catch {
       return []; // the watchdog's deadlines still apply
     }
+  }
+}
+
+async function askForPid(client: PgClient): Promise<unknown> {
+  try {
+    return ((await client.query('select pg_backend_pid()::text as pid')) as PgResult).rows[0]?.pid;
+  } catch {
+    return null; // its transaction has failed
   }
 }

@@ -6,6 +6,7 @@ import { ambientScope } from './scope.js';
 /** A query builder that writes. TypeORM declares its runner as protected. */
 interface WritingBuilder {
   queryRunner?: QueryRunner | undefined;
+  readonly expressionMap: { readonly useTransaction: boolean };
   execute(): Promise<unknown>;
 }
 
@@ -26,8 +27,10 @@ function hookExecute(prototype: WritingBuilder): void {
   function executeInScope(this: WritingBuilder): Promise<unknown> {
     const scope = this.queryRunner && scopeOn(this.queryRunner);
     if (!scope) return execute.call(this);
+    const work = (): Promise<unknown> => execute.call(this);
+    const isAtomic = this.expressionMap.useTransaction && ambientScope(scope.dataSource) !== undefined;
     return scope.admit('task', {
-      open: (open) => open.runTask(() => execute.call(this), scope.part),
+      open: (open) => (isAtomic ? open.runAtomicTask(work, scope.part) : open.runTask(work, scope.part)),
       committed: () => {
         this.queryRunner = ambientScope(scope.dataSource)?.transaction.runner;
         return executeInScope.call(this);

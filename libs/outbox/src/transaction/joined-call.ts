@@ -8,7 +8,7 @@ import type { Scope } from './scope.js';
 const ISOLATION_LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
 
 /** Runs `work` in a savepoint of the open scope, as a call made from `origin`. */
-export function runJoinedCall<T>(open: Scope, origin: Scope, work: () => Promise<T>): Promise<T> {
+export function runJoinedCall<T>(open: Scope, origin: Scope, work: (call: Scope) => Promise<T>): Promise<T> {
   const { runner, isOwned } = open.transaction;
   const run = (): Promise<T> => open.runCall(work, origin.part);
   return isOwned ? run() : withWatchdog(runner, run, NO_LIMIT);
@@ -18,7 +18,7 @@ export function runJoinedCall<T>(open: Scope, origin: Scope, work: () => Promise
 export async function runNestedTransaction<T>(
   open: Scope,
   origin: Scope,
-  isolation: string | undefined,
+  { isolation, hasOwnSettings }: { readonly isolation?: string; readonly hasOwnSettings: boolean },
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
   const { runner, dataSource, acceptsAnyIsolation } = open.transaction;
@@ -27,7 +27,8 @@ export async function runNestedTransaction<T>(
   let hasStarted = false;
   let result: T;
   try {
-    result = await runJoinedCall(open, origin, async () => {
+    result = await runJoinedCall(open, origin, async (call) => {
+      call.hasOwnSettings = hasOwnSettings;
       if (isolation !== undefined && checksIsolation) await requireIsolation(runner, isolation);
       await broadcaster.broadcast('BeforeTransactionStart');
       hasStarted = true;

@@ -1,4 +1,4 @@
-import type { DataSource, EntityManager } from 'typeorm';
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { currentContext, runWith } from './ambient-context.js';
 
 /**
@@ -18,6 +18,10 @@ export class PlainTransaction {
 
   get manager(): EntityManager | undefined {
     return this.openManager ?? this.rolledBackManager?.deref();
+  }
+
+  get openRunner(): QueryRunner | undefined {
+    return this.openManager?.queryRunner;
   }
 
   /** @param transact calls TypeORM's `transaction()` with the given callback. */

@@ -1,4 +1,5 @@
-const EARLIER_STATE = Symbol.for('nestjs-transactional-outbox/ambient/1');
+const STATE_1 = Symbol.for('nestjs-transactional-outbox/ambient/1');
+const ENLISTED_2 = Symbol.for('nestjs-transactional-outbox/enlisted/2');
 
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
@@ -6,7 +7,7 @@ const EARLIER_STATE = Symbol.for('nestjs-transactional-outbox/ambient/1');
  * and one ambient transaction. Increase the version when the members of a shared object change.
  */
 export function processWide<T>(name: string, create: () => T): T {
-  const key = Symbol.for(`nestjs-transactional-outbox/${name}/2`);
+  const key = Symbol.for(`nestjs-transactional-outbox/${name}/3`);
   if (!Reflect.has(globalThis, key)) Reflect.set(globalThis, key, create());
   return Reflect.get(globalThis, key);
 }
@@ -29,6 +30,9 @@ export function needsHooks(target: object): boolean {
 
 /** True if a copy of an earlier release, whose transactions this one cannot join, also uses the DataSource. */
 export function isEnlistedByEarlierRelease(dataSource: object): boolean {
-  const state: { readonly enlisted: WeakSet<object> } | undefined = Reflect.get(globalThis, EARLIER_STATE);
-  return state?.enlisted.has(dataSource) === true;
+  const earlier: (WeakSet<object> | undefined)[] = [
+    Reflect.get(globalThis, STATE_1)?.enlisted,
+    Reflect.get(globalThis, ENLISTED_2),
+  ];
+  return earlier.some((dataSources) => dataSources?.has(dataSource));
 }

@@ -1,11 +1,13 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { withWatchdog } from './connection-watchdog.js';
 import { hasSingleConnection } from './exclusive-turn.js';
 import { queryOnItsOwn, readOnItsOwn } from './late-statements.js';
-import { depthOf, setDepth } from './pg-client.js';
+import { depthOf, destroyConnection, setDepth } from './pg-client.js';
 import { processWide } from './process-state.js';
 import { currentScopes, Scope } from './scope.js';
+import { sendStatement } from './send-statement.js';
 import { TrackedTransaction } from './tracked-transaction.js';
-import { commandsIn, isPlainRead, type TransactionCommand } from './transaction-commands.js';
+import { commandsIn, type TransactionCommand } from './transaction-commands.js';
 import { committedError, rolledBackError } from './transaction-errors.js';
 
 type Send = () => Promise<unknown>;
@@ -53,20 +55,27 @@ export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
   return scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
 }
 
-function unfinishedRoot(runner: QueryRunner): Scope | undefined {
+export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
   const root = rootOf(runner);
   return root?.transaction.isOver === false ? root : undefined;
 }
 
 /** Passes everything that the runner sends through the scope that it comes from. */
 function hookRunner(runner: QueryRunner): void {
-  const { query, startTransaction, commitTransaction, rollbackTransaction } = runner;
+  const { query, startTransaction, commitTransaction, rollbackTransaction, release } = runner;
   runner.query = (...args: [sql: string, ...rest: unknown[]]) =>
     // biome-ignore lint/suspicious/noExplicitAny: TypeORM declares the result of query() as any.
     routeQuery(runner, args, () => Reflect.apply(query, runner, args)) as Promise<any>;
   runner.startTransaction = (isolation) => start(runner, () => startTransaction.call(runner, isolation));
   runner.commitTransaction = () => commit(runner, () => commitTransaction.call(runner));
   runner.rollbackTransaction = () => rollBack(runner, () => rollbackTransaction.call(runner));
+  runner.release = async () => {
+    if (!runner.isReleased && rootOf(runner)?.transaction.mayLeakSessionLock) {
+      const unlock = (): Promise<unknown> => query.call(runner, 'select pg_advisory_unlock_all()');
+      await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
+    }
+    await release.call(runner);
+  };
 }
 
 function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
@@ -77,12 +86,9 @@ function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], 
     return root === undefined ? send() : sendCommitOf(root, send);
   }
   if (commands.length > 0) return routeCommands(scope, commands, send);
-  const { transaction } = scope;
-  const { dataSource } = transaction;
-  const sendInOrder = (): Promise<unknown> =>
-    isPlainRead(args[0]) ? transaction.order.sendStatement(send) : transaction.sendWrite(scope.part, send);
+  const { dataSource } = scope;
   return scope.admit('task', {
-    open: (open) => open.runTask(sendInOrder, scope.part),
+    open: (open) => open.runTask(() => sendStatement(open, scope.part, args, send), scope.part),
     committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
     rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
   });

@@ -1,4 +1,5 @@
 import type { QueryRunner } from 'typeorm';
+import { LocalSettings } from './local-settings.js';
 import { clientOf, hasState, IN_FAILED_TRANSACTION, libraryErrorBehind, setDepth } from './pg-client.js';
 import { Savepoint, type SavepointStack } from './savepoint-stack.js';
 import type { StatementOrder } from './statement-order.js';
@@ -14,6 +15,7 @@ const NO_ACTIVE_TRANSACTION = '25P01';
 export class SavepointCommands {
   /** The number of calls that have joined the transaction. */
   count = 0;
+  readonly settings = new LocalSettings((sql, values) => this.sendNow(sql, values));
 
   constructor(
     private readonly runner: QueryRunner,
@@ -87,6 +89,7 @@ export class SavepointCommands {
   private async releaseNow(savepoint: Savepoint): Promise<void> {
     const oldest = this.stack.releasableWith(savepoint);
     if (oldest !== undefined && this.stack.typeormDepthAt(savepoint) !== undefined) throw unfinishedWorkError();
+    await this.settings.restore(savepoint);
     // Either statement fails after a swallowed error.
     await this.send(oldest === undefined ? 'select 1' : `RELEASE SAVEPOINT ${oldest.name}`);
     savepoint.isFinished = true;
@@ -118,9 +121,13 @@ export class SavepointCommands {
     this.stack.rollBack(savepoint, cause);
   }
 
-  private async send(sql: string): Promise<void> {
+  private send(sql: string): Promise<unknown> {
+    return this.order.sendCommand(() => this.sendNow(sql));
+  }
+
+  private async sendNow<Rows>(sql: string, values?: unknown[]): Promise<Rows> {
     try {
-      await this.order.sendCommand(() => this.runner.query(sql));
+      return await this.order.asCommand(() => this.runner.query(sql, values));
     } catch (error) {
       if (hasState(error, NO_ACTIVE_TRANSACTION)) throw endedError();
       throw hasState(error, IN_FAILED_TRANSACTION) ? swallowedError(error) : libraryErrorBehind(error);

@@ -4,6 +4,8 @@ export class Savepoint {
   readonly intruders = new Set<Savepoint>();
   /** This part, or one inside it, has sent a statement that may write. */
   hasWritten = false;
+  /** This part, or one inside it, has sent a statement that may have locked a row or changed a setting. */
+  needsIsolation = false;
   /** Nobody will roll back to it any more, but a newer savepoint has kept it on the stack. */
   isFinished = false;
   private rollback: { readonly cause: unknown } | undefined;
@@ -28,6 +30,10 @@ export class Savepoint {
 
   noteWrite(): void {
     for (let part: Savepoint | undefined = this; part?.hasWritten === false; part = part.parent) part.hasWritten = true;
+  }
+
+  noteNeedsIsolation(): void {
+    for (let part: Savepoint | undefined = this; part !== undefined; part = part.parent) part.needsIsolation = true;
   }
 
   contains(other: Savepoint): boolean {

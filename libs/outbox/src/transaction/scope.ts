@@ -1,14 +1,11 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
-import type { DataSource } from 'typeorm';
+import type { DataSource, QueryRunner } from 'typeorm';
 import { currentContext, runWith } from './ambient-context.js';
-import { resolvesWithin } from './database-timeout.js';
 import type { Savepoint } from './savepoint-stack.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
-import { rolledBackError } from './transaction-errors.js';
+import { overlapError, partialWriteError, rolledBackError } from './transaction-errors.js';
+import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 import { whenSettled } from './when-settled.js';
-
-/** After this time the next call starts anyway, because the running one may be waiting for it. */
-const LONGEST_TURN_MS = 5000;
 
 /** A `task` is a statement, or an operation of several statements such as `save()`. */
 type WorkKind = 'call' | 'emit' | 'task';
@@ -38,8 +35,14 @@ export class Scope {
   /** Unfinished work, each piece with the part of the transaction that it was started in. */
   private readonly pending = new Map<Promise<unknown>, Savepoint>();
   private pendingCalls = 0;
-  /** The error of an emit that nobody awaited. */
-  private failure: { readonly error: unknown } | undefined;
+  /** The calls inside this scope that have had their turn and not ended. */
+  private readonly runningCalls = new Set<Scope>();
+  /** This call has run at the same time as another call of its parent. */
+  private hasOverlapped = false;
+  /** Errors that keep the scope from succeeding, unless their part is rolled back. */
+  private readonly failures: { readonly error: unknown; readonly part: Savepoint }[] = [];
+  /** Stands for a `dataSource.transaction()`, which would have had a connection and settings of its own. */
+  hasOwnSettings = false;
   /** Resolves when the next call inside this scope may set its savepoint. */
   private nextTurn: Promise<unknown> | undefined;
   private resolveEnded: () => void = () => undefined;
@@ -60,6 +63,15 @@ export class Scope {
 
   get dataSource(): DataSource {
     return this.transaction.dataSource;
+  }
+
+  get openRunner(): QueryRunner | undefined {
+    return this.transaction.isOver ? undefined : this.transaction.runner;
+  }
+
+  /** The part whose end also ends the local settings that this scope changes. */
+  get settingsOwner(): Savepoint {
+    return this.hasOwnSettings || this.parent === undefined ? this.savepoint : this.parent.settingsOwner;
   }
 
   /** The scope of the whole transaction. */
@@ -103,23 +115,45 @@ export class Scope {
     });
   }
 
-  /** Makes the scope wait for an emit. If the emit fails after the function has returned, the scope fails with it. */
+  /** Makes the scope wait for an emit, and fail with it if the function has returned or the error is not handled. */
   trackEmit<T>(emit: Promise<T>, part: Savepoint): Promise<T> {
     emit.catch((error: unknown) => {
-      if (this.state === 'closing' && part.undone === undefined) this.failure ??= { error };
+      if (this.state === 'closing') this.fail(error, part);
+      onUnhandled(error, () => {
+        const scope = this.standing();
+        if (typeof scope === 'object') scope.fail(error, part);
+        if (scope !== 'committed') logUnawaited(error);
+        return scope !== 'committed';
+      });
+      // Node reports unhandled rejections before the next turn.
+      void this.track(nextTurnOfEventLoop(), part);
     });
     return this.track(emit, part);
   }
 
-  /** Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. */
-  runCall<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+  /** Makes the scope reject with this error instead of succeeding, unless `part` is rolled back first. */
+  fail(error: unknown, part: Savepoint): void {
+    this.failures.push({ error, part });
+  }
+
+  /**
+   * Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. If
+   * one stalls, the next starts anyway, because the running one may be waiting for it.
+   */
+  runCall<T>(work: (call: Scope) => Promise<T>, part: Savepoint): Promise<T> {
     const call = new Scope(this.transaction, this.transaction.savepoints.create(part), this);
     const turn = this.nextTurn ?? Promise.resolve();
-    this.nextTurn = turn.then(() => resolvesWithin(Math.min(LONGEST_TURN_MS, this.transaction.timeoutMs), call.ended));
-    const result = turn.then(() => call.runInSavepoint(work));
+    this.nextTurn = turn.then(() => this.transaction.stallsBefore(call.ended));
+    const result = turn.then(() => {
+      this.runningCalls.add(call);
+      if (this.runningCalls.size > 1) for (const running of this.runningCalls) running.hasOverlapped = true;
+      return call.runInSavepoint(() => work(call));
+    });
     this.pendingCalls += 1;
     return this.track(result, part, () => {
       this.pendingCalls -= 1;
+      this.runningCalls.delete(call);
+      if (call.hasOverlapped && call.savepoint.needsIsolation) this.fail(overlapError(), this.savepoint);
       call.resolveEnded();
     });
   }
@@ -133,9 +167,20 @@ export class Scope {
       return finished.then(() => this.close(state, next));
     }
     if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
-    if (this.failure !== undefined) return Promise.reject(this.failure.error);
+    const failure = this.failures.find(({ part }) => part.undone === undefined);
+    if (failure !== undefined) return Promise.reject(failure.error);
     this.state = state;
     return next();
+  }
+
+  /** Runs a task that TypeORM would roll back as a whole. If it fails after a write, the scope cannot succeed. */
+  runAtomicTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const operation = { hasWritten: false };
+    const noteFailure = (error: unknown): never => {
+      if (operation.hasWritten) this.fail(partialWriteError(error), part);
+      throw error;
+    };
+    return this.runTask(() => runWith({ operation }, work).catch(noteFailure), part);
   }
 
   /** Waits for the unfinished work that was started in this part of the transaction. */

@@ -88,7 +88,7 @@ async function commitAfter(last: LastStatement, commit: unknown[], query: PgClie
   }
   // Instrumentation has changed the text of COMMIT, which is then sent as it is.
   const stored = withWatchdog(session.runner, async () => (await query(config)) as PgResult);
-  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error))));
+  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error, session.runner))));
   return query(...commit);
 }
 
@@ -106,7 +106,7 @@ function runAndCommit(
         if (!error)
           resolve(results as unknown as [PgResult, PgResult]); // node-postgres returns one per command
         // Only an error from the server proves that COMMIT did not run.
-        else reject(!isCommitting && 'severity' in error ? asNotStored(error) : error);
+        else reject(!isCommitting && 'severity' in error ? asNotStored(error, runner) : error);
       });
       function handleCommandComplete(this: PgQuery, message: unknown, connection: unknown): void {
         isCommitting = true;

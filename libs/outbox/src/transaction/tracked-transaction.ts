@@ -7,7 +7,7 @@ import { SavepointCommands } from './savepoint-commands.js';
 import { type Savepoint, SavepointStack } from './savepoint-stack.js';
 import { type LastStatement, sendCommit } from './send-with-commit.js';
 import { StatementOrder } from './statement-order.js';
-import { lostWorkError, rolledBackError, unfinishedWorkError } from './transaction-errors.js';
+import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
 
 /** Callbacks for the final outcome of a piece of work. They run on a later turn of the event loop. */
 export interface OutcomeListener {
@@ -31,6 +31,11 @@ export class TrackedTransaction {
   acceptsAnyIsolation = false;
   /** A statement to send together with COMMIT. */
   lastStatement: LastStatement | undefined;
+  /** Resolves when the emits that have started so far have ended. */
+  emitsEnded: Promise<void> | undefined;
+  /** The parts that have taken or released a session advisory lock, and whether such a statement was refused. */
+  readonly sessionLocks = new Set<Savepoint | 'refused'>();
+  private writes = 0;
   private resolveEnded: () => void = () => undefined;
   /** Resolves when the outcome is known. */
   readonly ended = new Promise<void>((resolve) => {
@@ -51,6 +56,11 @@ export class TrackedTransaction {
     return this.outcome !== undefined;
   }
 
+  /** A session lock survives a rollback, while the application's unlock fails or reaches another connection. */
+  get mayLeakSessionLock(): boolean {
+    return [...this.sessionLocks].some((part) => part === 'refused' || part.undone !== undefined);
+  }
+
   get timeoutMs(): number {
     return databaseTimeoutMs(this.dataSource);
   }
@@ -63,7 +73,35 @@ export class TrackedTransaction {
   /** Sends a statement that may write. */
   sendWrite<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
     this.stack.noteWrite(part);
+    this.writes += 1;
     return this.order.sendStatement(send);
+  }
+
+  /** Gives an emit its place. It calls `takeTurn` to wait for the emits before it, whose validation may be slower. */
+  placeEmit<T>(emit: (takeTurn: () => Promise<void>) => Promise<T>): Promise<T> {
+    const earlier = this.emitsEnded;
+    const result = emit(() => this.waitForEmits(earlier));
+    const ended: Promise<void> = Promise.allSettled([earlier, result]).then(() => {
+      if (this.emitsEnded === ended) this.emitsEnded = undefined;
+    });
+    this.emitsEnded = ended;
+    return result;
+  }
+
+  async waitForEmits(ended: Promise<void> | undefined): Promise<void> {
+    if (ended !== undefined && (await this.stallsBefore(ended))) throw stalledEmitError();
+  }
+
+  /**
+   * True if the open transaction makes no progress for a whole timeout before `work` ends. Reads do not count as progress,
+   * because they may be polling for the result of `work`.
+   */
+  async stallsBefore(work: Promise<unknown>): Promise<boolean> {
+    const ended = Promise.allSettled([work]);
+    for (let seen = this.writes; !(await resolvesWithin(this.timeoutMs, ended)) && !this.isOver; seen = this.writes) {
+      if (seen === this.writes && !this.order.isBusy) return true;
+    }
+    return false;
   }
 
   /** Waits for work that was not awaited. The timeout does not end a statement that the server is executing. */

@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import type { EntityManager } from 'typeorm';
 import { NoActiveTransactionError, TransactionNotCommittedError } from '../errors/index.js';
+import { noteWriteOfOperation } from './ambient-context.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES, withDefaultParsers } from './default-types.js';
 import {
@@ -77,10 +78,11 @@ export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicke
   const ticket = ticketBySubmit(transaction, client) ?? ticketByTransactionId(client);
   return {
     sendWithCommit: ticket.sendWithCommit,
-    query: (build) =>
-      part.undone === undefined
-        ? transaction.sendWrite(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs))
-        : Promise.reject(rolledBackError()),
+    query(build) {
+      if (part.undone !== undefined) return Promise.reject(rolledBackError());
+      noteWriteOfOperation();
+      return transaction.sendWrite(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs));
+    },
   };
 }
 

@@ -30,6 +30,12 @@ const BEFORE_PARENTHESIS = /([\w."$]+)\s*\(/g;
 /** The keywords and functions of the reads that TypeORM builds. */
 const WITHOUT_EFFECT = /^(select|distinct|from|join|on|where|and|or|not|in|any|exists|count|sum|min|max|avg)$/i;
 
+/** False for plain reads and inserts, whose results do not depend on keeping other transactions out. */
+export function needsIsolation(sql: string): boolean {
+  const isPlainInsert = /^\s*insert\b/i.test(sql) && !/\b(update|share)\b|;\s*\S/i.test(sql);
+  return !isPlainInsert && !isPlainRead(sql);
+}
+
 /** True for a SELECT that takes no row lock and calls no function that might write. A rollback takes nothing from it. */
 export function isPlainRead(sql: string): boolean {
   if (!/^\s*select\b/i.test(sql) || LOCKS_OR_WRITES.test(sql)) return false;

@@ -1,6 +1,7 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../errors/index.js';
 import { enlistDataSource } from './ambient-hooks.js';
+import { hasLostConnection } from './connection-state.js';
 import { setDatabaseTimeout } from './database-timeout.js';
 import { hasSingleConnection } from './exclusive-turn.js';
 import { runJoinedCall } from './joined-call.js';
@@ -11,7 +12,7 @@ import { enclosingPlainTransaction, type PlainTransaction } from './plain-transa
 import { joinRunner } from './runner-hooks.js';
 import { ambientScope, currentScopes, runInScope, type Scope } from './scope.js';
 import { type TransactionTicket, takeTicket } from './transaction-bound-query.js';
-import { committedError, rolledBackError } from './transaction-errors.js';
+import { committedError, connectionLostError, rolledBackError } from './transaction-errors.js';
 
 /**
  * Returns the current EntityManager of another library (nestjs-cls, typeorm-transactional). It is called when this
@@ -24,6 +25,8 @@ export interface BoundTicket extends TransactionTicket {
   readonly runner: QueryRunner;
   /** Calls back on a later turn of the event loop, once per transaction, and only if the work really committed. */
   onCommit(callback: () => void): void;
+  /** Waits for the emits that were called earlier in the transaction. */
+  takeTurn(): Promise<void>;
 }
 
 export interface RunOptions {
@@ -35,7 +38,7 @@ export interface RunOptions {
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */
   readonly joinsPlainTransaction?: boolean;
-  /** Later emits of the caller wait for this call, even if the caller does not. */
+  /** The call keeps its place among the emits of the caller, even if the caller does not await them. */
   readonly precedesEmits?: boolean;
 }
 
@@ -101,7 +104,12 @@ export class TransactionContext {
     return scope.admit('call', {
       open: async (open) => {
         if (options.isolation !== undefined) throw isolationError(options.isolation);
-        const call = runJoinedCall(open, scope, () => work(given ?? open.transaction.runner.manager));
+        const { transaction } = open;
+        if (hasLostConnection(transaction.runner)) throw connectionLostError();
+        const call = runJoinedCall(open, scope, async () => {
+          if (options.precedesEmits) await transaction.waitForEmits(transaction.emitsEnded);
+          return work(given ?? transaction.runner.manager);
+        });
         if (options.precedesEmits) this.beforeEmits.set(open, Promise.allSettled([this.beforeEmits.get(open), call]));
         return call;
       },
@@ -132,8 +140,8 @@ export class TransactionContext {
     return scope.admit('emit', {
       open: (open) => {
         const ticket = bindTicket(scope, { isLast: false });
-        const storing = this.beforeEmits.get(open)?.then(() => store(ticket)) ?? store(ticket);
-        return open.trackEmit(storing, scope.part);
+        const inOrder = (): Promise<T> => scope.transaction.placeEmit((takeTurn) => store({ ...ticket, takeTurn }));
+        return open.trackEmit(this.beforeEmits.get(open)?.then(inOrder) ?? inOrder(), scope.part);
       },
       committed: () => Promise.reject(committedError(caller)),
     });
@@ -145,7 +153,10 @@ export class TransactionContext {
    */
   withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
     const scope = this.requireScope(undefined, '@EmitsEvent');
-    return scope.close('closing', () => store(bindTicket(scope, { isLast: scope === scope.root })));
+    return scope.close('closing', () => {
+      const ticket = bindTicket(scope, { isLast: scope === scope.root });
+      return scope.transaction.placeEmit((takeTurn) => store({ ...ticket, takeTurn }));
+    });
   }
 
   /** The enclosing `dataSource.transaction()`, if the call is part of it. */
@@ -172,7 +183,11 @@ export class TransactionContext {
       return joinRunner(this.dataSource, chosen.queryRunner);
     }
     this.rejectIfRolledBack();
-    const hasCommitted = currentScopes().some(({ dataSource }) => dataSource === this.dataSource);
+    const runner = manager === undefined ? ambientScope(this.dataSource)?.openRunner : manager.queryRunner;
+    if (runner?.isTransactionActive && hasLostConnection(runner)) throw connectionLostError();
+    const hasCommitted = currentScopes().some(
+      (scope) => scope.dataSource === this.dataSource && scope.standing() === 'committed',
+    );
     throw manager === undefined && hasCommitted ? committedError(caller) : this.noTransaction(caller);
   }
 
@@ -197,6 +212,12 @@ export class TransactionContext {
   }
 }
 
+/** Rejects an emit that has not reached its transaction. The enclosing call fails too, unless the error is handled. */
+export function rejectEmit(error: unknown): Promise<never> {
+  const scope = currentScopes()[0]?.standing();
+  return typeof scope === 'object' ? scope.trackEmit(Promise.reject(error), scope.part) : Promise.reject(error);
+}
+
 function nameOf(dataSource: DataSource): string {
   // Of the driver, not of the options: those may hold a URL instead.
   return `database "${dataSource.driver.database ?? 'unnamed'}"`;
@@ -206,7 +227,7 @@ function hasTransaction(runner: QueryRunner | undefined): boolean {
   return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
-function bindTicket(scope: Scope, { isLast }: { readonly isLast: boolean }): BoundTicket {
+function bindTicket(scope: Scope, { isLast }: { readonly isLast: boolean }): Omit<BoundTicket, 'takeTurn'> {
   const { transaction, part } = scope;
   const { query, sendWithCommit } = takeTicket(scope);
   return {

@@ -15,6 +15,7 @@ interface Frame {
 export class MemoryTransactions {
   private readonly frames = new TransactionLocal<Frame>();
   private readonly manager: EntityManager;
+  private emitsEnded: Promise<void> = Promise.resolve();
 
   constructor(manager: object = missingManager()) {
     this.manager = manager as EntityManager; // a mock has only the methods that its test needs
@@ -47,12 +48,15 @@ export class MemoryTransactions {
 
   withTicket<T>(_manager: unknown, _caller: string, store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
     this.rejectIfRolledBack();
-    return this.awaitedByFrame(store(this.ticket()));
+    const earlier = this.emitsEnded;
+    const stored = store(this.ticket(earlier));
+    this.emitsEnded = Promise.allSettled([earlier, stored]).then(() => undefined);
+    return this.awaitedByFrame(stored);
   }
 
   async withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
     await finishPending(this.openFrame());
-    return store(this.ticket());
+    return store(this.ticket(this.emitsEnded));
   }
 
   enlist<T>(_runner: QueryRunner, work: () => Promise<T>): Promise<T> {
@@ -102,9 +106,9 @@ export class MemoryTransactions {
     return work.then();
   }
 
-  private ticket(): BoundTicket {
+  private ticket(earlierEmits: Promise<void>): BoundTicket {
     // The recording store runs no SQL, so it needs neither a runner nor `query`.
-    return { onCommit: (effect) => this.onCommit(effect) } as BoundTicket;
+    return { onCommit: (effect) => this.onCommit(effect), takeTurn: () => earlierEmits } as BoundTicket;
   }
 
   private openFrame(): Frame | undefined {

@@ -1,0 +1,69 @@
+import type { Savepoint } from './savepoint-stack.js';
+
+const SET_LOCAL = /(?:^|;)\s*set\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
+/** Not if the last argument is `false`, which changes the session. */
+const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
+const ALIASES = new Map([
+  ['time zone', 'timezone'],
+  ['session authorization', 'session_authorization'],
+  ['schema', 'search_path'],
+]);
+
+/** The names of the transaction-local settings that a statement changes, as far as its text shows them. */
+export function settingsIn(sql: string, parameters: unknown): string[] {
+  if (!/set_config|set\s+local/i.test(sql)) return [];
+  const names = [
+    ...[...sql.matchAll(SET_LOCAL)].map(([, name]) => name),
+    ...[...sql.matchAll(SET_CONFIG)].map(([, name, position]) => name ?? Object(parameters)[Number(position) - 1]),
+  ];
+  return names
+    .map((name) => String(name).toLowerCase().replaceAll('"', '').replace(/\s+/, ' '))
+    .map((name) => ALIASES.get(name) ?? name);
+}
+
+type Rows = readonly { readonly value: string | null }[];
+
+interface Change {
+  readonly name: string;
+  /** The part whose end also ends the setting. */
+  readonly owner: Savepoint;
+  /** Not read for the whole transaction, whose settings PostgreSQL ends. */
+  readonly previous?: Promise<Rows>;
+}
+
+/**
+ * Ends the local settings of a `dataSource.transaction()` that has become a savepoint. PostgreSQL keeps them after
+ * RELEASE, so the caller would go on with another tenant or role.
+ */
+export class LocalSettings {
+  /** Oldest first. */
+  private changes: Change[] = [];
+
+  /** @param query sends a statement in the transaction, whatever the state of its scopes. */
+  constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
+
+  /** Await it before the statement that changes these settings is sent. */
+  async note(names: readonly string[], owner: Savepoint): Promise<void> {
+    for (const name of names) {
+      if (this.changes.some((change) => change.name === name && change.owner === owner)) continue;
+      const previous = owner.parent && this.query('select current_setting($1, true) as value', [name]);
+      this.changes.push({ name, owner, previous });
+      await previous;
+    }
+  }
+
+  /** Call it before the savepoint is released. A rollback restores the settings by itself. */
+  async restore(owner: Savepoint): Promise<void> {
+    for (const { name, previous } of this.changes.filter((change) => change.owner === owner).toReversed()) {
+      await this.query('select set_config($1, $2, true)', [name, (await previous)?.[0]?.value]);
+    }
+    this.changes = this.changes.filter((change) => change.owner !== owner && change.owner.undone === undefined);
+  }
+
+  /** A setting that this part has changed, or is about to, and that a concurrent nested transaction has replaced. */
+  replacedFor(part: Savepoint, names: readonly string[]): string | undefined {
+    const own = this.changes.filter(({ owner }) => owner.contains(part));
+    const concurrent = this.changes.filter((change) => !own.includes(change) && change.owner.undone === undefined);
+    return concurrent.find(({ name }) => names.includes(name) || own.some((change) => change.name === name))?.name;
+  }
+}

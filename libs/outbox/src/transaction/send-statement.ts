@@ -1,0 +1,41 @@
+import { noteWriteOfOperation } from './ambient-context.js';
+import { settingsIn } from './local-settings.js';
+import { hasState, IN_FAILED_TRANSACTION } from './pg-client.js';
+import type { Savepoint } from './savepoint-stack.js';
+import { ambientScope, type Scope } from './scope.js';
+import { isPlainRead, needsIsolation } from './transaction-commands.js';
+import { abortedError, replacedSettingError } from './transaction-errors.js';
+
+const SESSION_LOCK = /\bpg_(try_)?advisory_(un)?lock/i;
+
+/** Sends a statement of the application in an open scope, and notes what it leaves on the shared connection. */
+export async function sendStatement(
+  scope: Scope,
+  part: Savepoint,
+  [sql, parameters]: readonly [string, ...unknown[]],
+  send: () => Promise<unknown>,
+): Promise<unknown> {
+  const { transaction } = scope;
+  const { settings } = transaction.savepoints;
+  const names = settingsIn(sql, parameters);
+  const replaced = settings.replacedFor(part, names);
+  if (replaced !== undefined) {
+    const error = replacedSettingError(replaced);
+    scope.fail(error, part);
+    throw error;
+  }
+  try {
+    if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
+    if (!/^\s*select\b/i.test(sql)) noteWriteOfOperation();
+    if (needsIsolation(sql)) part.noteNeedsIsolation();
+    if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(part);
+    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
+    return await transaction.sendWrite(part, names.length === 0 ? send : noteAndSend);
+  } catch (error) {
+    // Outside a call, the error is the same without the library.
+    const isInCall = ambientScope(scope.dataSource)?.transaction === transaction;
+    if (!isInCall || !hasState(error, IN_FAILED_TRANSACTION)) throw error;
+    if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add('refused');
+    throw abortedError(error);
+  }
+}

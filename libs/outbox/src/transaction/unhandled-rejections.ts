@@ -1,0 +1,39 @@
+import { Logger } from '@nestjs/common';
+import { describeError } from '../errors/index.js';
+import { hasHooks, needsHooks, processWide } from './process-state.js';
+
+/** Returns false to leave the rejection to Node after all. */
+type Handler = () => boolean;
+
+const handlers = processWide('rejection-handlers', () => new WeakMap<object, Handler>());
+
+/**
+ * Calls `handler` instead of Node's handling if this error becomes an unhandled rejection. The rejected promise is often
+ * the application's, so the library cannot attach a handler to it. A listener for `unhandledRejection` would also keep
+ * all other rejections from ending the process.
+ */
+export function onUnhandled(error: unknown, handler: Handler): void {
+  handlers.set(Object(error), handler);
+  // Checked every time, because packages that wrap `emit` may restore the original.
+  const { emit } = process;
+  if (hasHooks(emit)) return;
+  process.emit = function (this: NodeJS.Process, ...args: unknown[]) {
+    const [event, reason] = args;
+    const isHandled = event === 'unhandledRejection' && handlers.get(Object(reason))?.();
+    return isHandled || Reflect.apply(emit, this, args);
+  } as typeof emit; // the arguments of all overloads pass through unchanged
+  needsHooks(process.emit);
+}
+
+/** Marks an error that the library causes in work that may not be awaited. If it is unhandled, it is logged. */
+export function asRefusal<E extends Error>(error: E): E {
+  onUnhandled(error, () => {
+    logUnawaited(error);
+    return true;
+  });
+  return error;
+}
+
+export function logUnawaited(error: unknown): void {
+  new Logger('Outbox').error(`work that was not awaited has failed: ${describeError(error)}`, Object(error).stack);
+}
