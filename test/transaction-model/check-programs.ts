@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import type { Program } from './program.js';
 
 const SEED = Number(process.env.OUTBOX_TEST_SEED ?? 1);
 
@@ -9,7 +8,7 @@ const ATTEMPTS_WHILE_SHRINKING = 3;
 const SHRINK_LIMIT_MS = 60_000;
 
 /** @param findFault runs the program, and returns a report if it fails. */
-export async function checkPrograms(
+export async function checkPrograms<Program>(
   programs: fc.Arbitrary<Program>,
   count: number,
   findFault: (program: Program) => Promise<string | undefined>,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
+import type { ComparedProgram, Outcome } from './compared/program.js';
 import type { Program } from './program.js';
 import type { Trace } from './trace.js';
 import type { Request } from './worker/main.js';
@@ -19,7 +20,7 @@ export async function compileWorker(project: string): Promise<string> {
   await build({
     input: fileURLToPath(new URL('worker/main.ts', import.meta.url)),
     platform: 'node',
-    external: /^(@nestjs\/|nestjs-transactional-outbox|typeorm$|pg$|reflect-metadata$)/,
+    external: /^(@nestjs\/|nestjs-transactional-outbox|class-validator$|typeorm$|pg$|reflect-metadata$)/,
     tsconfig: false,
     transform: { decorator: { legacy: true } },
     output: { dir },
@@ -38,13 +39,19 @@ export class WorkerProcess {
 
   constructor(
     private readonly entry: string,
-    private readonly mode: 'with-library' | 'without-library',
+    private readonly mode: 'with-library' | 'with-short-timeout' | 'without-library',
   ) {}
 
   async run(program: Program): Promise<Trace> {
     const trace = await this.request<Trace>({ program });
     if (trace.incidents.length > 0) await this.stop();
     return trace;
+  }
+
+  async runCompared(compared: ComparedProgram): Promise<Outcome> {
+    const outcome = await this.request<Outcome>({ compared });
+    if (outcome.incidents.length > 0) await this.stop();
+    return outcome;
   }
 
   countRetained(scenario: RetentionScenario): Promise<number> {

@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import pg from 'pg';
 import { DataSource, EntitySchema } from 'typeorm';
+import { Entry } from '../compared/entry.js';
 import type { Stored } from '../trace.js';
 
 export interface Row {
@@ -46,13 +47,14 @@ const TAKE_STORED = `
 const SESSIONS_IN_TRANSACTION = `
   select 1 from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'`;
 
+export const POOL_SIZE = 12;
 const RELEASE_TIMEOUT_MS = 10_000;
 
 /** The application's DataSource, and a separate connection that observes what it has committed. */
 export class Database {
   private constructor(
     readonly dataSource: DataSource,
-    private readonly observer: pg.Client,
+    readonly observer: pg.Client,
   ) {}
 
   static async connect(url: string): Promise<Database> {
@@ -60,9 +62,9 @@ export class Database {
     const dataSource = new DataSource({
       type: 'postgres',
       url,
-      entities: [Row, Child],
+      entities: [Row, Child, Entry],
       synchronize: true,
-      poolSize: 12,
+      poolSize: POOL_SIZE,
       extra: { options },
     });
     const observer = new pg.Client({ connectionString: url, options });

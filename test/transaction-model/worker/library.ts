@@ -1,6 +1,8 @@
 import 'reflect-metadata';
+import { setImmediate } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { IsNotEmpty, ValidateBy } from 'class-validator';
 import {
   AggregateId,
   EmitsEvent,
@@ -20,6 +22,16 @@ class StepDone {
   stepId: string;
 }
 
+@OutboxEvent('entry.noted', { aggregate: 'entry', ordered: true })
+class EntryNoted {
+  @AggregateId()
+  aggregate = 'one';
+
+  @IsNotEmpty()
+  @ValidateBy({ name: 'slow', validator: { validate: (name) => !name.endsWith('slow') || setImmediate(true) } })
+  name: string;
+}
+
 function event(id: number): StepDone {
   return Object.assign(new StepDone(), { stepId: String(id) });
 }
@@ -31,12 +43,17 @@ class Service {
     await body();
     return event(id);
   }
+
+  @EmitsEvent(EntryNoted, () => ({ name: 'returned' }))
+  method(body: () => Promise<void>): Promise<void> {
+    return body();
+  }
 }
 
 export type Library = Awaited<ReturnType<typeof loadLibrary>>;
 
 /** Starts both modules on the DataSource. No other file of the worker imports the library. */
-export async function loadLibrary(dataSource: DataSource) {
+export async function loadLibrary(dataSource: DataSource, databaseTimeoutMs: number | undefined) {
   const database = {
     module: class DatabaseModule {},
     global: true,
@@ -45,7 +62,8 @@ export async function loadLibrary(dataSource: DataSource) {
   };
   const outboxModule = OutboxModule.forRoot({
     destinations: { memory: { transport: new MemoryTransport() } },
-    routes: [{ events: [StepDone], to: ['memory'] }],
+    routes: [{ events: [StepDone, EntryNoted], to: ['memory'] }],
+    databaseTimeoutMs,
     dispatcher: { enabled: false },
   });
   const root = {
@@ -53,13 +71,16 @@ export async function loadLibrary(dataSource: DataSource) {
     imports: [database, outboxModule, InboxModule.forRoot({ allowUnsigned: true })],
     providers: [Service],
   };
-  const app = await NestFactory.createApplicationContext(root, { logger: ['error'] });
+  const app = await NestFactory.createApplicationContext(root, {
+    logger: databaseTimeoutMs === undefined ? ['error'] : false,
+  });
   return {
     service: app.get(Service),
     outbox: app.get(OutboxService),
     inbox: app.get(InboxService),
     outsideTransaction,
     event,
+    noted: (name: string) => Object.assign(new EntryNoted(), { name }),
     message: (id: number) => ({ consumer: 'model', event: { id: String(id), type: 'step.done', payload: {} } }),
   };
 }

@@ -1,4 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
+import type { ComparedProgram, Outcome } from '../compared/program.js';
+import { ComparedRun, SHORT_TIMEOUT_MS } from '../compared/run.js';
 import type { Program } from '../program.js';
 import type { Trace } from '../trace.js';
 import { Database } from './database.js';
@@ -8,7 +10,10 @@ import { countRetained, type RetentionScenario } from './retention.js';
 
 // The process that runs the programs. It responds to each request of its parent with one message.
 
-export type Request = { readonly program: Program } | { readonly scenario: RetentionScenario };
+export type Request =
+  | { readonly program: Program }
+  | { readonly compared: ComparedProgram }
+  | { readonly scenario: RetentionScenario };
 
 /** Below `databaseTimeoutMs`, so that the library's deadline does not hide a deadlock. */
 const HANG_TIMEOUT_MS = 20_000;
@@ -16,7 +21,10 @@ const HANG_TIMEOUT_MS = 20_000;
 const [url = '', mode] = process.argv.slice(2);
 const database = await Database.connect(url);
 const { dataSource } = database;
-const library = mode === 'with-library' ? await (await import('./library.js')).loadLibrary(dataSource) : undefined;
+const timeoutMs = mode === 'with-short-timeout' ? SHORT_TIMEOUT_MS : undefined;
+const library =
+  mode === 'without-library' ? undefined : await (await import('./library.js')).loadLibrary(dataSource, timeoutMs);
+await ComparedRun.prepare(database);
 const operations = new Operations(dataSource, library);
 const unhandled: string[] = [];
 
@@ -29,6 +37,15 @@ async function runProgram(program: Program): Promise<Trace> {
   return { spans: interpreter.spans, stored, incidents: [...incidents, ...unhandled.splice(0)] };
 }
 
+async function runCompared(program: ComparedProgram): Promise<Outcome> {
+  const run = new ComparedRun(database, library);
+  const hasSettled = await settlesInTime(run.run(program));
+  const incidents = hasSettled ? await database.findLeaks() : ['the program hangs'];
+  const outcome = await run.outcome();
+  await setImmediate();
+  return { ...outcome, incidents: [...incidents, ...outcome.incidents, ...unhandled.splice(0)] };
+}
+
 function settlesInTime(work: Promise<void>): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, HANG_TIMEOUT_MS, false);
@@ -36,7 +53,8 @@ function settlesInTime(work: Promise<void>): Promise<boolean> {
   });
 }
 
-function respond(request: Request): Promise<Trace | number> {
+function respond(request: Request): Promise<Trace | Outcome | number> {
+  if ('compared' in request) return runCompared(request.compared);
   return 'program' in request ? runProgram(request.program) : countRetained(dataSource, request.scenario);
 }
 

@@ -1,0 +1,45 @@
+import fc from 'fast-check';
+import type { Action, ComparedProgram, SimpleAction, Transaction } from './program.js';
+
+type Weights = Partial<Record<SimpleAction, number>>;
+
+/** Waits are rare, because they take most of the time. */
+const IN_TRANSACTION: Weights = { write: 36, slow: 2, stall: 1 };
+const IN_METHOD: Weights = {
+  write: 6,
+  deposit: 3,
+  throw: 2,
+  'vetoed save': 2,
+  'outside write': 3,
+  'unawaited audit': 3,
+  'concurrent emits': 4,
+  'unawaited invalid emit': 1,
+  'error under session lock': 1,
+};
+
+function choicesOf(weights: Weights): fc.WeightedArbitrary<Action>[] {
+  return Object.entries(weights).map(([action, weight]) => ({
+    weight,
+    arbitrary: fc.constant(action as SimpleAction),
+  }));
+}
+
+/** Only the outer ones lock, because an inner one would wait for them in plain TypeORM too. */
+function transactions(level: 'outer' | 'inner'): fc.Arbitrary<Transaction[]> {
+  const nested = level === 'outer' ? [{ weight: 10, arbitrary: transactions('inner') }] : [];
+  const transaction = fc.record({
+    tenant: fc.constantFrom('north', 'south'),
+    locks: level === 'outer' ? fc.boolean() : fc.constant(false),
+    body: fc.array(fc.oneof(...choicesOf(IN_TRANSACTION), ...nested), { maxLength: 2 }),
+  });
+  return fc.array(transaction, { minLength: 1, maxLength: 2 });
+}
+
+export function comparedPrograms(): fc.Arbitrary<ComparedProgram> {
+  const action = fc.oneof(...choicesOf(IN_METHOD), { weight: 14, arbitrary: transactions('outer') });
+  return fc.record({
+    pool: fc.constantFrom('large', 'large', 'large', 'one free'),
+    caller: fc.constantFrom('none', 'none', 'none', 'none', 'none', 'transaction'),
+    body: fc.array(action, { minLength: 1, maxLength: 4 }),
+  });
+}

@@ -1,0 +1,82 @@
+/**
+ * A method that is run twice: as plain TypeORM code, and with `@EmitsEvent`. It has one possible result in plain TypeORM.
+ * The generator leaves out the differences that docs/concepts/transactions.md lists.
+ */
+export interface ComparedProgram {
+  /** The connections that the pool can provide to the decorated run. */
+  readonly pool: 'one free' | 'large';
+  /** `transaction`: the caller is a `dataSource.transaction()`, which afterwards makes a deposit on another connection. */
+  readonly caller: 'none' | 'transaction';
+  readonly body: readonly Action[];
+}
+
+/** The code of each action without a body. `manager` is that of the innermost transaction, or of the DataSource. */
+export const SIMPLE_ACTIONS = {
+  write: 'await manager.insert(Entry, entry);',
+  deposit: 'await deposit(manager);',
+  slow: 'await sleep(longerThanDatabaseTimeout);',
+  stall: 'await sleep(twiceDatabaseTimeout);',
+  throw: "throw new Error('planned');",
+  'vetoed save': 'await entries.save(entryWhoseAfterInsertThrows).catch(ignore);',
+  'outside write': 'await outsideTransaction(() => entries.insert(entry));',
+  'unawaited audit': 'void entries.count().then(() => audits.save(audit));',
+  'concurrent emits': 'await Promise.all([slowlyValidated, other].map((event) => outbox.emit(event)));',
+  'unawaited invalid emit': 'void outbox.emit(invalid); await entries.count();',
+  'error under session lock': 'await withAdvisoryLock(() => dataSource.query("select 1 / 0"));',
+} as const;
+
+export type SimpleAction = keyof typeof SIMPLE_ACTIONS;
+
+/** A `dataSource.transaction()` that sets a tenant. With `locks`, it makes a deposit around its body. */
+export interface Transaction {
+  readonly tenant: string;
+  readonly locks: boolean;
+  readonly body: readonly Action[];
+}
+
+/** A list of transactions runs concurrently. */
+export type Action = SimpleAction | readonly Transaction[];
+
+export interface Outcome {
+  /** The name and the message of the error that the caller got. */
+  readonly error?: string;
+  /** Whether that error is one of the library. */
+  readonly isRefused: boolean;
+  readonly stored: {
+    /** The path of each action that wrote an entry, with the tenant that it was stored for. */
+    readonly entries: readonly string[];
+    readonly balance: number;
+    /** In the order of their sequence numbers. */
+    readonly events: readonly string[];
+  };
+  readonly incidents: readonly string[];
+}
+
+export function printCompared({ pool, caller, body }: ComparedProgram): string {
+  const method = ['await method(async () => {', ...linesOf(body), '});'];
+  const inTransaction = [
+    'await dataSource.transaction(async () => {',
+    ...indent(method),
+    '  await deposit(dataSource);',
+    '});',
+  ];
+  return [`// pool: ${pool}`, ...(caller === 'none' ? method : inTransaction)].join('\n');
+}
+
+function linesOf(body: readonly Action[]): string[] {
+  return indent(
+    body.flatMap((action) => {
+      if (typeof action === 'string') return SIMPLE_ACTIONS[action];
+      const transactions = action.flatMap(({ tenant, locks, body }) => [
+        `transactionOf('${tenant}', async (manager) => {${locks ? ' // deposits 10 under FOR UPDATE' : ''}`,
+        ...linesOf(body),
+        '}),',
+      ]);
+      return ['await Promise.all([', ...indent(transactions), ']);'];
+    }),
+  );
+}
+
+function indent(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`);
+}
