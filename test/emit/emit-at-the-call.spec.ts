@@ -3,25 +3,31 @@ import { setImmediate } from 'node:timers/promises';
 import { ValidateBy } from 'class-validator';
 import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { byHand } from '../support/by-hand.js';
+import { gate } from '../support/gate.js';
 import { type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
+
+let validation: () => Promise<boolean>;
 
 @OutboxEvent('order.slow', { aggregate: 'order', ordered: true })
 class SlowlyValidated {
   @AggregateId()
   orderId = 'one';
 
-  @ValidateBy({ name: 'slow', validator: { validate: () => setImmediate(true) } })
+  @ValidateBy({ name: 'slow', validator: { validate: () => validation() } })
   items: string[] = ['book'];
 }
 
 describe('an emit', () => {
   let app: OutboxApp;
   beforeAll(async () => {
-    app = await startOutboxApp({ events: [SlowlyValidated] });
+    app = await startOutboxApp({ events: [SlowlyValidated], outbox: { databaseTimeoutMs: 1000 } });
   });
   afterAll(() => app.close());
+  beforeEach(() => {
+    validation = () => setImmediate(true);
+  });
   afterEach(() => app.database.query('truncate outbox_event, outbox_delivery, outbox_aggregate'));
 
   const stored = (column: string) => app.database.query(`select ${column} from outbox_event order by sequence`);
@@ -33,6 +39,7 @@ describe('an emit', () => {
   });
 
   it('precedes the emit of a later nested call', async () => {
+    validation = () => app.database.query('select pg_sleep(0.2)').then(() => true);
     const { outbox } = app;
     await outbox.transaction(() =>
       Promise.all([outbox.emit(new SlowlyValidated()), outbox.transaction(() => outbox.emit(step('one', 2)))]),
@@ -66,6 +73,16 @@ describe('an emit', () => {
     expect(await stored('aggregateid, payload, headers')).toEqual([
       { aggregateid: 'one', payload: { orderId: 'one', items: ['book'] }, headers: { tenant: 'north' } },
     ]);
+  });
+
+  it('does not wait for ever for an earlier one', async () => {
+    const second = gate();
+    validation = () => second.opened.then(() => true);
+    const { outbox } = app;
+    const emitted = outbox.transaction(() =>
+      Promise.all([outbox.emit(new SlowlyValidated()), outbox.emit(step('one', 2)).then(second.open)]),
+    );
+    await expect(emitted).rejects.toThrow('an earlier emit of this transaction did not finish');
   });
 
   it('keeps its place in a unit test', async () => {

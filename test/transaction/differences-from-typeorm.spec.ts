@@ -172,7 +172,10 @@ describe('concurrent nested transactions', () => {
     });
 
   it('take turns while the first is slow', async () => {
-    await call(() => Promise.all([deposit(() => dataSource.query('select pg_sleep(1.5)')), deposit(async () => 0)]));
+    const slow: Work = async () => {
+      for (let step = 0; step < 8; step += 1) await dataSource.query('select pg_sleep(0.2)');
+    };
+    await call(() => Promise.all([deposit(slow), deposit(async () => 0)]));
     expect(await database.query('select balance from account')).toEqual([{ balance: 20 }]);
   });
 

@@ -110,10 +110,13 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 1, events: 0 });
   });
 
-  it('a DataSource that an earlier release also uses is rejected', async () => {
+  it.each<[string, (enlisted: object) => object]>([
+    ['ambient/1', (enlisted) => ({ enlisted })],
+    ['enlisted/2', (enlisted) => enlisted],
+  ])('a DataSource that an earlier release also uses is rejected: %s', async (name, stateOf) => {
     // Stands in for the process-wide state of that release.
-    const key = Symbol.for('nestjs-transactional-outbox/ambient/1');
-    Reflect.set(globalThis, key, { enlisted: new WeakSet([first.dataSource]) });
+    const key = Symbol.for(`nestjs-transactional-outbox/${name}`);
+    Reflect.set(globalThis, key, stateOf(new WeakSet([first.dataSource])));
     try {
       await expect(first.outbox.transaction(async () => undefined)).rejects.toThrow('two versions');
     } finally {

@@ -78,6 +78,11 @@ describe('refused work that is not awaited', () => {
   });
 });
 
+it('a call that rejects with the error of its emit is left to Node if nothing handles it', async () => {
+  void app.outbox.transaction(() => app.outbox.emit(noted('not a UUID')));
+  await eventually(() => expect(unhandled).toEqual([expect.any(InvalidEventError)]));
+});
+
 describe.each(['outbox', 'dataSource'] as const)('a failed emit in %s.transaction()', (opener) => {
   const invalid = (manager: EntityManager): Promise<unknown> => app.outbox.emit(manager, noted('not a UUID'));
 

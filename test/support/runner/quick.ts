@@ -31,6 +31,7 @@ const SLOW: readonly string[] = [
   'dispatch-shutdown',
   'database-outage',
   'transaction-contract',
+  'differences-from-typeorm',
   'listeners/batch-',
   // A new database or process for each of many cases.
   '-other-libraries.spec',

@@ -121,9 +121,11 @@ export class Scope {
       if (this.state === 'closing') this.fail(error, part);
       onUnhandled(error, () => {
         const scope = this.standing();
-        if (typeof scope === 'object') scope.fail(error, part);
-        if (scope !== 'committed') logUnawaited(error);
-        return scope !== 'committed';
+        // If the call has rejected with this error, it is the call's promise that nothing handles.
+        if (scope === 'committed' || (scope === 'rolled-back' && (part.undone?.cause ?? error) === error)) return false;
+        if (scope !== 'rolled-back') scope.fail(error, part);
+        logUnawaited(error);
+        return true;
       });
       // Node reports unhandled rejections before the next turn.
       void this.track(nextTurnOfEventLoop(), part);

@@ -13,7 +13,8 @@ const handlers = processWide('rejection-handlers', () => new WeakMap<object, Han
  * all other rejections from ending the process.
  */
 export function onUnhandled(error: unknown, handler: Handler): void {
-  handlers.set(Object(error), handler);
+  const earlier = handlers.get(Object(error));
+  handlers.set(Object(error), earlier ? () => handler() || earlier() : handler);
   // Checked every time, because packages that wrap `emit` may restore the original.
   const { emit } = process;
   if (hasHooks(emit)) return;
