@@ -35,8 +35,20 @@ function transactions(level: 'outer' | 'inner'): fc.Arbitrary<Transaction[]> {
   return fc.array(transaction, { minLength: 1, maxLength: 2 });
 }
 
+/** Chance alone seldom makes the first of two deposits slow. */
+function slowSiblings(): fc.Arbitrary<Transaction[]> {
+  return fc.constantFrom<Action>('slow', 'stall').map((wait) => [
+    { tenant: 'north', locks: true, body: [wait] },
+    { tenant: 'south', locks: true, body: [] },
+  ]);
+}
+
 export function comparedPrograms(): fc.Arbitrary<ComparedProgram> {
-  const action = fc.oneof(...choicesOf(IN_METHOD), { weight: 14, arbitrary: transactions('outer') });
+  const action = fc.oneof(
+    ...choicesOf(IN_METHOD),
+    { weight: 14, arbitrary: transactions('outer') },
+    { weight: 1, arbitrary: slowSiblings() },
+  );
   return fc.record({
     pool: fc.constantFrom('large', 'large', 'large', 'one free'),
     caller: fc.constantFrom('none', 'none', 'none', 'none', 'none', 'transaction'),

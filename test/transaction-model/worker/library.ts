@@ -44,7 +44,7 @@ class Service {
     return event(id);
   }
 
-  @EmitsEvent(EntryNoted, () => ({ name: 'returned' }))
+  @EmitsEvent(EntryNoted, () => ({ aggregate: 'one', name: 'returned' }))
   method(body: () => Promise<void>): Promise<void> {
     return body();
   }
