@@ -19,6 +19,8 @@ import type { Published } from './settle-outcomes.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
 const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
+/** While one aggregate fills the claims, a second claim rarely finds anything else. It looks this often. */
+const SPARE_CLAIM_EVERY_MS = 200;
 
 /**
  * Takes the deliveries of one destination through their three steps (docs/decisions/0007):
@@ -36,6 +38,8 @@ export class DispatchRun {
   private readonly alarm = new Alarm(() => this.ring());
   /** Whether the last claim that found anything, or one that it overlapped, was a whole batch. */
   private wasFull = false;
+  /** Set while one aggregate fills the claims: the monotonic time before which no claim starts beside other work. */
+  private spareClaimAt: number | undefined;
   private tasks = 0;
   /** Calls that were given up for lack of a slot. Nothing is claimed until the transport has one again. */
   private slotWaits = 0;
@@ -86,6 +90,10 @@ export class DispatchRun {
     return this.tasks === 0 && this.writer.isEmpty;
   }
 
+  private get waitsWithSpareClaim(): boolean {
+    return this.tasks > 0 && this.spareClaimAt !== undefined && monotonicMs() < this.spareClaimAt;
+  }
+
   private step(): void {
     const { state, window, writer, end } = this;
     if (end === undefined) return;
@@ -100,7 +108,8 @@ export class DispatchRun {
       end();
       return;
     }
-    const dueAt = state.isIdle ? this.parts.planner.dueAt : state.endsAt;
+    const claimAt = this.waitsWithSpareClaim ? (this.spareClaimAt ?? 0) : Number.POSITIVE_INFINITY;
+    const dueAt = Math.min(claimAt, state.isIdle ? this.parts.planner.dueAt : state.endsAt);
     this.alarm.at(Math.min(dueAt, writer.flushAt, mode === 'once' ? Number.POSITIVE_INFINITY : window.evictAt));
   }
 
@@ -126,9 +135,11 @@ export class DispatchRun {
   private reserve(): ClaimCapacity | undefined {
     const { memory, destination } = this.parts;
     const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
-    const hasRoom = hasMemory && this.writer.acceptsClaims && this.slotWaits === 0;
+    const hasRoom = hasMemory && this.writer.acceptsClaims && this.slotWaits === 0 && !this.waitsWithSpareClaim;
     const capacity = this.state.wantsClaim && hasRoom ? this.window.reserve() : undefined;
-    if (capacity !== undefined) this.state.startClaim();
+    if (capacity === undefined) return undefined;
+    this.state.startClaim();
+    if (this.tasks > 0 && this.spareClaimAt !== undefined) this.spareClaimAt = monotonicMs() + SPARE_CLAIM_EVERY_MS;
     return capacity;
   }
 
@@ -214,6 +225,8 @@ export class DispatchRun {
     // A claim beside a full one does not see what waits behind that one's aggregates.
     this.wasFull = isFull || (this.wasFull && !this.writer.isEmpty);
     const chains = chainsOf(claim);
+    const isOneAggregate = chains.length === 1 && claim.deliveries.length >= Math.max(2, destination.batchSize);
+    this.spareClaimAt = isOneAggregate ? (this.spareClaimAt ?? monotonicMs() + SPARE_CLAIM_EVERY_MS) : undefined;
     const receiver = destinationReceiver(destination.name);
     const held: HeldClaim = {
       lease: new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff),
