@@ -88,11 +88,26 @@ describe('the transaction of a listener that never returns', () => {
   const hangs = {
     'a promise': never,
     'a statement': (dataSource: DataSource) => dataSource.query('select pg_sleep(600)'),
+    'an open stream': async (dataSource: DataSource) => {
+      const rows = await dataSource
+        .createQueryBuilder()
+        .select('n')
+        .from('(select generate_series(1, 520) n)', 'numbers')
+        .stream();
+      await rows[Symbol.asyncIterator]().next();
+    },
+    'an open stream without an error handler': async (dataSource: DataSource) => {
+      const rows = await dataSource.manager.queryRunner?.stream('select generate_series(1, 520)');
+      await once(rows?.resume() as NodeJS.ReadableStream, 'data');
+      rows?.pause();
+    },
   };
 
   it.each([
     ['a promise', {}],
     ['a statement', {}],
+    ['an open stream', {}],
+    ['an open stream without an error handler', {}],
     ['a statement', { batch: {} }],
   ] as const)('is rolled back at the hard limit, with its locks and its connection: %s %j', async (hang, form) => {
     let calls = 0;

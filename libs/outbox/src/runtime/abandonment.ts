@@ -1,3 +1,5 @@
+import { setMaxListeners } from 'node:events';
+
 // A call is asked to stop when its signal aborts. It is abandoned when the caller no longer waits for it. The same signal
 // carries both, so that the second also passes through a transport that wraps another.
 
@@ -8,17 +10,16 @@ export function abandon(signal: AbortSignal): void {
   signal.dispatchEvent(new Event('abandon'));
 }
 
-/** Settles as `work` does. If the call is abandoned first, calls `cleanUp` and rejects with the signal's reason. */
-export function unlessAbandoned<T>(work: () => Promise<T>, cleanUp: () => void, signal: AbortSignal): Promise<T> {
+/** Settles as `work` does, or rejects with the signal's reason when the call is abandoned. Then it also calls `onAbandon`. */
+export function unlessAbandoned<T>(work: () => Promise<T>, onAbandon: () => void, signal: AbortSignal): Promise<T> {
   if (abandoned.has(signal)) return Promise.reject(signal.reason);
   return new Promise((resolve, reject) => {
-    const onAbandon = (): void => {
-      cleanUp();
+    // The listener stays after the work, because a commit or a rollback can hang too. It ends with the signal.
+    setMaxListeners(0, signal);
+    signal.addEventListener('abandon', () => {
+      onAbandon();
       reject(signal.reason);
-    };
-    signal.addEventListener('abandon', onAbandon, { once: true });
-    work()
-      .then(resolve, reject)
-      .then(() => signal.removeEventListener('abandon', onAbandon));
+    });
+    work().then(resolve, reject);
   });
 }

@@ -10,7 +10,7 @@ import { clientOf, dataSourceOf, poolOf } from './pg-client.js';
  * rollback wait. A backend notices that only when its statement ends, so it is also terminated.
  */
 export function interruptStatement(manager: EntityManager): void {
-  const client = manager.queryRunner && clientOf(manager.queryRunner);
+  const client = manager.queryRunner?.isReleased === false ? clientOf(manager.queryRunner) : undefined;
   const dataSource = dataSourceOf(manager);
   const pool = dataSource && poolOf(dataSource);
   if (client?.readyForQuery !== false || dataSource === undefined || pool === undefined) return;
