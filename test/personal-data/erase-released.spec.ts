@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
+import releases from '../release/releases.json' with { type: 'json' };
 import { startChild } from '../support/child-process.js';
 import { dispatcherProgram, environmentOf } from '../support/dispatcher-process.js';
 import { eventually } from '../support/eventually.js';
@@ -9,7 +10,7 @@ import { startRecordingServer } from '../support/recording-server.js';
 
 const PATIENT = { timeoutMs: 60_000 };
 
-it.for(['0.1.0', '1187aa8'])(
+it.for(releases)(
   'a dispatcher of %s sends later events after the one in flight was erased',
   { timeout: 120_000 },
   async (release) => {
