@@ -54,18 +54,16 @@ describe('client certificates', () => {
     });
   });
 
-  it.each(['TLSv1.2', 'TLSv1.3'] as const)(
-    'a missing or untrusted one is retried, and named in the error, with %s',
-    async (maxVersion) => {
-      const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
-      for (const identity of [{}, other]) {
-        expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
-          kind: expect.stringMatching(/^(retry|unreachable)$/),
-          error: expect.stringMatching(/certificate/i),
-        });
-      }
-    },
-  );
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)('a missing or untrusted one is tried again with %s', async (maxVersion) => {
+    const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
+    for (const identity of [{}, other]) {
+      // A handshake that fails sends nothing. A server can also reject the certificate after the request was sent.
+      expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
+        kind: expect.stringMatching(maxVersion === 'TLSv1.3' ? /^retry$/ : /^(retry|unreachable)$/),
+        error: expect.stringMatching(/cannot be reached|client certificate may be missing/),
+      });
+    }
+  });
 
   it.each([
     ['text/html', 'retry'],
