@@ -99,14 +99,14 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
   };
 }
 
-/** A role that dispatches needs the new table as soon as it exists. A role that may update a row may also prune it. */
-export function copyGrants(from: string, to: string): string {
+/** A role that dispatches needs the new table as soon as it exists. One that has `update` gets the privileges `forUpdate`. */
+export function copyGrants(from: string, to: string, forUpdate = 'update, delete'): string {
   const body = `declare
   given record;
 begin
   for given in
     select case when a.grantee = 0 then 'public' else a.grantee::regrole::text end as role,
-      case when a.privilege_type = 'UPDATE' then 'update, delete' else a.privilege_type end as privileges
+      case when a.privilege_type = 'UPDATE' then '${forUpdate}' else a.privilege_type end as privileges
     from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
     where c.oid = ${literal(from)}::regclass and a.privilege_type in ('SELECT', 'INSERT', 'UPDATE')
   loop

@@ -5,7 +5,7 @@ import { literal } from './schema-dialect.js';
 
 /**
  * The archive keeps the `history` of a delivery that has failed. Dispatchers now write to it with every `completion`, so it
- * gets the grants of the queue.
+ * gets the grants of the queue. A role that dispatches needs `insert` on it, even if it may not emit.
  *
  * An ordered delivery that `is_erased` was in flight during an erasure. It holds its aggregate until its lease is returned or
  * taken over. A trigger then deletes it, which also covers released dispatchers and discards the error that they write.
@@ -23,7 +23,7 @@ end`;
     compatibleFrom: 1,
     up: [
       `alter table ${archive} add column history jsonb`,
-      copyGrants(delivery, archive),
+      copyGrants(delivery, archive, 'insert, update, delete'),
       `alter table ${delivery} add column is_erased boolean not null default false`,
       `create or replace function ${remove} returns trigger language plpgsql as ${literal(body)}`,
       `create trigger remove_erased after update of lease_until on ${delivery} for each row
