@@ -1,9 +1,27 @@
 import type { Command } from 'commander';
 import type { Answer } from './answer.js';
 import { moment, strayCharacterWarnings, wholeNumber } from './arguments.js';
+import { UsageError } from './cli-error.js';
 import { toJson } from './print/json.js';
 import { type Access, type ConnectionOptions, Session } from './session.js';
 import type { Terminal } from './terminal.js';
+
+const FILTER_FLAGS = [
+  'destination',
+  'endpoint',
+  'consumer',
+  'type',
+  'state',
+  'cause',
+  'aggregate-type',
+  'aggregate-id',
+  'correlation-id',
+  'causation-id',
+  'created-before',
+  'created-after',
+  'emitted-before',
+  'emitted-after',
+];
 
 interface AnswerOptions {
   readonly json?: boolean;
@@ -102,7 +120,18 @@ export function withRecordedChange(command: Command): Command {
 }
 
 export function withChange(command: Command): Command {
+  for (const flag of FILTER_FLAGS) rejectSecondValue(command, flag);
   return command.option('--yes', 'skip the confirmation').option('--dry-run', 'preview the change');
+}
+
+/** The parser would keep only the last value, and the change would ignore the others. */
+function rejectSecondValue(command: Command, flag: string): void {
+  const values = new Set<string>();
+  command.on(`option:${flag}`, (value: string) => {
+    values.add(value);
+    if (values.size === 1) return;
+    throw new UsageError(`--${flag} accepts one value. Run the command once for each. Nothing was changed.`);
+  });
 }
 
 export function withLimit(command: Command): Command {
