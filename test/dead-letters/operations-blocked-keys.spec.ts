@@ -66,6 +66,16 @@ describe('an aggregate that is held back', () => {
     expect(await blocked().list()).toMatchObject([{ aggregateId: other }]);
   });
 
+  it('is released by passing its entry of list(), even if its event is gone', async () => {
+    const [order, other] = [randomUUID(), randomUUID()];
+    answers.set(order, 'dead').set(other, 'dead');
+    await placed(order);
+    await placed(other);
+    await app.database.query('delete from outbox_event where aggregateid = $1 and sequence = 1', [order]);
+    for (const key of await blocked().list()) expect(await blocked().release(key, byHand)).toBe(1);
+    expect(await blocked().list()).toEqual([]);
+  });
+
   it('keeps its place while its first event waits for the next attempt', async () => {
     const order = randomUUID();
     answers.set(order, 'retry');

@@ -28,14 +28,23 @@ export class BlockedKeyService {
    * Lets later events pass a dead letter, in order. The dead letter is kept, and arrives out of order if it is
    * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead.
    *
+   * @param filter conditions, or an entry of `list()`.
    * @returns the number of released aggregates.
    * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
   async release(filter: BlockedKeyFilter, change: ManualChange, options: Confirmed = {}): Promise<number> {
+    if (isListed(filter)) {
+      const { destination, aggregateType, aggregateId, heldBy } = filter;
+      return this.release({ destination, aggregateType, aggregateId }, change, { confirmedIds: [heldBy.id] });
+    }
     const checked = checkFilter('release', filter, BLOCKED_KEY_FILTER);
     checkChange('release', change);
     const { count, destinations } = await this.store.release(checked, change, options.confirmedIds);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }
+}
+
+function isListed(filter: BlockedKeyFilter): filter is BlockedKey {
+  return typeof Object(filter).heldBy?.id === 'string';
 }
