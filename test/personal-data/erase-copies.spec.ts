@@ -6,6 +6,7 @@ import {
   InboxService,
   OnOutboxEvent,
   OutboxService,
+  RetentionService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
@@ -15,6 +16,7 @@ import { type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../suppor
 import { CustomerChanged, changed, columnsWith, customer } from './people.js';
 
 const SECRET = 'anna+(1)@example.com';
+const DAY_MS = 86_400_000;
 
 async function start(options: OutboxAppOptions): Promise<OutboxApp> {
   const app = await startOutboxApp({ events: [CustomerChanged], ...options });
@@ -91,6 +93,18 @@ it('the reason for discarding a delivery by its id is erased', async () => {
   const deadLetters = app.module.get(DeadLetterService);
   const ids = (await deadLetters.list()).map(({ id }) => id);
   await deadLetters.discard({ ids }, { by: 'operator', reason: `${SECRET} has left` });
+  await app.outbox.erase(customer('a'));
+  expect(await columnsWith(app.database, SECRET)).toEqual([]);
+});
+
+it.each(['prune', 'enforce'] as const)('%s() removes the errors of a discarded event with the event', async (run) => {
+  const app = await start({ memory: new MemoryTransport({ respond: () => ({ kind: 'dead', error: SECRET }) }) });
+  await emit(app, changed('a'));
+  await app.dispatcher.drain();
+  await app.module.get(DeadLetterService).discard(customer('a'), { by: 'operator', reason: 'test' });
+  await app.database.query(`update outbox_event set created_at = now() - interval '3 days';
+    update outbox_delivery_archive set done_at = now() - interval '2 days'`);
+  await app.module.get(RetentionService)[run]({ olderThanMs: DAY_MS, deliveredForMs: DAY_MS });
   await app.outbox.erase(customer('a'));
   expect(await columnsWith(app.database, SECRET)).toEqual([]);
 });

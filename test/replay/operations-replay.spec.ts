@@ -154,7 +154,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       await prune();
       expect(await replay({ destination: 'memory' })).toBe(1);
       await app.database.query("update outbox_event set created_at = now() - interval '1 day'");
-      await prune().then(prune);
+      await prune();
       expect(await app.database.query('select from outbox_delivery_archive')).toEqual([]);
     });
 

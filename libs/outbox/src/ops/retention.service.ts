@@ -52,6 +52,7 @@ export class RetentionService {
     const rows = new RemovedRows(requestOf(options.olderThanMs, options), signal);
     await rows.removeDeliveries(this.store);
     await rows.removeEvents(this.store, { includeDays: true });
+    await rows.removeDeliveries(this.store); // the record of a discard can go only after its event
     await rows.removeCancellations(this.store);
     return rows;
   }
@@ -68,6 +69,7 @@ export class RetentionService {
     await rows.removeDeliveries(this.store);
     const partitions = await this.partitions.maintain(policy, signal);
     await rows.removeEvents(this.store, { includeDays: false });
+    await rows.removeDeliveries(this.store); // the record of a discard can go only after its event
     await rows.removeCancellations(this.store);
     return {
       deliveries: rows.deliveries,
