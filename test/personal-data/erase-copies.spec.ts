@@ -124,6 +124,16 @@ it("a batch's outage error is erased from the other events of the batch", async 
   expect(await columnsWith(app.database, SECRET)).toEqual([]);
 });
 
+it("an address is erased from a batch's error even if another event has a longer one that contains it", async () => {
+  const error = `cannot send to jo${SECRET}, ${SECRET}`;
+  const app = await start({ memory: new MemoryTransport({ respond: () => ({ kind: 'dead', error }) }) });
+  await emit(app, changed('a', { note: SECRET }), changed('b', { note: `jo${SECRET}` }));
+  await app.dispatcher.drain();
+  await app.outbox.erase(customer('a'));
+  const [letter] = await app.module.get(DeadLetterService).list();
+  expect(letter?.error).toMatch(/, \[erased]$/);
+});
+
 it('the history of other deliveries loses only the errors that quote the erased events', async () => {
   const errors: Record<string, string> = { b: `batch with ${SECRET} failed`, c: `${SECRET} again`, d: 'no city Bonn' };
   const memory = new MemoryTransport({

@@ -24,8 +24,8 @@ where ${hasError} and (destination, receiver) not in (select destination, receiv
 
 /**
  * Removes the strings of the events $1 from the errors of other deliveries to their destinations, because all events of a batch
- * get its error. A string stays if the other event has it too. Reads the queue and the archive, and locks the rows that it
- * changes. Returns no rows.
+ * get its error. A string stays if the other event has an equal one. Reads the queue and the archive, and locks the rows that
+ * it changes. Returns no rows.
  */
 export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): string {
   const asPattern = String.raw`regexp_replace(q.value, '[][$^(){}.*+?|\\]', '\\\&', 'g')`;
@@ -47,7 +47,8 @@ export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): strin
   select r.id, r.error,
     regexp_replace(r.error, string_agg(${asPattern}, '|'), '${ERASED}', 'g') as text
   from errors r join quotes q using (error)
-  where not exists (select from ${event} e where e.id = r.event_id and strpos(e.payload::text, q.value) > 0)
+  where not exists (select from ${event} e where e.id = r.event_id
+    and jsonb_path_exists(e.payload, 'strict $.** ? (@ == $value)', jsonb_build_object('value', q.value)))
   group by r.id, r.error
 ), cleaned as (
   select id, jsonb_object_agg(error, text) as texts from replaced group by id
