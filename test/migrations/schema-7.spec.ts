@@ -1,4 +1,5 @@
 import { outboxMigrations } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase } from '../support/database.js';
@@ -31,5 +32,21 @@ it('a role that may dispatch but not emit still completes deliveries after outbo
     await app.dispatcher.drain().finally(() => app.close());
     expect(app.memory.accepted).toHaveLength(1);
     expect(await database.query('select from outbox_delivery')).toEqual([]);
+  });
+});
+
+it('a dispatcher that could not record a delivery sends nothing, and keeps the attempts', async () => {
+  const database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  await migrate(database.url, 7);
+  await database.query(QUEUED_EVENT);
+  const withoutArchive = (role: string): string => `revoke insert on outbox_delivery_archive from ${role}`;
+
+  await withRestrictedRole(database, withoutArchive, async (url) => {
+    const destinations = { memory: { transport: new MemoryTransport(), leaseMs: 1000, publishTimeoutMs: 500 } };
+    const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
+    await app.dispatcher.drain().finally(() => app.close());
+    expect(destinations.memory.transport.received).toEqual([]);
+    expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
   });
 });

@@ -74,6 +74,8 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
 
   async prepare(destination: string): Promise<void> {
     await this.client.query(this.sql.prepare.text, [destination]);
+    // Changes nothing. A dispatcher that lacks a column or a privilege for it would send each event again and again.
+    await this.client.query(this.sql.delivered.text, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
     this.prepared.add(destination);
   }
 
