@@ -49,8 +49,13 @@ describe.each([
     expect(await rewrites()).toBeLessThan(LENGTH / 10);
   });
 
-  it('is not rewritten for the aggregates behind it, which do not wait for it', async () => {
+  it.each([
+    ['new', 'redrives = 0'],
+    ['redriven', 'redrives = 1'],
+    ['left by a process that died', "attempts = 1, lease_version = 1, lease_owner = 'gone', lease_until = now()"],
+  ])('is not rewritten for events behind it that are %s, and they do not wait for it', async (_, state) => {
     const others = await queue.emit(...Array.from({ length: 30 }, (_, index) => step(`other-${index % 10}`, index)));
+    await queue.database.query(`update outbox_delivery set ${state} where event_id = any ($1)`, [others]);
     const slow = gate();
     const drained = drain(slow.opened);
     await eventually(async () => expect(published.toSorted()).toEqual(others.toSorted()));

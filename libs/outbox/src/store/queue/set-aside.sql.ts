@@ -59,8 +59,8 @@ function overtake(names: OutboxNames): string {
 ), overtaken as (
   update ${delivery} set available_at = ${timeOfUs(p.fromUs)} - interval '1 microsecond', has_waiters = true
   where id = any (array(select d.id from ${delivery} d
-    where d.id = any (array(select id from heads where is_claimable)) and (select may_overtake from choice)
-      and d.lease_until is null and d.available_at between ${timeOfUs(p.fromUs)} and now()
+    where d.id = any (array(select id from heads)) and (select may_overtake from choice)
+      and ${IS_READY} and (d.lease_until is null or d.lease_until < now()) and d.available_at between ${timeOfUs(p.fromUs)} and now()
     for update skip locked))
   returning id
 )`;
