@@ -1,8 +1,10 @@
 import { type CallHandler, Injectable, type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import { InboxTransaction, OnOutboxEvent, OutboxDispatcher, OutboxService } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
 import { catchError, defer, lastValueFrom, type Observable, of } from 'rxjs';
 import { EntityManager } from 'typeorm';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { gate } from '../../support/gate.js';
 import { listening, query } from './batch-app.js';
 import { ItemSold, sell, useApplications } from './listener-app.js';
 
@@ -44,5 +46,26 @@ describe.each([
     expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ delivered: 1 });
     await sell(app);
     expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ delivered: 0, dead: 1 });
+  });
+
+  it('is rolled back with that transaction if it does not return', async () => {
+    const { opened, open } = gate();
+    onTestFinished(open);
+    @Injectable()
+    @UseInterceptors(...outer, InTransaction)
+    class StuckSales {
+      calls = 0;
+
+      @OnOutboxEvent('sales', ItemSold, { publishTimeoutMs: 'batch' in options ? 1500 : 400, ...options })
+      async count(@InboxTransaction() manager: EntityManager): Promise<void> {
+        await manager.query('insert into sales values ($1)', [++this.calls]);
+        if (this.calls === 1) await opened;
+      }
+    }
+    const app = await start({ outbox: listening(), providers: [StuckSales] });
+    await query(app, 'create table sales (id int)');
+    await sell(app);
+    expect(await drain(app, { retries: 'now', timeoutMs: 15_000 })).toMatchObject({ retried: 1, delivered: 1 });
+    expect(await query(app, 'select id from sales')).toEqual([{ id: 2 }]);
   });
 });

@@ -73,7 +73,7 @@ export class InboxService {
       const outer = this.outerManager(options.manager);
       return outer === undefined
         ? this.inOwnTransaction(message, entry, apply, options.signal)
-        : this.inOuterTransaction(message, outer, apply);
+        : this.inOuterTransaction(message, outer, apply, options.signal);
     };
     return this.telemetry.processing(message, () => this.translating(message, work));
   }
@@ -167,9 +167,7 @@ export class InboxService {
       return await this.context.run(
         (manager) => {
           opened = manager;
-          if (signal === undefined) return work(manager);
-          const interrupt = (): void => interruptStatement(manager);
-          return unlessAbandoned(() => work(manager), interrupt, signal);
+          return untilAbandoned(manager, () => work(manager), signal);
         },
         { isolationIfOpened: this.limits.isolation },
       );
@@ -185,13 +183,12 @@ export class InboxService {
     message: InboxMessage,
     outer: EntityManager,
     apply: Apply<T>,
+    signal: AbortSignal | undefined,
   ): Promise<InboxResult<T>> {
     const runner = outer.queryRunner;
+    const work = (manager: EntityManager) => untilAbandoned(manager, () => apply(manager, this.limits.waitMs), signal);
     try {
-      return await this.context.run((manager) => apply(manager, this.limits.waitMs), {
-        managers: [outer],
-        isolationIfOpened: this.limits.isolation,
-      });
+      return await this.context.run(work, { managers: [outer], isolationIfOpened: this.limits.isolation });
     } catch (error) {
       throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
     }
@@ -275,4 +272,9 @@ export class InboxService {
       cause,
     );
   }
+}
+
+/** Rejects when the call of the signal is abandoned, so that the transaction is rolled back. */
+function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  return signal === undefined ? work() : unlessAbandoned(work, () => interruptStatement(manager), signal);
 }
