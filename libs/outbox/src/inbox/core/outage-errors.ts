@@ -9,10 +9,15 @@ export class InboxOutageError extends InboxUnavailableError {
 /** An outage in which the database cannot be reached or refuses writes. */
 export class DatabaseOutageError extends InboxOutageError {}
 
+/** The database has rejected the transaction of one event, and can take others. */
+export class ContentionError extends InboxUnavailableError {
+  override readonly name = 'InboxUnavailableError';
+}
+
 /** The error for an event that the database did not take. Without a cause, another delivery of it is in progress. */
 export function toUnavailableError(message: string, retryAfterSeconds: number, cause: unknown): InboxUnavailableError {
-  if (cause === undefined || isLimitedToEvent(cause))
-    return new InboxUnavailableError(message, retryAfterSeconds, cause);
+  if (cause === undefined) return new InboxUnavailableError(message, retryAfterSeconds);
+  if (isLimitedToEvent(cause)) return new ContentionError(message, retryAfterSeconds, cause);
   return new DatabaseOutageError(message, retryAfterSeconds, cause);
 }
 

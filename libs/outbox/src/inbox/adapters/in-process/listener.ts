@@ -6,7 +6,7 @@ import { isInaccessible } from '../../../store/db/index.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbound-message.js';
-import { DatabaseOutageError } from '../../core/outage-errors.js';
+import { ContentionError, DatabaseOutageError } from '../../core/outage-errors.js';
 import { maskReceived } from '../../core/sensitive-fields.js';
 import type { GlobalEnhancerWatch } from '../../nest/global-enhancer-watch.js';
 import type { HandlerCall } from '../../nest/handler-caller.js';
@@ -69,8 +69,15 @@ export class Listener {
       isBatch: this.form.batch !== undefined,
       read: () => context.event,
       apply: (handler, event, call) => {
-        const watched: typeof call = (input) => this.idleWatch.during(handler.where, input.manager, () => call(input));
-        return apply(handler, event, watched, context.attempt.signal);
+        let isCalled = false;
+        const watched: typeof call = (input) => {
+          isCalled = true;
+          return this.idleWatch.during(handler.where, input.manager, () => call(input));
+        };
+        return apply(handler, event, watched, context.attempt.signal).catch((error: unknown) => {
+          // The listener may have done part of its work, so a lock timeout or a deadlock is a failure like any other.
+          throw isCalled && error instanceof ContentionError ? error.cause : error;
+        });
       },
       attemptOf: async ({ consumer }) => (this.form.batch ? context.attempt : withKey(consumer, context)),
       succeed(outcome) {
