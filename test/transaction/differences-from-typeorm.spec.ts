@@ -121,6 +121,7 @@ describe.each<[string, (manager: EntityManager, tenant: string) => Promise<unkno
   ['set_config()', (manager, tenant) => manager.query("select set_config('app.tenant', $1, true)", [tenant])],
   ['a bound name', (manager, tenant) => manager.query('select set_config($2, $1, true)', [tenant, 'app.tenant'])],
   ['SET LOCAL', (manager, tenant) => manager.query(`select 1; SET LOCAL "app.tenant" = '${tenant}'`)],
+  ['SET LOCAL after a comment', (manager, tenant) => manager.query(`-- RLS\nSET LOCAL app.tenant = '${tenant}'`)],
 ])('a setting of a nested transaction, made with %s,', (_, set) => {
   const asTenant = (tenant: string, work: (manager: EntityManager) => Promise<unknown>): Promise<unknown> =>
     dataSource.transaction((manager) => set(manager, tenant).then(() => work(manager)));
@@ -162,6 +163,14 @@ it('the role and the time zone of a nested transaction end with it', async () =>
   const inCall = await call(() => dataSource.transaction((manager) => manager.query(change)).then(read));
   expect(inCall).toEqual(await read());
 });
+
+it.each(['set local transaction_read_only = on', 'set local transaction read only', "select 'a; set local time'"])(
+  'a call can write after a nested transaction that ran %s',
+  async (sql) => {
+    await call(() => dataSource.transaction((manager) => manager.query(sql)).then(() => note('after')));
+    expect(await notes()).toEqual({ after: null });
+  },
+);
 
 describe('concurrent nested transactions', () => {
   const deposit = (between: Work): Promise<unknown> =>

@@ -1,8 +1,12 @@
 import type { Savepoint } from './savepoint-stack.js';
 
-const SET_LOCAL = /(?:^|;)\s*set\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
+const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
 /** Not if the last argument is `false`, which changes the session. */
 const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
+/** PostgreSQL restores this one at RELEASE, and rejects an earlier attempt. */
+const READ_ONLY = 'transaction_read_only';
+/** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
+const RESTORE_SQL = 'select set_config($1, $2, true) where current_setting($1, true) is distinct from $2';
 const ALIASES = new Map([
   ['time zone', 'timezone'],
   ['session authorization', 'session_authorization'],
@@ -18,7 +22,8 @@ export function settingsIn(sql: string, parameters: unknown): string[] {
   ];
   return names
     .map((name) => String(name).toLowerCase().replaceAll('"', '').replace(/\s+/, ' '))
-    .map((name) => ALIASES.get(name) ?? name);
+    .map((name) => ALIASES.get(name) ?? name)
+    .filter((name) => name !== READ_ONLY);
 }
 
 type Rows = readonly { readonly value: string | null }[];
@@ -55,7 +60,7 @@ export class LocalSettings {
   /** Call it before the savepoint is released. A rollback restores the settings by itself. */
   async restore(owner: Savepoint): Promise<void> {
     for (const { name, previous } of this.changes.filter((change) => change.owner === owner).toReversed()) {
-      await this.query('select set_config($1, $2, true)', [name, (await previous)?.[0]?.value]);
+      await this.query(RESTORE_SQL, [name, (await previous)?.[0]?.value]);
     }
     this.changes = this.changes.filter((change) => change.owner !== owner && change.owner.undone === undefined);
   }
