@@ -105,6 +105,11 @@ describe('a statement on a second connection', () => {
     await held;
   });
 
+  it('may wait longer than the timeout for a pool whose queue moves', async () => {
+    const sleep: Work = () => outsideTransaction(() => dataSource.query('select pg_sleep(0.2)'));
+    expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);
+  });
+
   it('may wait for its call while that makes progress', async () => {
     const { late } = await call(async () => {
       await dataSource.query('update account set balance = 1');

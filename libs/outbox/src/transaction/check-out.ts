@@ -5,7 +5,12 @@ import { withWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
 
-const checkOuts = new WeakMap<PgPool, { count: number }>();
+interface Progress {
+  count: number;
+  standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
+}
+
+const checkOuts = new WeakMap<PgPool, Progress>();
 
 /**
  * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
@@ -75,12 +80,32 @@ async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Pr
   );
 }
 
-function watchCheckOuts(pool: PgPool): { readonly count: number } {
+/**
+ * Resolves when the pool has handed out no connection for `timeoutMs`. All waiters share the promise, because the first
+ * one to give up frees a connection, which the others would take for progress.
+ */
+export function standstillOf(pool: PgPool, timeoutMs: number): Promise<unknown> {
+  const progress = watchCheckOuts(pool);
+  if (progress.standstill !== undefined) return progress.standstill.reached;
+  let resolveReached: (value?: unknown) => void;
+  const reached = new Promise((resolve) => {
+    resolveReached = resolve;
+  });
+  const timer = setTimeout(() => {
+    progress.standstill = undefined;
+    resolveReached();
+  }, timeoutMs).unref();
+  progress.standstill = { reached, timer };
+  return reached;
+}
+
+function watchCheckOuts(pool: PgPool): Progress {
   const known = checkOuts.get(pool);
   if (known !== undefined) return known;
-  const progress = { count: 0 };
+  const progress: Progress = { count: 0 };
   pool.on('acquire', (client: PgClient) => {
     progress.count += 1;
+    progress.standstill?.timer.refresh();
     // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
     // from the packet that made the connection available, would end the process.
     ConnectionState.of(client);

@@ -1,6 +1,7 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { enclosingEntries } from './ambient-context.js';
 import { BackendProbe } from './backend-probe.js';
+import { standstillOf } from './check-out.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, hasState, poolOf } from './pg-client.js';
 import { unfinishedRoot } from './runner-hooks.js';
@@ -28,8 +29,13 @@ export function hookSecondConnections(dataSource: DataSource): void {
 }
 
 async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, () => void]>): Promise<unknown> {
-  const stalled = await stalledBy(request, holdersBeside(dataSource, undefined));
-  if (stalled.length === 0) return request;
+  const holders = holdersBeside(dataSource, undefined);
+  const pool = poolOf(dataSource);
+  if (holders.length === 0 || pool === undefined) return request;
+  const standstill = standstillOf(pool, databaseTimeoutMs(dataSource));
+  const stalled = await stalledBy(request, holders);
+  const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
+  if (isServed || stalled.every(({ isOver }) => isOver)) return request;
   // The request cannot be withdrawn. Its failure adds nothing to the error below.
   request.then(([, release]) => release()).catch(() => undefined);
   throw secondConnectionError(databaseTimeoutMs(dataSource));
