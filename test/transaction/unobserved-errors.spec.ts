@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
-import { InvalidEventError } from 'nestjs-transactional-outbox';
+import { InvalidEventError, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../support/eventually.js';
@@ -81,6 +81,21 @@ describe('refused work that is not awaited', () => {
 it('a call that rejects with the error of its emit is left to Node if nothing handles it', async () => {
   void app.outbox.transaction(() => app.outbox.emit(noted('not a UUID')));
   await eventually(() => expect(unhandled).toEqual([expect.any(InvalidEventError)]));
+});
+
+it.each<[string, (work: Work) => Promise<unknown>]>([
+  ['a call', (work) => app.outbox.transaction(work)],
+  [
+    'a transaction around a call',
+    (work) => app.dataSource.transaction((manager) => app.outbox.enlist(Object(manager.queryRunner), work)),
+  ],
+])('%s that rejects with the error of an awaited statement is left to Node if nothing handles it', async (_, run) => {
+  void run(async () => {
+    await app.dataSource.query('select 1 / 0').catch(() => undefined);
+    await app.orders.count();
+  });
+  await eventually(() => expect(logged.length + unhandled.length).toBeGreaterThan(0));
+  expect({ logged, unhandled }).toEqual({ logged: [], unhandled: [expect.any(TransactionNotCommittedError)] });
 });
 
 describe.each(['outbox', 'dataSource'] as const)('a failed emit in %s.transaction()', (opener) => {

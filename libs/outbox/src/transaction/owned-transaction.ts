@@ -8,6 +8,7 @@ import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './pg-c
 import { trackTransaction } from './runner-hooks.js';
 import { runInScope } from './scope.js';
 import { unfinishedWorkError } from './transaction-errors.js';
+import { leaveToNode } from './unhandled-rejections.js';
 
 /** A PostgreSQL transaction isolation level. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
@@ -40,6 +41,7 @@ async function runOnOwnRunner<T>(
     } catch (error) {
       transaction.abandon(error);
       await rollBack(runner);
+      leaveToNode(error);
       throw error;
     }
   };

@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { currentContext, runWith } from './ambient-context.js';
+import { leaveToNode } from './unhandled-rejections.js';
 
 /**
  * A call of TypeORM's `transaction()` outside every scope. It does not affect repositories. It only lets a call of the
@@ -36,6 +37,7 @@ export class PlainTransaction {
     } catch (error) {
       this.state = 'rolled-back';
       this.rolledBackManager = this.openManager && new WeakRef(this.openManager);
+      leaveToNode(error);
       throw error;
     } finally {
       this.openManager = undefined;

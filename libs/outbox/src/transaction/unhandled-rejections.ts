@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../errors/index.js';
+import { describeError, TransactionEndedError } from '../errors/index.js';
+import { enclosingEntries } from './ambient-context.js';
 import { hasHooks, needsHooks, processWide } from './process-state.js';
 
 /** Returns false to leave the rejection to Node after all. */
@@ -33,6 +34,12 @@ export function asRefusal<E extends Error>(error: E): E {
     return true;
   });
   return error;
+}
+
+/** For the error of an outermost transaction. It was awaited there, so a script that does not catch it must still fail. */
+export function leaveToNode(error: unknown): void {
+  const isLateWork = error instanceof TransactionEndedError || enclosingEntries().length > 0;
+  if (!isLateWork) handlers.delete(Object(error));
 }
 
 export function logUnawaited(error: unknown): void {
