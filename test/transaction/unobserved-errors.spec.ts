@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import { InvalidEventError, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import type { EntityManager } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../support/eventually.js';
@@ -96,6 +97,27 @@ it.each<[string, (work: Work) => Promise<unknown>]>([
   });
   await eventually(() => expect(logged.length + unhandled.length).toBeGreaterThan(0));
   expect({ logged, unhandled }).toEqual({ logged: [], unhandled: [expect.any(TransactionNotCommittedError)] });
+});
+
+describe('a failed emit in a call of RecordingOutbox', () => {
+  it.each<[string, object]>([
+    ['an invalid event', noted('not a UUID')],
+    ['something that is no event', {}],
+  ])('fails the call if nothing handles its error: %s', async (_, event) => {
+    const outbox = new RecordingOutbox();
+    const call = outbox.transaction(async () => {
+      void outbox.emit(event);
+      await outbox.emit(noted(randomUUID()));
+    });
+    await expect(call).rejects.toThrow();
+    expect({ events: outbox.events, unhandled }).toEqual({ events: [], unhandled: [] });
+  });
+
+  it('leaves the call usable if its error is caught', async () => {
+    const outbox = new RecordingOutbox();
+    await outbox.transaction(() => outbox.emit(noted('not a UUID')).catch(() => outbox.emit(noted(randomUUID()))));
+    expect(outbox.events).toHaveLength(1);
+  });
 });
 
 describe.each(['outbox', 'dataSource'] as const)('a failed emit in %s.transaction()', (opener) => {

@@ -25,7 +25,6 @@ import {
   dataSourceOf,
   type IsolationLevel,
   outsideTransaction,
-  rejectEmit,
   type TransactionContext,
 } from '../transaction/index.js';
 import { cancelTargetOf, storeOptionsOf } from './check-options.js';
@@ -48,7 +47,7 @@ export class OutboxService {
   constructor(
     private readonly context: Pick<
       TransactionContext,
-      'run' | 'withTicket' | 'withLastTicket' | 'enlist' | 'requireActive'
+      'run' | 'withTicket' | 'withLastTicket' | 'rejectEmit' | 'enlist' | 'requireActive'
     >,
     private readonly store: EventStore,
     private readonly erasure: EventErasure,
@@ -76,7 +75,7 @@ export class OutboxService {
       this.unknownEmitOptions.warnAbout(call.options);
       return this.storeAll([call], (store) => this.withTicket(call.manager, 'emit()', store));
     } catch (error) {
-      return rejectEmit(error);
+      return this.context.rejectEmit(error);
     }
   }
 
@@ -196,7 +195,7 @@ export class OutboxService {
     try {
       return this.context.withTicket(manager, caller, store);
     } catch (error) {
-      return rejectEmit(error);
+      return this.context.rejectEmit(error);
     }
   }
 

@@ -10,6 +10,7 @@ export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 export { clientOf, dataSourceOf, depthOf, type PgResult, poolOf } from './pg-client.js';
 export { statementActivityOf } from './statement-activity.js';
 export { type TransactionTicket, ticketOf } from './transaction-bound-query.js';
-export { type BoundTicket, type CurrentManager, rejectEmit, TransactionContext } from './transaction-context.js';
+export { type BoundTicket, type CurrentManager, TransactionContext } from './transaction-context.js';
 export { endedError, rolledBackError } from './transaction-errors.js';
+export { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 export { withConnection } from './with-connection.js';

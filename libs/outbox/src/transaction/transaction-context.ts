@@ -159,6 +159,12 @@ export class TransactionContext {
     });
   }
 
+  /** Rejects an emit that has not reached its transaction. The enclosing call fails too, unless the error is handled. */
+  rejectEmit(error: unknown): Promise<never> {
+    const scope = currentScopes()[0]?.standing();
+    return typeof scope === 'object' ? scope.trackEmit(Promise.reject(error), scope.part) : Promise.reject(error);
+  }
+
   /** The enclosing `dataSource.transaction()`, if the call is part of it. */
   private plainTransactionFor(given: EntityManager | undefined, options: RunOptions): PlainTransaction | undefined {
     const plain = enclosingPlainTransaction(this.dataSource);
@@ -210,12 +216,6 @@ export class TransactionContext {
       `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Use @EmitsEvent or outbox.transaction(), or pass the manager of dataSource.transaction(). If typeorm-transactional or nestjs-cls opened the transaction, set "currentManager" in OutboxModule.`,
     );
   }
-}
-
-/** Rejects an emit that has not reached its transaction. The enclosing call fails too, unless the error is handled. */
-export function rejectEmit(error: unknown): Promise<never> {
-  const scope = currentScopes()[0]?.standing();
-  return typeof scope === 'object' ? scope.trackEmit(Promise.reject(error), scope.part) : Promise.reject(error);
 }
 
 function nameOf(dataSource: DataSource): string {

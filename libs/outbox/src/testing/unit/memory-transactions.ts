@@ -1,6 +1,13 @@
+import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import { EntityManager, type QueryRunner } from 'typeorm';
 import { ConfigurationError, TransactionEndedError } from '../../errors/index.js';
-import { type BoundTicket, rolledBackError, TransactionLocal } from '../../transaction/index.js';
+import {
+  type BoundTicket,
+  logUnawaited,
+  onUnhandled,
+  rolledBackError,
+  TransactionLocal,
+} from '../../transaction/index.js';
 
 interface Frame {
   readonly effects: (() => void)[];
@@ -9,6 +16,8 @@ interface Frame {
   /** Calls and emits that the frame waits for before it ends. */
   readonly pending: Promise<unknown>[];
   state: 'open' | 'succeeded' | 'failed';
+  /** The error of an emit that nothing has handled. */
+  failure?: { readonly error: unknown };
 }
 
 /** Replaces TransactionContext in unit tests. Effects apply when the outermost call resolves, or at once outside a call. */
@@ -51,7 +60,11 @@ export class MemoryTransactions {
     const earlier = this.emitsEnded;
     const stored = store(this.ticket(earlier));
     this.emitsEnded = Promise.allSettled([earlier, stored]).then(() => undefined);
-    return this.awaitedByFrame(stored);
+    return this.trackEmit(stored);
+  }
+
+  rejectEmit(error: unknown): Promise<never> {
+    return this.trackEmit(Promise.reject(error));
   }
 
   async withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
@@ -89,6 +102,7 @@ export class MemoryTransactions {
       const result = await this.frames.run(frame, () => work(this.manager));
       while (frame.pending.length > 0) await finishPending(frame);
       this.rejectIfRolledBack();
+      if (frame.failure !== undefined) throw frame.failure.error;
       frame.state = 'succeeded';
       if (parent === undefined) for (const effect of frame.effects) effect();
       parent?.effects.push(...frame.effects);
@@ -99,6 +113,21 @@ export class MemoryTransactions {
       for (const undo of frame.undos.toReversed()) undo();
       throw error;
     }
+  }
+
+  private trackEmit<T>(emit: Promise<T>): Promise<T> {
+    const frame = this.openFrame();
+    const failIfUnhandled = (error: unknown): Promise<void> => {
+      onUnhandled(error, () => {
+        if (frame?.state !== 'open') return false;
+        frame.failure ??= { error };
+        logUnawaited(error);
+        return true;
+      });
+      return nextTurnOfEventLoop(); // Node reports unhandled rejections before it
+    };
+    frame?.pending.push(emit.catch(failIfUnhandled));
+    return emit.then();
   }
 
   private awaitedByFrame<T>(work: Promise<T>): Promise<T> {
