@@ -106,6 +106,14 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     expect(await state()).toEqual({ quantity: 95, records: 1 });
   });
 
+  it('commits a handler that catches a constraint violation of save()', async () => {
+    await inbox.process(message('E1', -3), async () => {
+      await expect(stock.save({ product: 'B' })).rejects.toThrow('NOT NULL');
+      await move(-3);
+    });
+    expect(await state()).toEqual({ quantity: 97, records: 1 });
+  });
+
   it('waits for an unrelated transaction on the shared connection', async () => {
     const runner = module.get(DataSource).createQueryRunner();
     await runner.startTransaction();

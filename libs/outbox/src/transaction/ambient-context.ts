@@ -22,7 +22,7 @@ export interface AmbientContext {
   /** The scopes and plain transactions that the running code has left. They may still be waiting for it. */
   readonly left?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
-  readonly operation?: { hasWritten: boolean };
+  readonly operation?: { writes: number };
   /** The enclosing statement or operation, which a scope waits for. */
   readonly task?: { readonly isRunning: boolean };
   /** The values of each TransactionLocal. */
@@ -45,9 +45,10 @@ export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
   return Object.assign({ scopes, plain, isOutside, left, operation, task, locals, commandOf }, fields);
 }
 
-export function noteWriteOfOperation(): void {
+/** @param count -1 takes back a write that has failed. */
+export function noteWriteOfOperation(count = 1): void {
   const { operation } = currentContext();
-  if (operation !== undefined) operation.hasWritten = true;
+  if (operation !== undefined) operation.writes += count;
 }
 
 export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {

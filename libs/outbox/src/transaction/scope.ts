@@ -177,9 +177,9 @@ export class Scope {
 
   /** Runs a task that TypeORM would roll back as a whole. If it fails after a write, the scope cannot succeed. */
   runAtomicTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
-    const operation = { hasWritten: false };
+    const operation = { writes: 0 };
     const noteFailure = (error: unknown): never => {
-      if (operation.hasWritten) this.fail(partialWriteError(error), part);
+      if (operation.writes > 0) this.fail(partialWriteError(error), part);
       throw error;
     };
     return this.runTask(() => runWith({ operation }, work).catch(noteFailure), part);

@@ -1,4 +1,5 @@
 import { noteWriteOfOperation } from './ambient-context.js';
+import { hasSingleConnection } from './exclusive-turn.js';
 import { settingsIn } from './local-settings.js';
 import { hasState, IN_FAILED_TRANSACTION } from './pg-client.js';
 import type { Savepoint } from './savepoint-stack.js';
@@ -24,14 +25,17 @@ export async function sendStatement(
     scope.fail(error, part);
     throw error;
   }
+  const isWrite = !/^\s*select\b/i.test(sql);
   try {
     if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
-    if (!/^\s*select\b/i.test(sql)) noteWriteOfOperation();
+    if (isWrite) noteWriteOfOperation();
     if (needsIsolation(sql)) part.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(part);
     const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
     return await transaction.sendWrite(part, names.length === 0 ? send : noteAndSend);
   } catch (error) {
+    // SQLite undoes only the failed statement. PostgreSQL refuses the commit by itself.
+    if (isWrite && hasSingleConnection(scope.dataSource)) noteWriteOfOperation(-1);
     // Outside a call, the error is the same without the library.
     const isInCall = ambientScope(scope.dataSource)?.transaction === transaction;
     if (!isInCall || !hasState(error, IN_FAILED_TRANSACTION)) throw error;
