@@ -26,17 +26,20 @@ const FAILING_COMMIT = `alter table shipments add unique ("orderId") deferrable 
 const outboxModule = () => OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { enabled: false } });
 
 /** @param statement what the middleware runs in its transaction before it calls the route. */
-async function start(statement?: string) {
+async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10 } = {}) {
   let transaction: Promise<unknown> | undefined;
   const app = await startInboxApp({
     controllers: [Orders],
     imports: [outboxModule()],
+    poolSize,
+    inbox: { databaseTimeoutMs: 5000 },
     prepare(application) {
       application.use((_request: unknown, response: ServerResponse, next: () => void) => {
         const work = async (manager: EntityManager): Promise<void> => {
           if (statement !== undefined) await manager.query(statement);
           next();
           await once(response, 'finish');
+          if (rollsBackOn5xx && response.statusCode >= 500) throw new Error('the request failed');
         };
         transaction = application.get(OutboxService).transaction(work).catch(String);
       });
@@ -72,6 +75,35 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(first).toMatchObject({ status: 503, text: expect.stringContaining('Exclude the route') });
     expect(first.headers.has('inbox-retry-after-ms')).toBe(true);
     expect((await deliver()).status).toBe(200);
+    expect(await app.database.query('select consumer from shipments')).toEqual([{ consumer: 'north' }]);
+  });
+
+  it('does not ask for endless retries of an event that breaks a deferred constraint', async () => {
+    const { app, deliver } = await start(TENANT);
+    await app.database.query(FAILING_COMMIT);
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([500, 500]);
+  });
+
+  it('processes an event if the middleware holds the last connection', async () => {
+    const { app, deliver } = await start(undefined, { poolSize: 1 });
+    await deliver();
+    expect((await deliver()).status).toBe(200);
+    expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
+  });
+
+  it('still waits for the commit after one has failed', async () => {
+    const { app, deliver } = await start(TENANT);
+    const subscriber = {
+      beforeQuery: ({ query }: { query: string }) => query === 'COMMIT' && Promise.reject(new Error('lost')),
+    };
+    app.dataSource.subscribers.push(Object(subscriber));
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 503]);
+    expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
+  });
+
+  it('processes an event if the middleware rolls back on a 5xx', async () => {
+    const { app, deliver } = await start(TENANT, { rollsBackOn5xx: true });
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 201]);
     expect(await app.database.query('select consumer from shipments')).toEqual([{ consumer: 'north' }]);
   });
 });

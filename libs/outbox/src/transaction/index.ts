@@ -5,7 +5,7 @@ export { DEFAULT_TYPES, withDefaultTypes } from './default-types.js';
 export { interruptStatement } from './interrupt-statement.js';
 export { connectNestjsCls } from './libraries/nestjs-cls.js';
 export { asNotStored } from './not-stored.js';
-export { isTestTransaction, isUnused, rollbackOf } from './outer-transaction.js';
+export { checkDeferredConstraints, isReplaceable, isTestTransaction, rollbackOf } from './outer-transaction.js';
 export { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 export { clientOf, dataSourceOf, depthOf, type PgResult, poolOf } from './pg-client.js';
 export { statementActivityOf } from './statement-activity.js';

@@ -1,13 +1,25 @@
 import type { EntityManager } from 'typeorm';
-import { hasSingleConnection } from './exclusive-turn.js';
+import { clientOf, poolOf } from './pg-client.js';
 import { scopeOn } from './runner-hooks.js';
 
 // What the inbox needs to know about a transaction that the application has opened around a handler.
 
-/** Whether the library opened the transaction and nothing has run in it, so that another one would give the same results. */
-export function isUnused({ queryRunner }: EntityManager): boolean {
+interface Rollback {
+  readonly cause: unknown;
+  readonly hasTriedCommit: boolean;
+}
+
+/** Whether another transaction would give the same results as this unused one of the library, and can start at once. */
+export function isReplaceable({ queryRunner }: EntityManager): boolean {
   const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
-  return transaction?.isOwned === true && transaction.order.sent === 0 && !hasSingleConnection(transaction.dataSource);
+  const pool = transaction && poolOf(transaction.dataSource);
+  if (!transaction?.isOwned || transaction.order.sent > 0 || pool === undefined) return false;
+  return pool.totalCount - pool.idleCount + pool.waitingCount < Number(pool.options.max);
+}
+
+/** Rejects now if a deferred constraint would make the commit fail. */
+export async function checkDeferredConstraints(manager: EntityManager): Promise<void> {
+  if (manager.queryRunner && clientOf(manager.queryRunner)) await manager.query('set constraints all immediate');
 }
 
 /** Whether a test has wrapped the running code in the transaction, to roll it back. */
@@ -16,11 +28,12 @@ export function isTestTransaction({ queryRunner }: EntityManager): boolean {
 }
 
 /** Resolves when the transaction has ended: with the cause if the work of the running code was rolled back. */
-export function rollbackOf({ queryRunner }: EntityManager): Promise<{ readonly cause: unknown } | undefined> {
+export function rollbackOf({ queryRunner }: EntityManager): Promise<Rollback | undefined> {
   const scope = queryRunner && scopeOn(queryRunner);
+  if (scope === undefined) return Promise.resolve(undefined);
+  const { transaction, part } = scope;
   return new Promise((resolve) => {
-    const listener = { onCommit: () => resolve(undefined), onRollback: (cause: unknown) => resolve({ cause }) };
-    if (scope === undefined) resolve(undefined);
-    else scope.transaction.onOutcome(scope.part, listener);
+    const onRollback = (cause: unknown): void => resolve({ cause, hasTriedCommit: transaction.hasTriedCommit });
+    transaction.onOutcome(part, { onCommit: () => resolve(undefined), onRollback });
   });
 }

@@ -92,6 +92,8 @@ export function dataSourceOf(manager: EntityManager): DataSource | undefined {
 export interface PgPool extends EventEmitter {
   readonly options: Readonly<Record<string, unknown>>;
   readonly totalCount: number;
+  readonly idleCount: number;
+  readonly waitingCount: number;
 }
 
 /** The pool of the primary server; undefined for other databases and before initialization. */

@@ -29,6 +29,8 @@ export class TrackedTransaction {
   holdsRunner = true;
   /** A test wraps code in it that would otherwise open its own transactions. */
   acceptsAnyIsolation = false;
+  /** Tells a commit that failed from a rollback that the owner chose. */
+  hasTriedCommit = false;
   /** A statement to send together with COMMIT. */
   lastStatement: LastStatement | undefined;
   /** Resolves when the emits that have started so far have ended. */
@@ -114,6 +116,7 @@ export class TrackedTransaction {
   }
 
   commit<T>(send: () => Promise<T>): Promise<T> {
+    this.hasTriedCommit = true;
     return this.sendEnd(() => this.commitNow(send));
   }
 

@@ -1,7 +1,20 @@
+import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { InboxUnavailableError } from '../../../errors/index.js';
-import { isTestTransaction, isUnused, outsideTransaction } from '../../../transaction/index.js';
+import {
+  checkDeferredConstraints,
+  isReplaceable,
+  isTestTransaction,
+  outsideTransaction,
+  rollbackOf,
+} from '../../../transaction/index.js';
 import { type ApplyEvent, applyInTransaction } from '../../core/apply-event.js';
+import type { GuardedHandler } from '../../core/guarded-handler.js';
+
+const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
+
+/** Routes whose middleware has rolled back after the 503 below. No event would ever commit there without a 2xx. */
+const commitsOnlyAfter2xx = new WeakSet<GuardedHandler>();
 
 /**
  * For a request that arrives in a transaction of middleware, which commits only after the response. The route uses its own
@@ -12,11 +25,24 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
   return async (handler, event, call) => {
     const apply = () => applyInTransaction(handler, event, call);
     if (!outer.queryRunner?.isTransactionActive || isTestTransaction(outer)) return apply();
-    if (isUnused(outer)) return outsideTransaction(apply);
-    const applied = await apply();
+    if (isReplaceable(outer)) return outsideTransaction(apply);
+    const applied = await applyInTransaction(handler, event, async (input) => {
+      const result = await call(input);
+      await checkDeferredConstraints(outer);
+      return result;
+    });
     if (applied.outcome === 'duplicate') return applied;
+    if (commitsOnlyAfter2xx.has(handler)) {
+      new Logger('Inbox').warn(
+        `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
+      );
+      return applied;
+    }
+    void rollbackOf(outer).then((rollback) => {
+      if (rollback?.hasTriedCommit === false) commitsOnlyAfter2xx.add(handler);
+    });
     throw new InboxUnavailableError(
-      `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. Exclude the route from that middleware, and use "aroundHandler" for its settings.`,
+      `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. ${ADVICE}`,
       handler.inbox.options.retryAfterSeconds,
     );
   };
