@@ -6,6 +6,9 @@ import { hasHooks, needsHooks, processWide } from './process-state.js';
 /** Returns false to leave the rejection to Node after all. */
 type Handler = () => boolean;
 
+/** In this mode, Node first raises an unhandled rejection as an uncaught exception. */
+const IS_STRICT = /--unhandled-rejections[= ]strict/.test([process.env.NODE_OPTIONS, ...process.execArgv].join(' '));
+
 const handlers = processWide('rejection-handlers', () => new WeakMap<object, Handler>());
 
 /**
@@ -20,11 +23,17 @@ export function onUnhandled(error: unknown, handler: Handler): void {
   const { emit } = process;
   if (hasHooks(emit)) return;
   process.emit = function (this: NodeJS.Process, ...args: unknown[]) {
-    const [event, reason] = args;
-    const isHandled = event === 'unhandledRejection' && handlers.get(Object(reason))?.();
-    return isHandled || Reflect.apply(emit, this, args);
+    return isHandled(args) || Reflect.apply(emit, this, args);
   } as typeof emit; // the arguments of all overloads pass through unchanged
   needsHooks(process.emit);
+}
+
+function isHandled([event, reason, origin]: readonly unknown[]): boolean {
+  const isRaised = IS_STRICT && event === 'uncaughtException' && origin === 'unhandledRejection';
+  if (event !== 'unhandledRejection' && !isRaised) return false;
+  if (!handlers.get(Object(reason))?.()) return false;
+  if (isRaised) handlers.set(Object(reason), () => true); // Node emits `unhandledRejection` next
+  return true;
 }
 
 /** Marks an error that the library causes in work that may not be awaited. If it is unhandled, it is logged. */
