@@ -105,6 +105,15 @@ describe('a statement on a second connection', () => {
     await held;
   });
 
+  it('does not wait again in the calls that were queued behind an exhausted pool', async () => {
+    const query: Work = () => outsideTransaction(() => dataSource.query('select 1'));
+    const results = await Promise.allSettled(Array.from({ length: 4 * POOL_SIZE }, () => call(query)));
+    const waited = results.filter((result) => result.status === 'rejected' && /waited 1000 ms/.test(result.reason));
+    expect(waited.length).toBeLessThanOrEqual(POOL_SIZE);
+    await eventually(() => expect(dataSource.driver).toMatchObject({ master: { idleCount: POOL_SIZE } }));
+    await call(query);
+  });
+
   it('may wait longer than the timeout for a pool whose queue moves', async () => {
     const sleep: Work = () => outsideTransaction(() => dataSource.query('select pg_sleep(0.2)'));
     expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);

@@ -7,6 +7,8 @@ import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type Pg
 
 interface Progress {
   count: number;
+  /** A wait for a second connection has failed, and the pool's queue has not been empty since. */
+  isExhausted?: boolean;
   standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
 }
 
@@ -99,12 +101,13 @@ export function standstillOf(pool: PgPool, timeoutMs: number): Promise<unknown> 
   return reached;
 }
 
-function watchCheckOuts(pool: PgPool): Progress {
+export function watchCheckOuts(pool: PgPool): Progress {
   const known = checkOuts.get(pool);
   if (known !== undefined) return known;
   const progress: Progress = { count: 0 };
   pool.on('acquire', (client: PgClient) => {
     progress.count += 1;
+    if (pool.waitingCount === 0) progress.isExhausted = false;
     progress.standstill?.timer.refresh();
     // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
     // from the packet that made the connection available, would end the process.

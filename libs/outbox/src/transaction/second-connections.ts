@@ -1,7 +1,7 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { enclosingEntries } from './ambient-context.js';
 import { BackendProbe } from './backend-probe.js';
-import { standstillOf } from './check-out.js';
+import { standstillOf, watchCheckOuts } from './check-out.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, hasState, poolOf } from './pg-client.js';
 import { unfinishedRoot } from './runner-hooks.js';
@@ -32,13 +32,20 @@ async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, 
   const holders = holdersBeside(dataSource, undefined);
   const pool = poolOf(dataSource);
   if (holders.length === 0 || pool === undefined) return request;
-  const standstill = standstillOf(pool, databaseTimeoutMs(dataSource));
-  const stalled = await stalledBy(request, holders);
-  const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
-  if (isServed || stalled.every(({ isOver }) => isOver)) return request;
+  const timeoutMs = databaseTimeoutMs(dataSource);
+  const progress = watchCheckOuts(pool);
+  // The calls in the queue would exhaust the pool again, and each group would block the application for another timeout.
+  const mayWait = !progress.isExhausted;
+  if (mayWait) {
+    const standstill = standstillOf(pool, timeoutMs);
+    const stalled = await stalledBy(request, holders);
+    const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
+    if (isServed || stalled.every(({ isOver }) => isOver)) return request;
+    progress.isExhausted = true;
+  }
   // The request cannot be withdrawn. Its failure adds nothing to the error below.
   request.then(([, release]) => release()).catch(() => undefined);
-  throw secondConnectionError(databaseTimeoutMs(dataSource));
+  throw secondConnectionError(mayWait ? timeoutMs : undefined);
 }
 
 function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: string, statement: Promise<T>): Promise<T> {

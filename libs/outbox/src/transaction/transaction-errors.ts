@@ -82,10 +82,14 @@ export function stalledEmitError(): EventNotStoredError {
   );
 }
 
-export function secondConnectionError(timeoutMs: number): DatabaseUnreachableError {
+export function secondConnectionError(waitedMs: number | undefined): DatabaseUnreachableError {
+  const what =
+    waitedMs === undefined
+      ? 'was refused a second one, because such a wait has just failed and the pool is still exhausted'
+      : `waited ${waitedMs} ms for a second one, and the pool provided none`;
   return asRefusal(
     new DatabaseUnreachableError(
-      `a transaction that holds a connection waited ${timeoutMs} ms for a second one, and the pool provided none. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool. Do that work after the call has ended, or on a separate DataSource.`,
+      `a transaction that holds a connection ${what}. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool. Do that work after the call has ended, or on a separate DataSource.`,
     ),
   );
 }
