@@ -17,7 +17,8 @@ const CATALOG = `select concat_ws(' ', c.relname, c.relkind, c.reloptions, c.rel
 from pg_class c where relnamespace = 'public'::regnamespace and relname ~ '^(outbox|processed)' order by 1`;
 const FILL = `insert into outbox_delivery (event_id, destination, payload_bytes)
 select gen_random_uuid(), 'memory', 2 from generate_series(1, 6000)`;
-const script = (name: string) => readFileSync(new URL(`../release/1187aa8/${name}.sql`, import.meta.url), 'utf8');
+const script = (name: string, release = '1187aa8') =>
+  readFileSync(new URL(`../release/${release}/${name}.sql`, import.meta.url), 'utf8');
 const released = (version: number) => [...outboxMigrations().slice(0, version), ...inboxMigrations().slice(0, 2)];
 
 let database: TestDatabase;
@@ -57,6 +58,14 @@ it.each(['all', 'each', 'none'] as const)(
     expect(await database.query(CATALOG)).toEqual(catalog);
   },
 );
+
+it('creates what 2825882 created, up to outbox schema 6 and inbox schema 3', async () => {
+  await database.query(script('outbox', '2825882') + script('inbox', '2825882'));
+  const expected = await database.query(CATALOG);
+  await database.query('drop schema public cascade; create schema public');
+  await (await connect([...outboxMigrations().slice(0, 6), ...inboxMigrations().slice(0, 3)])).runMigrations();
+  expect(await database.query(CATALOG)).toEqual(expected);
+});
 
 it('gives up on a reader that stays, and names it', async () => {
   await (await connect(released(3))).runMigrations();
