@@ -1,6 +1,6 @@
 import { ConnectionError, describeError } from '../errors/index.js';
 import { halfJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
-import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
+import { AT_ONCE, type NextClaim } from './claim-state.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import type { Breakers } from './receivers/breakers.js';
 
@@ -35,7 +35,7 @@ export class TransportConnection {
     try {
       await log.withAvailability('claim', () => store.prepare(destination.name));
     } catch {
-      return WHEN_WOKEN;
+      return { kind: 'pause', ms: destination.pauseBaseMs };
     }
     try {
       // An attempt that hung may have succeeded meanwhile.
