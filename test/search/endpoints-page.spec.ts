@@ -78,14 +78,14 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     await shipping.getByText('1 endpoint or host is failing: acme').waitFor();
 
     await app.database.query(`insert into outbox_destination (destination) values ('shipping') on conflict do nothing;
-      update outbox_destination set failing_since = now(), failed_count = 3, last_error = 'HTTP 500'`);
+      update outbox_destination set failing_since = now(), failed_count = 5, failures = 1, last_error = 'HTTP 500'`);
     await lookAgain(page);
     await shipping.getByText('Undecided', { exact: true }).waitFor();
     await shipping.getByText('can be an outage or bad events').waitFor();
     await page.getByText('shipping is not accepting events').waitFor();
     expect(await pallidTexts(page)).toEqual([]);
 
-    await app.database.query('update outbox_destination set is_down = true');
+    await app.database.query('update outbox_destination set is_down = true, failures = 0');
     await lookAgain(page);
     await shipping.getByText('Unreachable', { exact: true }).waitFor();
     await shipping.getByText('cannot be reached: HTTP 500').waitFor();

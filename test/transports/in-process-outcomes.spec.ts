@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import {
   InboxConflictError,
   InboxRefusedError,
@@ -65,9 +66,17 @@ describe('InProcessTransport, by what the inbox answers', () => {
     expect(started.asked).toBe(0);
   });
 
-  it('called off while the handler runs, it does not wait for it', async () => {
-    const started = answeredWith(() => new Promise(() => undefined));
-    const outcome = await publishOne(started.transport, outgoingEvent(), AbortSignal.timeout(10));
-    expect(outcome).toMatchObject({ kind: 'retry' });
+  it.each([
+    ['succeeds', () => Promise.resolve('processed' as const), 'delivered'],
+    ['reports an outage', () => Promise.reject(new InboxUnavailableError('down', 5)), 'retry'],
+  ])('aborted while the handler runs, it waits for a handler that then %s', async (_, end, kind) => {
+    const abort = new AbortController();
+    const started = answeredWith(async () => {
+      await setImmediate();
+      abort.abort();
+      await setImmediate();
+      return end();
+    });
+    expect(await publishOne(started.transport, outgoingEvent(), abort.signal)).toMatchObject({ kind });
   });
 });

@@ -6,7 +6,11 @@ export interface ManualChange {
   readonly reason: string;
 }
 
-/** Limits a change to what an operator was shown. The audit log still records the filter. */
+/**
+ * Limits a change to what an operator was shown. The audit log still records the filter.
+ *
+ * @inline
+ */
 export interface Confirmed {
   /** @internal Delivery ids. */
   readonly confirmedIds?: readonly string[];
