@@ -7,20 +7,23 @@ import { recordingListener } from './recording-listener.js';
 const { start } = useApplications();
 const raise = (code: string) => `do $$ begin raise exception 'contention' using errcode = '${code}'; end $$`;
 
-describe('a statement of a listener that loses to another transaction', () => {
-  it.each(['lock_not_available', 'deadlock_detected', 'serialization_failure'])(
-    'spends an attempt: %s',
-    async (code) => {
-      const stock = recordingListener('stock');
-      const app = await start({ outbox: listening(), providers: [stock.provider] });
-      stock.work = () => query(app, raise(code));
-      await sell(app);
-      expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ retried: 1, deferred: 0 });
-      expect(await query(app, 'select attempts, last_error from outbox_delivery')).toEqual([
-        { attempts: 1, last_error: expect.stringContaining('contention') },
-      ]);
-    },
-  );
+describe('a statement of a listener that fails with a transient error', () => {
+  it.each([
+    'lock_not_available',
+    'deadlock_detected',
+    'serialization_failure',
+    'read_only_sql_transaction',
+    'too_many_connections',
+  ])('spends an attempt: %s', async (code) => {
+    const stock = recordingListener('stock');
+    const app = await start({ outbox: listening(), providers: [stock.provider] });
+    stock.work = () => query(app, raise(code));
+    await sell(app);
+    expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ retried: 1, deferred: 0 });
+    expect(await query(app, 'select attempts, last_error from outbox_delivery')).toEqual([
+      { attempts: 1, last_error: expect.stringContaining('contention') },
+    ]);
+  });
 
   it('spends an attempt of a batch listener', async () => {
     const { app, ledger } = await ledgerStarter(start)();

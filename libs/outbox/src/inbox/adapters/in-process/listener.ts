@@ -75,8 +75,9 @@ export class Listener {
           return this.idleWatch.during(handler.where, input.manager, () => call(input));
         };
         return apply(handler, event, watched, context.attempt.signal).catch((error: unknown) => {
-          // The listener may have done part of its work, so a lock timeout or a deadlock is a failure like any other.
-          throw isCalled && error instanceof ContentionError ? error.cause : error;
+          // The listener may have done part of its work, so a transient error of the database is a failure like any other.
+          const isTransient = error instanceof ContentionError || error instanceof DatabaseOutageError;
+          throw isCalled && isTransient ? error.cause : error;
         });
       },
       attemptOf: async ({ consumer }) => (this.form.batch ? context.attempt : withKey(consumer, context)),
