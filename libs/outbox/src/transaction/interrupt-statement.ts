@@ -18,5 +18,7 @@ export function interruptStatement(manager: EntityManager): void {
   client.connection?.stream?.destroy(
     new ConnectionError('the listener exceeded its time limit, so its transaction was rolled back.'),
   );
-  void new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate();
+  const terminate = async (): Promise<void> =>
+    new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate();
+  terminate().catch(() => undefined); // no client could be constructed, so the backend ends with its statement
 }
