@@ -9,7 +9,7 @@ import {
   RetryLaterError,
   UnexpectedStateError,
 } from '../../libs/outbox/src/index.js';
-import { within } from '../../libs/outbox/src/runtime/index.js';
+import { within } from '../../libs/outbox/src/runtime/within.js';
 import { FaultyTransport } from '../../libs/outbox/src/testing/index.js';
 import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/transports/http/index.js';
 import { parseTarget } from '../../libs/outbox/src/transports/http/target.js';

@@ -1,11 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/index.js';
-import { outboxNames } from '../../libs/outbox/src/store/db/index.js';
-import { inboxSchemaSql, outboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
+import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
+import { inboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
+import { outboxSchemaSql } from '../../libs/outbox/src/store/migrations/schema-sql.js';
 import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
 import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
 import { CLAIM_COLUMNS } from '../../libs/outbox/src/store/queue/claimed-row.js';
+import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { claimRequest } from '../support/outbox-queue.js';
 

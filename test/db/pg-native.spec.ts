@@ -4,7 +4,7 @@ import { InboxModule, InboxService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { DataSourceClient } from '../../libs/outbox/src/store/db/index.js';
+import { DataSourceClient } from '../../libs/outbox/src/store/db/data-source-client.js';
 import { DatabaseFailedMessageStore } from '../../libs/outbox/src/store/inbox/database-failed-message-store.js';
 import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
 import { WakeUpConnection } from '../../libs/outbox/src/store/wake-up/wake-up-connection.js';

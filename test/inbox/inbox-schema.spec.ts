@@ -1,14 +1,14 @@
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { PostgresInboxStore } from '../../libs/outbox/src/store/inbox/index.js';
+import { PostgresInboxStore } from '../../libs/outbox/src/store/inbox/postgres-inbox-store.js';
+import { inboxComponent } from '../../libs/outbox/src/store/migrations/inbox-component.js';
 import {
-  ensureSchema,
-  inboxComponent,
   inboxMigrations,
   inboxSchemaSql,
-  outboxMigrations,
   resolveInboxNames,
-} from '../../libs/outbox/src/store/migrations/index.js';
+} from '../../libs/outbox/src/store/migrations/inbox-schema.js';
+import { ensureSchema } from '../../libs/outbox/src/store/migrations/schema-guard.js';
+import { outboxMigrations } from '../../libs/outbox/src/store/migrations/typeorm-migrations.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 const NAMES = [

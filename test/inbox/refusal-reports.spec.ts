@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { describeError } from '../../libs/outbox/src/errors/index.js';
+import { describeError } from '../../libs/outbox/src/errors/describe-error.js';
 import { logFailure } from '../../libs/outbox/src/inbox/core/failure.js';
 
 function logged(error: Error) {

@@ -1,5 +1,4 @@
-import type { INestApplication } from '@nestjs/common';
-import { Injectable, Logger } from '@nestjs/common';
+import { type INestApplication, Injectable, Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -17,7 +16,8 @@ import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { FailedMessages, InboxHandlers } from '../../libs/outbox/src/inbox/index.js';
+import { FailedMessages } from '../../libs/outbox/src/inbox/core/parking/failed-messages.js';
+import { InboxHandlers } from '../../libs/outbox/src/inbox/nest/discovery/inbox-handlers.js';
 import { peekMessage } from '../../libs/outbox/src/inbox/sources/read-message.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';

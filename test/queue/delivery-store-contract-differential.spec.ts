@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Completion } from '../../libs/outbox/src/config/index.js';
-import type { ClaimAnswer } from '../../libs/outbox/src/store/queue/index.js';
+import type { Completion } from '../../libs/outbox/src/config/module-options.js';
+import type { ClaimAnswer } from '../../libs/outbox/src/store/queue/delivery-store.js';
 import {
   DESTINATION,
   OTHER_DESTINATION,

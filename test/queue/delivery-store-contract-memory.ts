@@ -1,12 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import type { Completion } from '../../libs/outbox/src/config/index.js';
-import {
-  InMemoryDeadLetterStore,
-  type InMemoryDelivery,
-  InMemoryDeliveryStore,
-  InMemoryQueue,
-  InMemoryReceiverStore,
-} from '../../libs/outbox/src/testing/in-memory/index.js';
+import type { Completion } from '../../libs/outbox/src/config/module-options.js';
+import { InMemoryDeadLetterStore } from '../../libs/outbox/src/testing/in-memory/in-memory-dead-letter-store.js';
+import { InMemoryDeliveryStore } from '../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
+import { type InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
 import {
   DESTINATION,
   type DeliveryState,

@@ -1,4 +1,5 @@
-import type { Claim, Finalization, WindowRequest } from '../../libs/outbox/src/store/queue/index.js';
+import type { Claim, Finalization } from '../../libs/outbox/src/store/queue/delivery-store.js';
+import type { WindowRequest } from '../../libs/outbox/src/store/queue/dispatch-store.js';
 import {
   claimRequest,
   DESTINATION,

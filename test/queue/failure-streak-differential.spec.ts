@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
-import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/index.js';
+import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/receiver-store.js';
 import {
   claimRequest,
   DESTINATION,

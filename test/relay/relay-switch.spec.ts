@@ -1,6 +1,7 @@
 import { RelayNotChangedError, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore, PostgresRelayControl } from '../../libs/outbox/src/store/relay/index.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
+import { PostgresRelayControl } from '../../libs/outbox/src/store/relay/postgres-relay-control.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';

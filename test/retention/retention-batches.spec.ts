@@ -3,7 +3,7 @@ import { RetentionService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pruneProcessedEventsSql } from '../../libs/outbox/src/store/inbox/prune-processed-events.sql.js';
-import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/index.js';
+import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
 import { mustPartitionStaySql } from '../../libs/outbox/src/store/partitions/drop-partition.sql.js';
 import { pruneEventsSql } from '../../libs/outbox/src/store/retention/prune.sql.js';
 import { emitConstantly } from '../support/constant-emits.js';

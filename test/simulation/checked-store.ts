@@ -1,20 +1,18 @@
+import type { TripRequest } from '../../libs/outbox/src/store/destinations/breaker-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
-  TripRequest,
-} from '../../libs/outbox/src/store/destinations/index.js';
+} from '../../libs/outbox/src/store/destinations/receiver-store.js';
+import type { Claim, ClaimAnswer, DeliveryStore } from '../../libs/outbox/src/store/queue/delivery-store.js';
 import type {
-  Claim,
-  ClaimAnswer,
   ClaimOutcomes,
-  DeliveryStore,
   DispatchStore,
   Finalized,
   WindowRequest,
-} from '../../libs/outbox/src/store/queue/index.js';
-import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
+} from '../../libs/outbox/src/store/queue/dispatch-store.js';
+import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkOutageCharges } from './check-outage.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';

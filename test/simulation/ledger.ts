@@ -1,6 +1,6 @@
-import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
-import type { Claim } from '../../libs/outbox/src/store/queue/index.js';
-import type { InMemoryDelivery } from '../../libs/outbox/src/testing/in-memory/index.js';
+import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
+import type { Claim } from '../../libs/outbox/src/store/queue/delivery-store.js';
+import type { InMemoryDelivery } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
 
 /** What is known of a delivery from the calls alone, without believing the store. */
 export interface LedgerEntry {

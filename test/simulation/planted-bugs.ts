@@ -5,8 +5,8 @@ import { PublishWindow } from '../../libs/outbox/src/dispatch/publish-window.js'
 import { Breakers } from '../../libs/outbox/src/dispatch/receivers/breakers.js';
 import { ReceiverMonitor } from '../../libs/outbox/src/dispatch/receivers/receiver-monitor.js';
 import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
-import type { Finalization } from '../../libs/outbox/src/store/queue/index.js';
-import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
+import type { Finalization } from '../../libs/outbox/src/store/queue/delivery-store.js';
+import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
 import type { Store } from './checked-store.js';
 
 /** A mistake that somebody might make, and what the checks must say about it. */

@@ -1,4 +1,8 @@
-import type { InMemoryDelivery, InMemoryLane, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/index.js';
+import type {
+  InMemoryDelivery,
+  InMemoryLane,
+  InMemoryQueue,
+} from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
 
 /** The queue at one moment; what the store does later does not change it. */
 export interface QueueSnapshot {

@@ -1,21 +1,23 @@
-import type { EventEnvelope } from '../../libs/outbox/src/event/index.js';
+import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
+import type { TripRequest } from '../../libs/outbox/src/store/destinations/breaker-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
-  TripRequest,
-} from '../../libs/outbox/src/store/destinations/index.js';
+} from '../../libs/outbox/src/store/destinations/receiver-store.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
+  Finalization,
+} from '../../libs/outbox/src/store/queue/delivery-store.js';
+import type {
   ClaimOutcomes,
   DispatchStore,
-  Finalization,
   Finalized,
   WindowRequest,
-} from '../../libs/outbox/src/store/queue/index.js';
+} from '../../libs/outbox/src/store/queue/dispatch-store.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
 import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';

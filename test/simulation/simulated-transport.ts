@@ -1,11 +1,5 @@
-import {
-  delivered,
-  held,
-  type OutgoingEvent,
-  type PublishOutcome,
-  type Transport,
-  type TransportCapabilities,
-} from '../../libs/outbox/src/transports/index.js';
+import { delivered, held, type PublishOutcome } from '../../libs/outbox/src/transports/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../libs/outbox/src/transports/transport.js';
 import { checkPublicationBegins } from './check-publish.js';
 import type { Ledger } from './ledger.js';
 import { never } from './network.js';

@@ -1,11 +1,10 @@
-import { resolveOptions } from '../../libs/outbox/src/config/index.js';
-import { type EventEnvelope, orderingKey } from '../../libs/outbox/src/event/index.js';
-import {
-  InMemoryDeadLetterStore,
-  InMemoryDeliveryStore,
-  InMemoryQueue,
-  InMemoryReceiverStore,
-} from '../../libs/outbox/src/testing/in-memory/index.js';
+import { resolveOptions } from '../../libs/outbox/src/config/resolve-options.js';
+import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
+import { orderingKey } from '../../libs/outbox/src/event/ordering-key.js';
+import { InMemoryDeadLetterStore } from '../../libs/outbox/src/testing/in-memory/in-memory-dead-letter-store.js';
+import { InMemoryDeliveryStore } from '../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
+import { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
 import { CheckedStore, type Store } from './checked-store.js';
 import { Ledger } from './ledger.js';
 import { Network } from './network.js';

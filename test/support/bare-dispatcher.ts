@@ -5,9 +5,9 @@ import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-
 import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
 import type { DispatchSummary } from '../../libs/outbox/src/dispatch/dispatch-summary.js';
 import { MemoryBudget } from '../../libs/outbox/src/dispatch/memory-budget.js';
-import type { OnDead } from '../../libs/outbox/src/event/index.js';
-import { systemRandom } from '../../libs/outbox/src/runtime/index.js';
-import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/index.js';
+import type { OnDead } from '../../libs/outbox/src/event/event-definition.js';
+import { systemRandom } from '../../libs/outbox/src/runtime/random.js';
+import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/outbox-telemetry.js';
 import { DESTINATION, type QueueStore } from './outbox-queue.js';
 
 /** Remembers what the dispatcher logged, a line each, and prints nothing. */

@@ -1,5 +1,6 @@
-import { DataSourceClient, Turns } from '../../libs/outbox/src/store/db/index.js';
-import { PostgresPartitionStore } from '../../libs/outbox/src/store/partitions/index.js';
+import { DataSourceClient } from '../../libs/outbox/src/store/db/data-source-client.js';
+import { Turns } from '../../libs/outbox/src/store/db/turns.js';
+import { PostgresPartitionStore } from '../../libs/outbox/src/store/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';
 

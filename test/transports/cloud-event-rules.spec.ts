@@ -1,7 +1,9 @@
 import { CloudEvent, ValidationError } from 'cloudevents';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type EventEnvelope, envelopeToCloudEvent, requireCloudEvent } from '../../libs/outbox/src/event/index.js';
+import { envelopeToCloudEvent } from '../../libs/outbox/src/event/cloud-event.js';
+import { requireCloudEvent } from '../../libs/outbox/src/event/cloud-event-rules.js';
+import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
 import { requireSource } from '../../libs/outbox/src/transports/source.js';
 
 const RUNS = { numRuns: 5000 };

@@ -4,7 +4,7 @@ import {
   type TransportUnderTest,
   transportContract,
 } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import type { Transport } from '../../libs/outbox/src/transports/index.js';
+import type { Transport } from '../../libs/outbox/src/transports/transport.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 

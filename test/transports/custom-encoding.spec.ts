@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { toCustomPacket } from '../../libs/outbox/src/transports/client-proxy/custom-packet.js';
 import { resolveEncoding } from '../../libs/outbox/src/transports/custom-encoding.js';
 import { toCustomMessage } from '../../libs/outbox/src/transports/custom-message.js';
-import { delivered } from '../../libs/outbox/src/transports/index.js';
+import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
 import { BINARY } from './encoded-events.js';
 import { outgoingEvent } from './transport-events.js';
 

@@ -1,6 +1,7 @@
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ConfigurationError, describeError } from '../../libs/outbox/src/errors/index.js';
+import { describeError } from '../../libs/outbox/src/errors/describe-error.js';
+import { ConfigurationError } from '../../libs/outbox/src/errors/startup-errors.js';
 import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
 import { publishOne } from './transport-events.js';
 

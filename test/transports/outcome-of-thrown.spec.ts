@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { DestinationUnavailableError, NonRetryableError, RetryLaterError } from '../../libs/outbox/src/errors/index.js';
+import {
+  DestinationUnavailableError,
+  NonRetryableError,
+  RetryLaterError,
+} from '../../libs/outbox/src/errors/retry-control.js';
 import { outcomeOfThrown } from '../../libs/outbox/src/transports/outcome-of-thrown.js';
 
 describe('the outcome of a thrown error', () => {

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
-import { CrashGuard } from './inbox/index.js';
-import { ShutdownOrder } from './runtime/index.js';
+import { CrashGuard } from './inbox/core/crash-guard.js';
+import { ShutdownOrder } from './runtime/shutdown-order.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
 
 function createCrashGuard(order: ShutdownOrder): CrashGuard {

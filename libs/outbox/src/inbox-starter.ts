@@ -1,21 +1,22 @@
 import type { OnModuleInit } from '@nestjs/common';
 import type { HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
-import type { EventQueue } from './event/index.js';
-import {
-  type BrokerAdapter,
-  type InboxHandlers,
-  RawBodyWatch,
-  type ResolvedInboxOptions,
-  refuseUnsafeServers,
-  refuseUnsafeSubscribers,
-  refuseUnverifiableRoutes,
-  warnAboutBodyParser,
-  warnAboutIdleListeners,
-} from './inbox/index.js';
-import { checkInboxAtStart, examinedAt, examinedInbox, repairAtStart } from './ops/index.js';
-import type { InboxDatabase } from './store/inbox/index.js';
-import { ensureSchema } from './store/migrations/index.js';
+import type { EventQueue } from './event/event-queue.js';
+import { refuseUnsafeSubscribers } from './inbox/adapters/golevelup/refuse-unsafe-subscribers.js';
+import { RawBodyWatch } from './inbox/adapters/http/raw-body-watch.js';
+import { refuseUnverifiableRoutes } from './inbox/adapters/http/refuse-unverifiable-routes.js';
+import { warnAboutBodyParser } from './inbox/adapters/http/warn-about-body-parser.js';
+import type { ResolvedInboxOptions } from './inbox/core/resolve-inbox-options.js';
+import type { InboxHandlers } from './inbox/nest/discovery/inbox-handlers.js';
+import type { BrokerAdapter } from './inbox/nest/servers/broker-adapter.js';
+import { refuseUnsafeServers } from './inbox/nest/startup/refuse-unsafe-servers.js';
+import { warnAboutIdleListeners } from './inbox/nest/startup/warn-about-idle-listeners.js';
+import { checkInboxAtStart } from './ops/doctor/check-at-start.js';
+import { examinedAt } from './ops/doctor/examined-at.js';
+import { examinedInbox } from './ops/doctor/examined-inbox.js';
+import { repairAtStart } from './ops/recovery/repair-at-start.js';
+import type { InboxDatabase } from './store/inbox/choose-inbox-database.js';
+import { ensureSchema } from './store/migrations/schema-guard.js';
 
 /** Checks the handlers, the servers and the schema at startup. */
 export class InboxStarter implements OnModuleInit {

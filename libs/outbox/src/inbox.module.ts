@@ -16,50 +16,42 @@ import {
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
-import {
-  dataSourceAlias,
-  nameOfToken,
-  outboxToken,
-  refuseBareImport,
-  warnAboutAsyncOptions,
-  warnAboutModuleOptions,
-  withOptions,
-} from './config/index.js';
+import { refuseBareImport, withOptions } from './config/bare-import.js';
+import { dataSourceAlias } from './config/duplicate-peers.js';
+import { warnAboutAsyncOptions, warnAboutModuleOptions } from './config/module-option-check.js';
+import { nameOfToken, outboxToken } from './config/tokens.js';
 import { CrashGuardModule } from './crash-guard.module.js';
-import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './event/index.js';
-import {
-  type BrokerAdapter,
-  ConsumerHealth,
-  CrashGuard,
-  FailedMessages,
-  HandlerCaller,
-  HttpAdapter,
-  INBOX_OPTION_NAMES,
-  InboxBacklogService,
-  InboxHandlers,
-  InboxHealthService,
-  type InboxModuleExtras,
-  type InboxModuleOptions,
-  InboxRetentionLoop,
-  InboxRetentionService,
-  InboxService,
-  InboxShutdown,
-  InProcessHandlers,
-  inboxErasure,
-  MAX_BODY_BYTES,
-  ParkedMessageService,
-  RequestReceiver,
-  type ResolvedInboxOptions,
-  resolveInboxOptions,
-} from './inbox/index.js';
+import { EVENT_HANDLERS } from './event/event-handlers.js';
+import { EVENT_QUEUE, type EventQueue } from './event/event-queue.js';
+import { MAX_BODY_BYTES } from './inbox/adapters/http/enable-inbox-routes.js';
+import { HttpAdapter } from './inbox/adapters/http/http-adapter.js';
+import { InProcessHandlers } from './inbox/adapters/in-process/in-process-handlers.js';
+import { ParkedMessageService } from './inbox/adapters/redrive/parked-message.service.js';
+import { ConsumerHealth } from './inbox/core/consumer-health.js';
+import { CrashGuard } from './inbox/core/crash-guard.js';
+import { InboxService } from './inbox/core/inbox.service.js';
+import { InboxBacklogService } from './inbox/core/inbox-backlog.service.js';
+import { inboxErasure } from './inbox/core/inbox-erasure.js';
+import { InboxHealthService } from './inbox/core/inbox-health.service.js';
+import { INBOX_OPTION_NAMES, type InboxModuleExtras, type InboxModuleOptions } from './inbox/core/inbox-options.js';
+import { InboxShutdown } from './inbox/core/inbox-shutdown.js';
+import { FailedMessages } from './inbox/core/parking/failed-messages.js';
+import { type ResolvedInboxOptions, resolveInboxOptions } from './inbox/core/resolve-inbox-options.js';
+import { InboxRetentionService } from './inbox/core/retention/inbox-retention.service.js';
+import { InboxRetentionLoop } from './inbox/core/retention/inbox-retention-loop.js';
+import { InboxHandlers } from './inbox/nest/discovery/inbox-handlers.js';
+import { HandlerCaller } from './inbox/nest/handler-caller.js';
+import { RequestReceiver } from './inbox/nest/inbox.guard.js';
+import type { BrokerAdapter } from './inbox/nest/servers/broker-adapter.js';
 import { InboxStarter } from './inbox-starter.js';
 import { BROKER_ADAPTERS, DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
-import { ShutdownOrder } from './runtime/index.js';
+import { ShutdownOrder } from './runtime/shutdown-order.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
-import { applicationPoolSize } from './store/db/index.js';
-import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/index.js';
-import { InboxTelemetry } from './telemetry/index.js';
-import { connectNestjsCls, TransactionContext } from './transaction/index.js';
+import { applicationPoolSize } from './store/db/application-pool.js';
+import { type InboxDatabase, inboxDatabaseOf } from './store/inbox/choose-inbox-database.js';
+import { InboxTelemetry } from './telemetry/inbox-telemetry.js';
+import { connectNestjsCls } from './transaction/libraries/nestjs-cls.js';
+import { TransactionContext } from './transaction/transaction-context.js';
 
 /** The interface of a class passed as `useClass` or `useExisting`. */
 export interface InboxOptionsFactory {

@@ -1,17 +1,13 @@
-export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/index.js';
+export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/configuration/outbox-config.js';
+export type { DeliveryReport, EndpointReport, FailureReport, OutboxHooks } from './config/hooks.js';
+export type { DestinationSettings, ListenerBatchOptions } from './config/listener-form.js';
 export type {
   Completion,
-  DeliveryReport,
   DestinationOptions,
-  DestinationSettings,
   DispatcherOptions,
-  EndpointReport,
-  FailureReport,
-  ListenerBatchOptions,
   ListenerOptions,
   MigrateMode,
   OutboxFeatureOptions,
-  OutboxHooks,
   OutboxModuleExtras,
   OutboxModuleOptions,
   OutboxRetentionOptions,
@@ -21,177 +17,150 @@ export type {
   RouteOptions,
   StartUpChecks,
   WalOptions,
-} from './config/index.js';
-export { type DispatchSummary, OutboxDispatcher } from './dispatch/index.js';
+} from './config/module-options.js';
+export type { DispatchSummary } from './dispatch/dispatch-summary.js';
+export { OutboxDispatcher } from './dispatch/outbox-dispatcher.js';
+export type { EmitOptions } from './emit/emit-options.js';
+export { EmitsEvent, type MappedEvent } from './emit/emits-event.decorator.js';
+export type { ComputedEmitsEventOptions, EmitsEventOptions } from './emit/emits-event-metadata.js';
+export { OutboxService } from './emit/outbox.service.js';
 export {
-  type CancelTarget,
-  type ComputedEmitsEventOptions,
-  type EmitOptions,
-  EmitsEvent,
-  type EmitsEventOptions,
-  type MappedEvent,
-  OutboxService,
-} from './emit/index.js';
-export {
-  ConfigurationError,
-  ConnectionError,
-  DatabaseUnreachableError,
-  DeliveryError,
-  DestinationUnavailableError,
   EventNotStoredError,
-  ForeignDataSourceError,
+  InvalidEventError,
+  LimitExceededError,
+  UnroutedEventError,
+  UnserializablePayloadError,
+} from './errors/event-errors.js';
+export {
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
-  InvalidEventError,
-  LimitExceededError,
-  NoActiveTransactionError,
-  NonRetryableError,
-  OutboxError,
-  type OutboxErrorDetails,
-  OutOfRangeError,
   type RefusalStatus,
-  RelayNotChangedError,
-  RetryLaterError,
-  SchemaVersionError,
+} from './errors/inbox-errors.js';
+export { OutboxError, type OutboxErrorDetails } from './errors/outbox-error.js';
+export { DestinationUnavailableError, NonRetryableError, RetryLaterError } from './errors/retry-control.js';
+export { ConnectionError, DeliveryError, OutOfRangeError, UnexpectedStateError } from './errors/runtime-errors.js';
+export { ConfigurationError, DatabaseUnreachableError, SchemaVersionError } from './errors/startup-errors.js';
+export {
+  ForeignDataSourceError,
+  NoActiveTransactionError,
   TransactionEndedError,
   TransactionNotCommittedError,
-  UnexpectedStateError,
-  UnroutedEventError,
-  UnserializablePayloadError,
-  UpkeepPostponedError,
-} from './errors/index.js';
+} from './errors/transaction-errors.js';
+export { RelayNotChangedError, UpkeepPostponedError } from './errors/upkeep-errors.js';
+export type { EventEnvelope, EventHeaders } from './event/envelope.js';
+export type { EventClass, OnDead, Upcast } from './event/event-definition.js';
+export { createEvent, type EventFields, type EventPayload } from './event/event-fields.js';
+export type { HandlerAttempt, ListenerAttempt } from './event/event-handlers.js';
+export { AggregateId, OutboxEvent, type OutboxEventOptions } from './event/outbox-event.decorator.js';
+export type { ReceivedEvent } from './event/received-event.js';
+export { Sensitive } from './event/sensitive/sensitive.decorator.js';
+export { enableInboxRoutes } from './inbox/adapters/http/enable-inbox-routes.js';
+export { InProcessContext } from './inbox/adapters/in-process/in-process-context.js';
+export { CloudEventDeserializer } from './inbox/adapters/rabbitmq/cloud-event-deserializer.js';
+export { ParkedMessageService, type RedriveResult } from './inbox/adapters/redrive/parked-message.service.js';
+export { ParkedMessageContext } from './inbox/adapters/redrive/redrive-message.js';
+export type { AroundHandler } from './inbox/core/handler-context.js';
+export { InboxService } from './inbox/core/inbox.service.js';
+export { InboxBacklogService } from './inbox/core/inbox-backlog.service.js';
+export type { InboxErasureResult } from './inbox/core/inbox-erasure.js';
+export { type InboxHealth, InboxHealthService } from './inbox/core/inbox-health.service.js';
+export type { InboxMessage, InboxResult } from './inbox/core/inbox-message.js';
+export type {
+  InboxHooks,
+  InboxModuleExtras,
+  InboxModuleOptions,
+  InboxRetentionOptions,
+} from './inbox/core/inbox-options.js';
 export {
-  AggregateId,
-  createEvent,
-  type EventClass,
-  type EventEnvelope,
-  type EventFields,
-  type EventHeaders,
-  type EventPayload,
-  type HandlerAttempt,
-  type ListenerAttempt,
-  type OnDead,
-  OutboxEvent,
-  type OutboxEventOptions,
-  type ReceivedEvent,
-  Sensitive,
-  type Upcast,
-} from './event/index.js';
-export type { InboxErasureResult } from './inbox/index.js';
-export {
-  type AroundHandler,
-  type BackgroundOptions,
-  CloudEventDeserializer,
-  enableInboxRoutes,
-  eventBridgeSource,
-  Inbox,
-  InboxAttempt,
-  InboxBacklogService,
-  InboxConsumer,
-  type InboxConsumerOptions,
-  InboxEnvelope,
-  InboxEvent,
-  InboxGuard,
-  type InboxHealth,
-  InboxHealthService,
-  type InboxHooks,
-  type InboxMessage,
-  type InboxModuleExtras,
-  type InboxModuleOptions,
   type InboxPrunedRows,
   type InboxPruneOptions,
-  type InboxResult,
-  type InboxRetentionOptions,
   InboxRetentionService,
-  InboxService,
-  type InboxSource,
-  type InboxSourceFactory,
-  InboxTransaction,
-  InProcessContext,
-  nestClientSource,
-  OnOutboxEvent,
-  type OnOutboxEventOptions,
-  ParkedMessageContext,
-  ParkedMessageService,
-  type RedriveResult,
-  receivedEventOf,
-  type SignedSourceOptions,
-  type SourceEvent,
-  type SourceMessage,
-  type SourceOptions,
-  snsSource,
-  standardWebhooksSource,
-  type TimestampedSourceOptions,
-} from './inbox/index.js';
+} from './inbox/core/retention/inbox-retention.service.js';
+export { Inbox, InboxConsumer, type InboxConsumerOptions } from './inbox/nest/consumer.decorator.js';
+export { InboxGuard } from './inbox/nest/inbox.guard.js';
+export { receivedEventOf } from './inbox/nest/inbox.interceptor.js';
+export type { BackgroundOptions, OnOutboxEventOptions } from './inbox/nest/listener-options.js';
+export { OnOutboxEvent } from './inbox/nest/on-outbox-event.decorator.js';
+export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './inbox/nest/parameter.decorators.js';
+export { eventBridgeSource, snsSource } from './inbox/sources/aws-sources.js';
+export type {
+  InboxSource,
+  InboxSourceFactory,
+  SignedSourceOptions,
+  SourceEvent,
+  SourceMessage,
+  SourceOptions,
+  TimestampedSourceOptions,
+} from './inbox/sources/inbox-source.js';
+export { nestClientSource } from './inbox/sources/nest-client-source.js';
+export { standardWebhooksSource } from './inbox/sources/standard-webhooks-source.js';
 export { InboxModule, type InboxOptionsFactory, InjectInbox } from './inbox.module.js';
+export { BacklogService } from './ops/backlog.service.js';
+export { BlockedKeyService } from './ops/blocked-key.service.js';
+export { DeadLetterService, type RedriveOptions } from './ops/dead-letter.service.js';
+export { DestinationService } from './ops/destination.service.js';
+export { EventLogService } from './ops/events/event-log.service.js';
+export { type OutboxHealth, OutboxHealthService } from './ops/health.service.js';
+export type { DestinationCondition, DestinationHealth, HealthStatus, HealthThresholds } from './ops/health-verdict.js';
+export { OperationLogService } from './ops/operation-log.service.js';
 export {
-  BacklogService,
-  BlockedKeyService,
-  DeadLetterService,
-  type DestinationCondition,
-  type DestinationHealth,
-  DestinationService,
-  EventLogService,
-  type HealthStatus,
-  type HealthThresholds,
   type KeptPartition,
   type LockOptions,
   type MaintainedPartitions,
   type MaintainOptions,
-  OperationLogService,
-  type OutboxHealth,
-  OutboxHealthService,
   type PartitionOptions,
   PartitionService,
-  type RedriveOptions,
-  type ReplayOptions,
-  ReplayService,
+} from './ops/partition.service.js';
+export { type ReplayOptions, ReplayService } from './ops/replay.service.js';
+export {
   type RetentionOptions,
   type RetentionPolicy,
   type RetentionReport,
   RetentionService,
-} from './ops/index.js';
+} from './ops/retention.service.js';
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
-export { type RelayHealth, RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './relay/index.js';
-export type { ManualChange, Operation } from './store/audit/index.js';
-export type { DestinationBacklog } from './store/backlog/index.js';
-export type { FailureCause } from './store/db/index.js';
+export { RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './relay/relay.service.js';
+export type { RelayHealth } from './relay/relay-health.js';
+export type { ManualChange } from './store/audit/manual-change.js';
+export type { Operation } from './store/audit/operation-store.js';
+export type { DestinationBacklog } from './store/backlog/backlog-store.js';
+export type { FailureCause } from './store/db/failure-cause.js';
+export type { BlockedKey, BlockedKeyFilter } from './store/dead-letters/blocked-key-store.js';
 export type {
   AttemptRecord,
-  BlockedKey,
-  BlockedKeyFilter,
   DeadLetter,
   DeadLetterDetails,
   DeadLetterFilter,
-} from './store/dead-letters/index.js';
-export type { DestinationState, FailingEndpoint } from './store/destinations/index.js';
-export type { ErasedEvents, ErasureRequest } from './store/erasure/index.js';
+} from './store/dead-letters/dead-letter-store.js';
+export type { DestinationState } from './store/destinations/destination-store.js';
+export type { FailingEndpoint } from './store/destinations/failing-endpoint.js';
+export type { ErasureRequest } from './store/erasure/erasure-request.js';
+export type { ErasedEvents } from './store/erasure/event-erasure.js';
+export type { CancelTarget } from './store/event-log/event-store.js';
 export type {
-  ConsumerBacklog,
-  ErasedMessages,
   ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
   RawMessage,
-} from './store/inbox/index.js';
+} from './store/inbox/failed-message-store.js';
+export type { ConsumerBacklog } from './store/inbox/inbox-backlog-store.js';
+export type { ErasedMessages } from './store/inbox/message-erasure.js';
 export {
   type InboxMigrationOptions,
   type InboxSchemaOptions,
   inboxMigrations,
   inboxSchemaSql,
-  type MigrationClass,
-  type OutboxSchemaOptions,
-  outboxMigrations,
-  outboxSchemaSql,
-  outboxWakeUpTriggerDownSql,
-  outboxWakeUpTriggerSql,
-  type SchemaSqlOptions,
-} from './store/migrations/index.js';
-export type { LogPartition, PartitionContents } from './store/partitions/index.js';
-export type { DestinationTally, LostEvents, RelayState } from './store/relay/index.js';
-export type { ReplayFilter, ReplayPreview } from './store/replay/index.js';
-export type { PrunedRows } from './store/retention/index.js';
+} from './store/migrations/inbox-schema.js';
+export { type OutboxSchemaOptions, outboxSchemaSql, type SchemaSqlOptions } from './store/migrations/schema-sql.js';
+export { type MigrationClass, outboxMigrations } from './store/migrations/typeorm-migrations.js';
+export { outboxWakeUpTriggerDownSql, outboxWakeUpTriggerSql } from './store/migrations/wake-up-trigger.js';
+export type { LogPartition } from './store/partitions/log-layout.js';
+export type { PartitionContents } from './store/partitions/partition-store.js';
+export type { DestinationTally, LostEvents } from './store/relay/relay-control.js';
+export type { RelayState } from './store/relay/relay-state.js';
+export type { ReplayFilter, ReplayPreview } from './store/replay/replay-store.js';
+export type { PrunedRows } from './store/retention/retention-store.js';
 export type {
   ConsumerOutcome,
   ConsumerStep,
@@ -208,21 +177,16 @@ export type {
   PendingFilter,
   RetryFilter,
   TimelineStep,
-} from './store/search/index.js';
-export { type CurrentManager, type IsolationLevel, outsideTransaction } from './transaction/index.js';
+} from './store/search/event-views.js';
+export { outsideTransaction } from './transaction/ambient-context.js';
+export type { IsolationLevel } from './transaction/owned-transaction.js';
+export type { CurrentManager } from './transaction/transaction-context.js';
+export type { EncodedMessage, EventEncoder } from './transports/custom-message.js';
+export type { Dead, Defer, Delivered, Held, PublishOutcome, Retry, Unreachable } from './transports/publish-outcome.js';
 export type {
-  Dead,
-  Defer,
-  Delivered,
-  EncodedMessage,
   Endpoint,
-  EventEncoder,
-  Held,
   OutgoingEvent,
-  PublishOutcome,
-  Retry,
   Transport,
   TransportCapabilities,
   TransportHost,
-  Unreachable,
-} from './transports/index.js';
+} from './transports/transport.js';

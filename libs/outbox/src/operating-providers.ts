@@ -1,20 +1,19 @@
 import type { InjectionToken, Provider } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { outboxToken, type ResolvedOptions } from './config/index.js';
-import {
-  createOutboxOperations,
-  createPartitionService,
-  OPERATOR_SERVICES,
-  OutboxGauges,
-  PartitionService,
-  RetentionLoop,
-  RetentionService,
-} from './ops/index.js';
-import { ShutdownOrder, type Signal } from './runtime/index.js';
-import { PostgresBacklogStore } from './store/backlog/index.js';
-import { DataSourceClient, type OutboxNames } from './store/db/index.js';
-import { PostgresRelayControl } from './store/relay/index.js';
-import type { OutboxTelemetry } from './telemetry/index.js';
+import type { ResolvedOptions } from './config/resolved-options.js';
+import { outboxToken } from './config/tokens.js';
+import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './ops/operations.js';
+import { OutboxGauges } from './ops/outbox-gauges.js';
+import { PartitionService } from './ops/partition.service.js';
+import { RetentionService } from './ops/retention.service.js';
+import { RetentionLoop } from './ops/retention-loop.js';
+import { ShutdownOrder } from './runtime/shutdown-order.js';
+import type { Signal } from './runtime/signal.js';
+import { PostgresBacklogStore } from './store/backlog/postgres-backlog-store.js';
+import { DataSourceClient } from './store/db/data-source-client.js';
+import { PostgresRelayControl } from './store/relay/postgres-relay-control.js';
+import type { OutboxNames } from './store/table-names.js';
+import type { OutboxTelemetry } from './telemetry/outbox-telemetry.js';
 
 const OPERATIONS = Symbol('OutboxModule:operations');
 

@@ -1,14 +1,20 @@
 import { Logger, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from './config/index.js';
-import { describeError } from './errors/index.js';
-import { checkAtStart, examinedAt, repairAtStart } from './ops/index.js';
-import { warnOfWalOnly } from './relay/index.js';
-import { logLine } from './runtime/index.js';
-import { DataSourceClient, type OutboxNames, ownTables } from './store/db/index.js';
-import { markUnconfigured } from './store/destinations/index.js';
-import { ensureSchema, outboxComponent } from './store/migrations/index.js';
-import { outboxTables, TableRecovery } from './store/recovery/index.js';
+import type { ResolvedOptions } from './config/resolved-options.js';
+import { describeError } from './errors/describe-error.js';
+import { checkAtStart } from './ops/doctor/check-at-start.js';
+import { examinedAt } from './ops/doctor/examined-at.js';
+import { repairAtStart } from './ops/recovery/repair-at-start.js';
+import { warnOfWalOnly } from './relay/wal-only-deprecation.js';
+import { logLine } from './runtime/log-line.js';
+import { DataSourceClient } from './store/db/data-source-client.js';
+import { ownTables } from './store/db/table-ownership.js';
+import { markUnconfigured } from './store/destinations/unconfigured.js';
+import { outboxComponent } from './store/migrations/outbox-component.js';
+import { ensureSchema } from './store/migrations/schema-guard.js';
+import { TableRecovery } from './store/recovery/table-recovery.js';
+import { outboxTables } from './store/recovery/table-set.js';
+import type { OutboxNames } from './store/table-names.js';
 
 /** Owns the tables for the life of the application and makes sure, at its start, that they fit this library. */
 export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {

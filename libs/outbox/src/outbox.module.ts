@@ -10,41 +10,38 @@ import {
 } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import {
-  collectFeatureRoutes,
-  dataSourceAlias,
-  FEATURE_ROUTES,
-  type FeatureRoutes,
-  featureModule,
-  nameOfToken,
-  OUTBOX_OPTION_NAMES,
-  type OutboxFeatureOptions,
-  type OutboxModuleExtras,
-  type OutboxModuleOptions,
-  outboxToken,
-  type ResolvedOptions,
-  refuseBareImport,
-  resolveOptions,
-  warnAboutAsyncOptions,
-  warnAboutModuleOptions,
-  withOptions,
-} from './config/index.js';
-import { OutboxDispatcher } from './dispatch/index.js';
-import { EmitsEventExplorer, OutboxQueue, OutboxService, SilentChangeDetector } from './emit/index.js';
-import { describeError } from './errors/index.js';
-import { EVENT_QUEUE } from './event/index.js';
-import { ListenerExplorer } from './inbox/index.js';
+import { refuseBareImport, withOptions } from './config/bare-import.js';
+import { dataSourceAlias } from './config/duplicate-peers.js';
+import { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './config/feature-routes.js';
+import { warnAboutAsyncOptions, warnAboutModuleOptions } from './config/module-option-check.js';
+import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './config/module-options.js';
+import { OUTBOX_OPTION_NAMES } from './config/option-names.js';
+import { resolveOptions } from './config/resolve-options.js';
+import type { ResolvedOptions } from './config/resolved-options.js';
+import { nameOfToken, outboxToken } from './config/tokens.js';
+import { OutboxDispatcher } from './dispatch/outbox-dispatcher.js';
+import { EmitsEventExplorer } from './emit/emits-event-explorer.js';
+import { OutboxService } from './emit/outbox.service.js';
+import { OutboxQueue } from './emit/outbox-queue.js';
+import { SilentChangeDetector } from './emit/silent-change-detector.js';
+import { describeError } from './errors/describe-error.js';
+import { EVENT_QUEUE } from './event/event-queue.js';
+import { ListenerExplorer } from './inbox/adapters/in-process/listener-explorer.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { OutboxStarter } from './outbox-starter.js';
-import { WalEventRelay } from './relay/index.js';
-import { logLine, ShutdownOrder, Signal } from './runtime/index.js';
+import { WalEventRelay } from './relay/wal-event-relay.js';
+import { logLine } from './runtime/log-line.js';
+import { ShutdownOrder } from './runtime/shutdown-order.js';
+import { Signal } from './runtime/signal.js';
 import { SHUTDOWN_MODULES } from './shutdown.module.js';
 import { ShutdownHooksCheck } from './shutdown-hooks-check.js';
-import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/db/index.js';
-import { PostgresEventErasure } from './store/erasure/index.js';
-import { type EventRelay, PostgresEventStore } from './store/event-log/index.js';
-import { OutboxTelemetry } from './telemetry/index.js';
-import { connectNestjsCls, TransactionContext } from './transaction/index.js';
+import { PostgresEventErasure } from './store/erasure/postgres-event-erasure.js';
+import type { EventRelay } from './store/event-log/event-relay.js';
+import { PostgresEventStore } from './store/event-log/postgres-event-store.js';
+import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/table-names.js';
+import { OutboxTelemetry } from './telemetry/outbox-telemetry.js';
+import { connectNestjsCls } from './transaction/libraries/nestjs-cls.js';
+import { TransactionContext } from './transaction/transaction-context.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');

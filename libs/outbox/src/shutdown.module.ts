@@ -1,7 +1,8 @@
 import { Inject, Logger, Module, type OnModuleDestroy, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
-import { describeError } from './errors/index.js';
-import { logLine, ShutdownOrder } from './runtime/index.js';
+import { describeError } from './errors/describe-error.js';
+import { logLine } from './runtime/log-line.js';
+import { ShutdownOrder } from './runtime/shutdown-order.js';
 
 // Nest destroys modules in the order of their distance from the root: version 10 starts with the farthest, and later versions
 // with the nearest. An imported module is never certain to be first, and a global one is last. So an otherwise empty module

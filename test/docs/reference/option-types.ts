@@ -1,8 +1,8 @@
-import { resolveOptions } from '../../../libs/outbox/src/config/index.js';
+import { resolveOptions } from '../../../libs/outbox/src/config/resolve-options.js';
 import { JetStreamServer } from '../../../libs/outbox/src/inbox/adapters/jetstream/index.js';
 import { RedisStreamsServer } from '../../../libs/outbox/src/inbox/adapters/redis-streams/index.js';
 import { SqsServer } from '../../../libs/outbox/src/inbox/adapters/sqs/index.js';
-import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/index.js';
+import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/core/resolve-inbox-options.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/ops/dashboard/resolve-dashboard-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/transaction/database-timeout.js';
 import { resolveBullmqOptions } from '../../../libs/outbox/src/transports/bullmq/bullmq-transport-options.js';

@@ -5,12 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { InProcessHandlers } from '../../../libs/outbox/src/inbox/adapters/in-process/in-process-handlers.js';
 import { KafkaMessage } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-message.js';
 import { RabbitmqMessage } from '../../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-message.js';
-import {
-  type ConsumedMessage,
-  MessageServer,
-  readParts,
-  resolveLimits,
-} from '../../../libs/outbox/src/inbox/nest/message-server/index.js';
+import type { ConsumedMessage } from '../../../libs/outbox/src/inbox/nest/message-server/message-context.js';
+import { MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/message-server.js';
+import { resolveLimits } from '../../../libs/outbox/src/inbox/nest/message-server/message-server-options.js';
+import { readParts } from '../../../libs/outbox/src/inbox/nest/message-server/read-parts.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { Arrivals } from '../../transports/held-events.js';
 import { orderPlaced } from '../inbox-app.js';

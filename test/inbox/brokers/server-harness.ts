@@ -1,7 +1,8 @@
 import { Logger } from '@nestjs/common';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageContext, MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/index.js';
-import type { Transport } from '../../../libs/outbox/src/transports/index.js';
+import type { MessageContext } from '../../../libs/outbox/src/inbox/nest/message-server/message-context.js';
+import type { MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/message-server.js';
+import type { Transport } from '../../../libs/outbox/src/transports/transport.js';
 import { outgoingEvent, publishOne } from '../../transports/transport-events.js';
 
 export const PATIENT = { timeout: 25_000 };

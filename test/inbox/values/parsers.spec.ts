@@ -4,13 +4,10 @@ import { IsDateString } from 'class-validator';
 import fc from 'fast-check';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
-import {
-  declaredType,
-  findViolations,
-  instantiate,
-  parseExactJson,
-  parseStoredJson,
-} from '../../../libs/outbox/src/event/index.js';
+import { declaredType } from '../../../libs/outbox/src/event/declared-type.js';
+import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/event/exact-json.js';
+import { instantiate } from '../../../libs/outbox/src/event/instantiate.js';
+import { findViolations } from '../../../libs/outbox/src/event/violations.js';
 import { contentOf } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-record.js';
 import { toProcessedEntry } from '../../../libs/outbox/src/inbox/core/processed-entry.js';
 import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';

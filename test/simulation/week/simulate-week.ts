@@ -1,7 +1,8 @@
-import { resolveOptions } from '../../../libs/outbox/src/config/index.js';
-import { InMemoryQueue } from '../../../libs/outbox/src/testing/in-memory/index.js';
+import { resolveOptions } from '../../../libs/outbox/src/config/resolve-options.js';
+import { InMemoryQueue } from '../../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
 import { classifyResponse } from '../../../libs/outbox/src/transports/http/response-outcome.js';
-import { delivered, type PublishOutcome, type Transport } from '../../../libs/outbox/src/transports/index.js';
+import { delivered, type PublishOutcome } from '../../../libs/outbox/src/transports/publish-outcome.js';
+import type { Transport } from '../../../libs/outbox/src/transports/transport.js';
 import { SeededRandom } from '../seeded-random.js';
 import { SimulatedDispatcher } from '../simulated-dispatcher.js';
 import { Trace } from '../trace.js';

@@ -1,15 +1,14 @@
-import type { FailureNote, ReceiverStore, TripRequest } from '../../../libs/outbox/src/store/destinations/index.js';
+import type { TripRequest } from '../../../libs/outbox/src/store/destinations/breaker-store.js';
+import type { FailureNote, ReceiverStore } from '../../../libs/outbox/src/store/destinations/receiver-store.js';
 import type {
   ClaimOutcomes,
   DispatchStore,
   EarlyRetries,
   WindowRequest,
-} from '../../../libs/outbox/src/store/queue/index.js';
-import {
-  InMemoryDeliveryStore,
-  type InMemoryQueue,
-  InMemoryReceiverStore,
-} from '../../../libs/outbox/src/testing/in-memory/index.js';
+} from '../../../libs/outbox/src/store/queue/dispatch-store.js';
+import { InMemoryDeliveryStore } from '../../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
+import type { InMemoryQueue } from '../../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
 
 export const DESTINATION = 'simulated';
 

@@ -1,6 +1,8 @@
 import { inspect } from 'node:util';
 import { CommanderError } from 'commander';
-import { ConfigurationError, describeError, OutboxError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { OutboxError } from '../errors/outbox-error.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import { CliError } from './cli-error.js';
 
 export interface Explanation {

@@ -1,14 +1,17 @@
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import { describeError } from '../errors/index.js';
-import { createOutboxOperations, type OutboxOperations } from '../ops/index.js';
-import { Signal } from '../runtime/index.js';
-import { PostgresBacklogStore, type VitalSignsStore } from '../store/backlog/index.js';
-import { DataSourceClient, type OutboxNames } from '../store/db/index.js';
-import { DatabaseInspection } from '../store/inspection/index.js';
-import { outboxTables, TableRecovery } from '../store/recovery/index.js';
-import { RestoredEvents } from '../store/relay/index.js';
-import { notifyDestinations, wakeUpChannel } from '../store/wake-up/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { describeError } from '../errors/describe-error.js';
+import { createOutboxOperations, type OutboxOperations } from '../ops/operations.js';
+import { Signal } from '../runtime/signal.js';
+import { PostgresBacklogStore } from '../store/backlog/postgres-backlog-store.js';
+import type { VitalSignsStore } from '../store/backlog/vital-signs-store.js';
+import { DataSourceClient } from '../store/db/data-source-client.js';
+import { DatabaseInspection } from '../store/inspection/database-inspection.js';
+import { TableRecovery } from '../store/recovery/table-recovery.js';
+import { outboxTables } from '../store/recovery/table-set.js';
+import { RestoredEvents } from '../store/relay/restored-events.js';
+import type { OutboxNames } from '../store/table-names.js';
+import { notifyDestinations, wakeUpChannel } from '../store/wake-up/wake-up-channel.js';
 
 /** The services of an outbox without its application. */
 export interface OutboxServices extends OutboxOperations {

@@ -1,4 +1,5 @@
-import { outboxComponent, readVersion } from '../store/migrations/index.js';
+import { outboxComponent } from '../store/migrations/outbox-component.js';
+import { readVersion } from '../store/migrations/schema-guard.js';
 import type { Session } from './session.js';
 
 /** Without a configuration, the tables decide. If there are none, reading the outbox reports that. */

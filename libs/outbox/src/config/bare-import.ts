@@ -1,5 +1,5 @@
 import type { FactoryProvider } from '@nestjs/common';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import { reportDuplicatePeers } from './duplicate-peers.js';
 
 const OPTIONS_ARE_GIVEN = Symbol('nestjs-transactional-outbox:options-are-given');

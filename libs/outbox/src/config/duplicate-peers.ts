@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type InjectionToken, Logger, type Provider } from '@nestjs/common';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 
 /** class-validator is absent because its copies share one global registry. */
 const CONSEQUENCES = {

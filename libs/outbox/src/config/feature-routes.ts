@@ -1,7 +1,8 @@
 import type { DynamicModule, InjectionToken } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { ConfigurationError, warnAboutUnknownOptions } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../errors/unknown-options.js';
 import type { OutboxFeatureOptions, RouteOptions } from './module-options.js';
 import { FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 
 /** @throws ConfigurationError if the option is set and is not a function. */
 export function optionalFunction<T>(name: string, value: T): T {

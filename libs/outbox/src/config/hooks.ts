@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import type { EventEnvelope } from '../event/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import type { EventEnvelope } from '../event/envelope.js';
 import { optionalFunction } from './function-option.js';
 
 /** One attempt to deliver an event to a destination. */

@@ -1,5 +1,6 @@
 import type { ConfigurableModuleAsyncOptions } from '@nestjs/common';
-import { type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
+import type { OptionNames } from '../errors/option-names.js';
+import { warnAboutUnknownOptions } from '../errors/unknown-options.js';
 import type { OutboxModuleExtras } from './module-options.js';
 
 type AsyncOptions = ConfigurableModuleAsyncOptions<unknown> & OutboxModuleExtras;

@@ -1,8 +1,8 @@
 import type { InjectionToken, Type } from '@nestjs/common';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
-import type { EventClass } from '../event/index.js';
-import type { CurrentManager } from '../transaction/index.js';
-import type { Transport } from '../transports/index.js';
+import type { EventClass } from '../event/event-definition.js';
+import type { CurrentManager } from '../transaction/transaction-context.js';
+import type { Transport } from '../transports/transport.js';
 import type { FailureReport, OutboxHooks } from './hooks.js';
 
 /** What happens to a delivery row after delivery. The event stays in the event log until retention removes it. */

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 
 /** @throws ConfigurationError naming the option when the value is no whole number within the bounds. */
 export function wholeNumber(

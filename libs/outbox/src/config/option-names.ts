@@ -1,4 +1,4 @@
-import type { OptionNames } from '../errors/index.js';
+import type { OptionNames } from '../errors/option-names.js';
 import type { DestinationSettings } from './listener-form.js';
 import type { DestinationOptions, OutboxFeatureOptions, OutboxModuleOptions, RouteOptions } from './module-options.js';
 

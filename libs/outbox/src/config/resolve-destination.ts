@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import type { TransportCapabilities } from '../transports/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import type { TransportCapabilities } from '../transports/transport.js';
 import { optionalFunction } from './function-option.js';
 import type { DestinationOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';

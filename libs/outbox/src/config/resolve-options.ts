@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import { optionalFunction } from './function-option.js';
 import { resolveHooks } from './hooks.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';

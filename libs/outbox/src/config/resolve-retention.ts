@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import type { OutboxRetentionOptions } from './module-options.js';
 import { wholeNumber } from './number-option.js';
 import type { ResolvedDestination, ResolvedRetention } from './resolved-options.js';

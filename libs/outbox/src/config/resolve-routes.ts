@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import { type EventDefinition, requireEventDefinition } from '../event/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { type EventDefinition, requireEventDefinition } from '../event/event-definition.js';
 import { optionalFunction } from './function-option.js';
 import type { RouteOptions } from './module-options.js';
 import type { RouteTable } from './resolved-options.js';

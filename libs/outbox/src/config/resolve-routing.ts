@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import { type EventClass, requireEventDefinition } from '../event/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
 import type { ListenerForm } from './listener-form.js';
 import type { DestinationOptions, ListenerOptions, OutboxModuleOptions, RouteOptions } from './module-options.js';
 import { resolveDestination } from './resolve-destination.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import type { OutboxTableOptions } from './module-options.js';
 
 const MAX_IDENTIFIER_BYTES = 63;

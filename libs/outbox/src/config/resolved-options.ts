@@ -1,7 +1,7 @@
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
-import type { EventClass, EventDefinition } from '../event/index.js';
-import type { CurrentManager } from '../transaction/index.js';
-import type { Transport } from '../transports/index.js';
+import type { EventClass, EventDefinition } from '../event/event-definition.js';
+import type { CurrentManager } from '../transaction/transaction-context.js';
+import type { Transport } from '../transports/transport.js';
 import type {
   Completion,
   DestinationOptions,

@@ -1,7 +1,8 @@
 import type { Type } from '@nestjs/common';
-import { ConfigurationError } from '../errors/index.js';
-import type { EventClass } from '../event/index.js';
-import { InboxEventOf, Listener } from '../inbox/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import type { EventClass } from '../event/event-definition.js';
+import { Listener } from '../inbox/nest/on-outbox-event.decorator.js';
+import { InboxEventOf } from '../inbox/nest/parameter.decorators.js';
 import { handledEvents, namedEvents } from './handled-events.js';
 
 const LISTENER = 'handleOutboxEvent';

@@ -1,6 +1,11 @@
 import 'reflect-metadata';
 import type { Type } from '@nestjs/common';
-import { aggregateIdProperty, type EventClass, eventSubclassesOf, findEventDefinition } from '../event/index.js';
+import {
+  aggregateIdProperty,
+  type EventClass,
+  eventSubclassesOf,
+  findEventDefinition,
+} from '../event/event-definition.js';
 
 /** Set by `@EventsHandler` on the handler and on each event class; `@nestjs/cqrs` does not export the keys. */
 const EVENTS_HANDLER_METADATA = '__eventsHandler__';

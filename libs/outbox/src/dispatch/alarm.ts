@@ -1,4 +1,4 @@
-import { monotonicMs } from '../runtime/index.js';
+import { monotonicMs } from '../runtime/clock.js';
 
 /** Longer waits ring early, and the owner sets the alarm again. */
 const LONGEST_MS = 60_000;

@@ -1,7 +1,8 @@
 import type { ModuleRef } from '@nestjs/core';
-import type { ResolvedOptions } from '../config/index.js';
-import { runIsolated, type UnfinishedWork } from '../runtime/index.js';
-import type { TransportHost } from '../transports/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { runIsolated } from '../runtime/detached.js';
+import type { UnfinishedWork } from '../runtime/unfinished-work.js';
+import type { TransportHost } from '../transports/transport.js';
 
 /**
  * Shows the application to the transports that want to see it.

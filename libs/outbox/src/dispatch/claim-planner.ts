@@ -1,6 +1,7 @@
-import { DEFAULT_ATTEMPT_TIMES_MS } from '../config/index.js';
-import { monotonicMs } from '../runtime/index.js';
-import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../store/queue/index.js';
+import { DEFAULT_ATTEMPT_TIMES_MS } from '../config/retry-schedule.js';
+import { monotonicMs } from '../runtime/clock.js';
+import type { ClaimAnswer, ClaimedDelivery, Finalization } from '../store/queue/delivery-store.js';
+import type { WindowRequest } from '../store/queue/dispatch-store.js';
 import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { LowWater, type Reach } from './low-water.js';

@@ -1,4 +1,4 @@
-import { monotonicMs } from '../runtime/index.js';
+import { monotonicMs } from '../runtime/clock.js';
 
 /** A pause is checked this often at least, because another process or an operator may have ended it. */
 const LONGEST_PAUSE_MS = 1000;

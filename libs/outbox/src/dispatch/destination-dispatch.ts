@@ -1,5 +1,6 @@
-import { capabilitiesOf } from '../config/index.js';
-import { monotonicMs, runIsolated } from '../runtime/index.js';
+import { capabilitiesOf } from '../config/resolve-destination.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { runIsolated } from '../runtime/detached.js';
 import { ClaimPlanner } from './claim-planner.js';
 import type { DispatchLog } from './dispatch-log.js';
 import type { DispatchParts } from './dispatch-parts.js';

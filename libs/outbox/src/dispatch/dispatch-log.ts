@@ -1,8 +1,9 @@
 import type { Logger } from '@nestjs/common';
-import { describeError } from '../errors/index.js';
-import { logLine, monotonicMs } from '../runtime/index.js';
-import type { Receiver } from '../store/destinations/index.js';
-import type { Claim } from '../store/queue/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { logLine } from '../runtime/log-line.js';
+import type { Receiver } from '../store/destinations/receiver-store.js';
+import type { Claim } from '../store/queue/delivery-store.js';
 import type { Failure } from './retry-rule.js';
 
 /** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */

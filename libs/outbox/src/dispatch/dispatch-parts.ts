@@ -1,9 +1,10 @@
-import type { OutboxHooks, ResolvedDestination } from '../config/index.js';
-import type { OnDead } from '../event/index.js';
-import type { Random } from '../runtime/index.js';
-import type { ReceiverStore } from '../store/destinations/index.js';
-import type { DispatchStore } from '../store/queue/index.js';
-import type { DestinationTelemetry } from '../telemetry/index.js';
+import type { OutboxHooks } from '../config/hooks.js';
+import type { ResolvedDestination } from '../config/resolved-options.js';
+import type { OnDead } from '../event/event-definition.js';
+import type { Random } from '../runtime/random.js';
+import type { ReceiverStore } from '../store/destinations/receiver-store.js';
+import type { DispatchStore } from '../store/queue/dispatch-store.js';
+import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { DispatchLog } from './dispatch-log.js';
 import type { MemoryBudget } from './memory-budget.js';
 

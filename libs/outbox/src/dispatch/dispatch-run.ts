@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
-import { monotonicMs, runIsolated } from '../runtime/index.js';
-import type { Claim, ClaimAnswer } from '../store/queue/index.js';
-import { untilAborted } from '../transports/index.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { runIsolated } from '../runtime/detached.js';
+import type { Claim, ClaimAnswer } from '../store/queue/delivery-store.js';
+import { untilAborted } from '../transports/until-aborted.js';
 import { Alarm } from './alarm.js';
 import type { ClaimCapacity, PlannedClaim } from './claim-planner.js';
 import { AT_ONCE, ClaimState, type NextClaim, RESUME } from './claim-state.js';

@@ -1,7 +1,7 @@
 import type { ModuleRef } from '@nestjs/core';
-import type { ResolvedDispatcher } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { type Random, systemRandom } from '../runtime/index.js';
+import type { ResolvedDispatcher } from '../config/resolved-options.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { type Random, systemRandom } from '../runtime/random.js';
 import { findScheduler, importOptional, type Scheduler } from './scheduler-registry.js';
 
 interface CronJob {

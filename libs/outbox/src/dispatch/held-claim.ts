@@ -1,4 +1,4 @@
-import type { Claim } from '../store/queue/index.js';
+import type { Claim } from '../store/queue/delivery-store.js';
 import type { LeaseKeeper } from './lease-keeper.js';
 import type { Visit } from './receivers/visit.js';
 import type { Published } from './settle-outcomes.js';

@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
-import { DeliveryError } from '../errors/index.js';
-import { monotonicMs } from '../runtime/index.js';
-import type { Claim, ClaimedDelivery, DispatchStore } from '../store/queue/index.js';
+import { DeliveryError } from '../errors/runtime-errors.js';
+import { monotonicMs } from '../runtime/clock.js';
+import type { Claim, ClaimedDelivery } from '../store/queue/delivery-store.js';
+import type { DispatchStore } from '../store/queue/dispatch-store.js';
 
 /** Why the publishes of a claim are interrupted. */
 export class LeaseLost extends DeliveryError {}

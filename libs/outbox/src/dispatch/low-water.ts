@@ -1,4 +1,4 @@
-import { monotonicMs } from '../runtime/index.js';
+import { monotonicMs } from '../runtime/clock.js';
 
 /** The whole index is looked at this often at least: for late committers, ended leases and retries that became due. */
 const SWEEP_INTERVAL_MS = 1000;

@@ -1,5 +1,5 @@
-import { maskText } from '../event/index.js';
-import { withCause } from '../transports/index.js';
+import { maskText } from '../event/sensitive/mask-text.js';
+import { withCause } from '../transports/publish-outcome.js';
 import type { CallOutcome } from './publish-call.js';
 
 /** Masks sensitive values in the text of an outcome, before it is logged or stored. Hooks still get the original error. */

@@ -1,20 +1,19 @@
 import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import {
-  logLine,
-  monotonicMs,
-  runDetached,
-  type ShutdownOrder,
-  type Signal,
-  UnfinishedWork,
-} from '../runtime/index.js';
-import type { OutboxNames } from '../store/db/index.js';
-import type { EventRelay, RunningRelay } from '../store/event-log/index.js';
-import { PostgresScheduledStore, SCHEDULED_WAKE_UP } from '../store/scheduled/index.js';
-import type { OutboxTelemetry } from '../telemetry/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { runDetached } from '../runtime/detached.js';
+import { logLine } from '../runtime/log-line.js';
+import type { ShutdownOrder } from '../runtime/shutdown-order.js';
+import type { Signal } from '../runtime/signal.js';
+import { UnfinishedWork } from '../runtime/unfinished-work.js';
+import type { EventRelay, RunningRelay } from '../store/event-log/event-relay.js';
+import { SCHEDULED_WAKE_UP } from '../store/event-log/event-store.js';
+import { PostgresScheduledStore } from '../store/scheduled/postgres-scheduled-store.js';
+import type { OutboxNames } from '../store/table-names.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { attachTransports } from './attach-transports.js';
 import { DispatchSchedule } from './dispatch-schedule.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';

@@ -1,6 +1,9 @@
-import { fullJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
-import { isRejectedData } from '../store/db/index.js';
-import type { ClaimAnswer, ClaimedDelivery, ClaimOutcomes, Finalization, WindowRequest } from '../store/queue/index.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { fullJitterMs } from '../runtime/full-jitter.js';
+import { waitFor } from '../runtime/wait.js';
+import { isRejectedData } from '../store/db/sql-state.js';
+import type { ClaimAnswer, ClaimedDelivery, Finalization } from '../store/queue/delivery-store.js';
+import type { ClaimOutcomes, WindowRequest } from '../store/queue/dispatch-store.js';
 import type { DispatchSummary } from './dispatch-summary.js';
 import type { HeldClaim } from './held-claim.js';
 import { reportOutcomes } from './report-outcomes.js';

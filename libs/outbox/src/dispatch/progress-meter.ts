@@ -1,4 +1,4 @@
-import type { ProgressStore } from '../store/destinations/index.js';
+import type { ProgressStore } from '../store/destinations/destination-store.js';
 
 const WRITE_EVERY_MS = 1000;
 

@@ -1,7 +1,10 @@
-import { HARD_LIMIT_FACTOR } from '../config/index.js';
-import { DeliveryError, describeError } from '../errors/index.js';
-import { abandon } from '../runtime/index.js';
-import { held, type OutgoingEvent, outcomeOfThrown, type PublishOutcome, type Transport } from '../transports/index.js';
+import { HARD_LIMIT_FACTOR } from '../config/retry-schedule.js';
+import { describeError } from '../errors/describe-error.js';
+import { DeliveryError } from '../errors/runtime-errors.js';
+import { abandon } from '../runtime/abandonment.js';
+import { outcomeOfThrown } from '../transports/outcome-of-thrown.js';
+import { held, type PublishOutcome } from '../transports/publish-outcome.js';
+import type { OutgoingEvent, Transport } from '../transports/transport.js';
 import { LeaseLost } from './lease-keeper.js';
 
 /** An outcome, and whether the transport classified it or just threw. */

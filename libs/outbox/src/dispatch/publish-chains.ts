@@ -1,8 +1,11 @@
-import { capabilitiesOf } from '../config/index.js';
-import { sensitiveValues } from '../event/index.js';
-import { runIsolated, waitFor, within } from '../runtime/index.js';
-import type { ClaimedDelivery } from '../store/queue/index.js';
-import { held, type OutgoingEvent } from '../transports/index.js';
+import { capabilitiesOf } from '../config/resolve-destination.js';
+import { sensitiveValues } from '../event/sensitive/mask.js';
+import { runIsolated } from '../runtime/detached.js';
+import { waitFor } from '../runtime/wait.js';
+import { within } from '../runtime/within.js';
+import type { ClaimedDelivery } from '../store/queue/delivery-store.js';
+import { held } from '../transports/publish-outcome.js';
+import type { OutgoingEvent } from '../transports/transport.js';
 import type { NextClaim } from './claim-state.js';
 import type { Chain, HeldClaim } from './held-claim.js';
 import { maskOutcome } from './mask-outcome.js';

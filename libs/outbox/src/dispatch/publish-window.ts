@@ -1,5 +1,6 @@
-import { capabilitiesOf, type ResolvedDestination } from '../config/index.js';
-import { monotonicMs } from '../runtime/index.js';
+import { capabilitiesOf } from '../config/resolve-destination.js';
+import type { ResolvedDestination } from '../config/resolved-options.js';
+import { monotonicMs } from '../runtime/clock.js';
 import type { ClaimCapacity } from './claim-planner.js';
 import type { Chain, HeldClaim } from './held-claim.js';
 

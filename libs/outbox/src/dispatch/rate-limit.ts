@@ -1,5 +1,5 @@
-import type { ResolvedDestination } from '../config/index.js';
-import type { WindowRequest } from '../store/queue/index.js';
+import type { ResolvedDestination } from '../config/resolved-options.js';
+import type { WindowRequest } from '../store/queue/dispatch-store.js';
 
 /** Unused time accumulates for this long, so that claims at a high rate take several events. */
 const LONGEST_BURST_MS = 50;

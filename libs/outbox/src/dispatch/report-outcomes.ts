@@ -1,5 +1,6 @@
-import { DeliveryError } from '../errors/index.js';
-import type { Claim, ClaimOutcomes } from '../store/queue/index.js';
+import { DeliveryError } from '../errors/runtime-errors.js';
+import type { Claim } from '../store/queue/delivery-store.js';
+import type { ClaimOutcomes } from '../store/queue/dispatch-store.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { deliveryReport, failureReport, type Published } from './settle-outcomes.js';

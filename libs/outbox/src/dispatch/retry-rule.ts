@@ -1,5 +1,5 @@
-import type { ResolvedDestination } from '../config/index.js';
-import type { PublishOutcome } from '../transports/index.js';
+import type { ResolvedDestination } from '../config/resolved-options.js';
+import type { PublishOutcome } from '../transports/publish-outcome.js';
 
 // The retry rule (docs/guides/dispatching.md):
 //

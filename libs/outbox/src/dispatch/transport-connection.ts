@@ -1,5 +1,8 @@
-import { ConnectionError, describeError } from '../errors/index.js';
-import { halfJitterMs, monotonicMs, waitFor } from '../runtime/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { halfJitterMs } from '../runtime/full-jitter.js';
+import { waitFor } from '../runtime/wait.js';
 import { AT_ONCE, type NextClaim } from './claim-state.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import type { Breakers } from './receivers/breakers.js';

@@ -1,5 +1,5 @@
-import type { ResolvedOptions } from '../config/index.js';
-import { requireEventDefinition } from '../event/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { requireEventDefinition } from '../event/event-definition.js';
 
 /** What to add for an event type that no route names. */
 export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptions): string {

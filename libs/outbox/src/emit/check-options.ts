@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { inspect, types } from 'node:util';
-import { InvalidEventError } from '../errors/index.js';
-import type { CancelTarget, Schedule, StoreOptions } from '../store/event-log/index.js';
+import { InvalidEventError } from '../errors/event-errors.js';
+import type { CancelTarget, Schedule, StoreOptions } from '../store/event-log/event-store.js';
 import type { EmitOptions } from './emit-options.js';
 import { definitionOf, requireLength } from './prepare-event.js';
 

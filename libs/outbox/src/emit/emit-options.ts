@@ -1,5 +1,5 @@
-import { type OptionNames } from '../errors/index.js';
-import type { EventHeaders } from '../event/index.js';
+import type { OptionNames } from '../errors/option-names.js';
+import type { EventHeaders } from '../event/envelope.js';
 
 /** Headers, due time and dedupe key for the events of one call. */
 export interface EmitOptions {

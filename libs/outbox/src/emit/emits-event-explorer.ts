@@ -1,8 +1,9 @@
 import type { InjectionToken, OnModuleInit } from '@nestjs/common';
 import type { DiscoveryService } from '@nestjs/core';
-import { outboxToken, type ResolvedOptions } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { requireEventDefinition } from '../event/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { outboxToken } from '../config/tokens.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { requireEventDefinition } from '../event/event-definition.js';
 import { adviseOnRoute } from './advise-on-route.js';
 import { specsOf } from './emits-event-metadata.js';
 import { OutboxService } from './outbox.service.js';

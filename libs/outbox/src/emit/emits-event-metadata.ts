@@ -1,5 +1,5 @@
 import type { InjectionToken } from '@nestjs/common';
-import type { EventClass } from '../event/index.js';
+import type { EventClass } from '../event/event-definition.js';
 import type { EmitOptions } from './emit-options.js';
 
 /** What one `@EmitsEvent` says. */

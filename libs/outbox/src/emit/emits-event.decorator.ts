@@ -1,9 +1,12 @@
 import 'reflect-metadata';
 import { Inject } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { outboxToken } from '../config/index.js';
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
-import { type EventClass, type EventFields, requireEventDefinition } from '../event/index.js';
+import { outboxToken } from '../config/tokens.js';
+import type { OptionNames } from '../errors/option-names.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../errors/unknown-options.js';
+import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
+import type { EventFields } from '../event/event-fields.js';
 import { EMIT_OPTION_NAMES } from './emit-options.js';
 import { addSpec, type ComputedEmitsEventOptions, type EmitsEventSpec, specsOf } from './emits-event-metadata.js';
 import { emissionOf } from './map-result.js';

@@ -1,7 +1,9 @@
-import type { ResolvedOptions } from '../config/index.js';
-import { InvalidEventError, LimitExceededError } from '../errors/index.js';
-import { causationHeaders, type EventHeaders, toPayloadJson } from '../event/index.js';
-import { carriesTrace } from '../telemetry/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { InvalidEventError, LimitExceededError } from '../errors/event-errors.js';
+import { causationHeaders } from '../event/causation.js';
+import type { EventHeaders } from '../event/envelope.js';
+import { toPayloadJson } from '../event/payload-json.js';
+import { carriesTrace } from '../telemetry/trace-headers.js';
 import type { EmitOptions } from './emit-options.js';
 import { runCallback } from './run-callback.js';
 

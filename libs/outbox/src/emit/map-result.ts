@@ -1,5 +1,5 @@
-import { InvalidEventError } from '../errors/index.js';
-import type { EventClass } from '../event/index.js';
+import { InvalidEventError } from '../errors/event-errors.js';
+import type { EventClass } from '../event/event-definition.js';
 import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
 import type { EmitsEventSpec } from './emits-event-metadata.js';
 import type { Emission } from './outbox.service.js';

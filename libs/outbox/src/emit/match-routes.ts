@@ -1,6 +1,6 @@
-import type { RouteOptions } from '../config/index.js';
-import { InvalidEventError } from '../errors/index.js';
-import type { EventHeaders } from '../event/index.js';
+import type { RouteOptions } from '../config/module-options.js';
+import { InvalidEventError } from '../errors/event-errors.js';
+import type { EventHeaders } from '../event/envelope.js';
 import { runCallback } from './run-callback.js';
 
 /**

@@ -1,6 +1,9 @@
-import type { ResolvedOptions } from '../config/index.js';
-import { type EventQueue, newEventId, orderingKey, type QueuedEvent, withMarks } from '../event/index.js';
-import type { CheckedErasure } from '../store/erasure/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { newEventId } from '../event/event-id.js';
+import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
+import { orderingKey } from '../event/ordering-key.js';
+import { withMarks } from '../event/sensitive/stored-marks.js';
+import type { CheckedErasure } from '../store/erasure/erasure-request.js';
 import type { OutboxService } from './outbox.service.js';
 
 /** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */

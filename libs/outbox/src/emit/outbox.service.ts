@@ -1,32 +1,28 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import { InvalidEventError, NoActiveTransactionError, UnknownOptions } from '../errors/index.js';
-import { type EventHeaders, findEventDefinition } from '../event/index.js';
-import type { Signal } from '../runtime/index.js';
-import {
-  type CheckedErasure,
-  checkErasure,
-  type ErasedEvents,
-  type ErasureRequest,
-  type EventErasure,
-  type EventOrigin,
-} from '../store/erasure/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { InvalidEventError } from '../errors/event-errors.js';
+import { NoActiveTransactionError } from '../errors/transaction-errors.js';
+import { UnknownOptions } from '../errors/unknown-options.js';
+import type { EventHeaders } from '../event/envelope.js';
+import { findEventDefinition } from '../event/event-definition.js';
+import type { Signal } from '../runtime/signal.js';
+import { type CheckedErasure, checkErasure, type ErasureRequest } from '../store/erasure/erasure-request.js';
+import type { ErasedEvents, EventErasure, EventOrigin } from '../store/erasure/event-erasure.js';
 import {
   type CancelTarget,
   type EventStore,
   SCHEDULED_WAKE_UP,
   type StorableEvent,
   type StoreOptions,
-} from '../store/event-log/index.js';
-import { carriesTrace, isTracing, type OutboxTelemetry } from '../telemetry/index.js';
-import {
-  asNotStored,
-  type BoundTicket,
-  dataSourceOf,
-  type IsolationLevel,
-  outsideTransaction,
-  type TransactionContext,
-} from '../transaction/index.js';
+} from '../store/event-log/event-store.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import { isTracing } from '../telemetry/scope.js';
+import { carriesTrace } from '../telemetry/trace-headers.js';
+import { outsideTransaction } from '../transaction/ambient-context.js';
+import { asNotStored } from '../transaction/not-stored.js';
+import type { IsolationLevel } from '../transaction/owned-transaction.js';
+import { dataSourceOf } from '../transaction/pg-client.js';
+import type { BoundTicket, TransactionContext } from '../transaction/transaction-context.js';
 import { cancelTargetOf, storeOptionsOf } from './check-options.js';
 import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';

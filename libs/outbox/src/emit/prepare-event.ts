@@ -1,20 +1,19 @@
-import type { ResolvedOptions } from '../config/index.js';
-import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../errors/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../errors/event-errors.js';
+import type { EventHeaders } from '../event/envelope.js';
 import {
   aggregateIdProperty,
   type EventClass,
   type EventDefinition,
-  type EventHeaders,
   findEventDefinition,
-  newEventId,
-  newEventIdAt,
-  orderingKey,
-  sensitivePaths,
-  toPayloadJson,
-  withMarks,
-} from '../event/index.js';
-import { wallClockMs } from '../runtime/index.js';
-import type { StorableEvent } from '../store/event-log/index.js';
+} from '../event/event-definition.js';
+import { newEventId, newEventIdAt } from '../event/event-id.js';
+import { orderingKey } from '../event/ordering-key.js';
+import { toPayloadJson } from '../event/payload-json.js';
+import { sensitivePaths } from '../event/sensitive/sensitive-paths.js';
+import { withMarks } from '../event/sensitive/stored-marks.js';
+import { wallClockMs } from '../runtime/clock.js';
+import type { StorableEvent } from '../store/event-log/event-store.js';
 import { adviseOnRoute } from './advise-on-route.js';
 import type { EmitOptions } from './emit-options.js';
 import { headersJson } from './headers-json.js';

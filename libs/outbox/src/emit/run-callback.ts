@@ -1,5 +1,6 @@
 import { types } from 'node:util';
-import { describeError, InvalidEventError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { InvalidEventError } from '../errors/event-errors.js';
 
 /**
  * Runs a function of the application that supplies an option.

@@ -1,14 +1,10 @@
 import { Logger } from '@nestjs/common';
-import { InvalidEventError } from '../errors/index.js';
-import {
-  type EventDefinition,
-  findViolations,
-  type Instantiated,
-  instantiate,
-  isPlainObject,
-  type Violation,
-} from '../event/index.js';
-import { logLine } from '../runtime/index.js';
+import { InvalidEventError } from '../errors/event-errors.js';
+import type { EventDefinition } from '../event/event-definition.js';
+import { type Instantiated, instantiate } from '../event/instantiate.js';
+import { isPlainObject } from '../event/json-object.js';
+import { findViolations, type Violation } from '../event/violations.js';
+import { logLine } from '../runtime/log-line.js';
 
 const REPORTED = new WeakSet<EventDefinition>();
 

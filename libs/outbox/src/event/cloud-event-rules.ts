@@ -1,5 +1,5 @@
 import { fullFormats } from 'ajv-formats/dist/formats.js';
-import { InvalidEventError } from '../errors/index.js';
+import { InvalidEventError } from '../errors/event-errors.js';
 
 /** A CloudEvent 1.0 with JSON data. Other members are extensions. */
 export interface CloudEvent {

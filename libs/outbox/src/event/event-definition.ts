@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
 // biome-ignore lint/suspicious/noExplicitAny: a class type must accept every constructor signature.

@@ -1,4 +1,4 @@
-import { UnexpectedStateError } from '../errors/index.js';
+import { UnexpectedStateError } from '../errors/runtime-errors.js';
 
 /** Twice the depth that emit accepts, and well below what exhausts the stack. */
 const MAX_DEPTH = 1000;

@@ -1,4 +1,6 @@
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../errors/index.js';
+import type { OptionNames } from '../errors/option-names.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../errors/unknown-options.js';
 import {
   type EventClass,
   type OnDead,

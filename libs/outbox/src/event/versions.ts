@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import type { EventDefinition, Upcast } from './event-definition.js';
 import { copyJson } from './json-object.js';
 

@@ -1,5 +1,5 @@
-import { monotonicMs } from '../runtime/index.js';
-import type { BacklogStore, DestinationBacklog } from '../store/backlog/index.js';
+import { monotonicMs } from '../runtime/clock.js';
+import type { BacklogStore, DestinationBacklog } from '../store/backlog/backlog-store.js';
 
 interface Reading {
   readonly startedAt: number;

@@ -1,7 +1,7 @@
-import { wholeNumber } from '../config/index.js';
-import type { Signal } from '../runtime/index.js';
-import type { Confirmed, ManualChange } from '../store/audit/index.js';
-import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from '../store/dead-letters/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import type { Signal } from '../runtime/signal.js';
+import type { Confirmed, ManualChange } from '../store/audit/manual-change.js';
+import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from '../store/dead-letters/blocked-key-store.js';
 import { checkChange, checkFilter } from './check-change.js';
 import { BLOCKED_KEY_FILTER } from './conditions.js';
 

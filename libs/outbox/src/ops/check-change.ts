@@ -1,7 +1,8 @@
-import { ConfigurationError } from '../errors/index.js';
-import { EVENT_ID, ROW_ID } from '../store/audit/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { EVENT_ID, ROW_ID } from '../store/audit/check-filter.js';
 
-export { checkChange, checkFilter } from '../store/audit/index.js';
+export { checkChange } from '../store/audit/check-change.js';
+export { checkFilter } from '../store/audit/check-filter.js';
 
 /** @throws ConfigurationError for an id that no delivery can have. */
 export function checkDeliveryIds(ids: readonly string[] | undefined): void {

@@ -1,14 +1,14 @@
-import { wholeNumber } from '../config/index.js';
-import { maskStoredEvent } from '../event/index.js';
-import type { Signal } from '../runtime/index.js';
-import type { ChangedDeliveries, Confirmed, ManualChange } from '../store/audit/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import { maskStoredEvent } from '../event/sensitive/stored-marks.js';
+import type { Signal } from '../runtime/signal.js';
+import type { ChangedDeliveries, Confirmed, ManualChange } from '../store/audit/manual-change.js';
 import type {
   DeadLetter,
   DeadLetterDetails,
   DeadLetterFilter,
   DeadLetterReader,
   DeadLetterStore,
-} from '../store/dead-letters/index.js';
+} from '../store/dead-letters/dead-letter-store.js';
 import { checkChange, checkDeliveryIds, checkFilter } from './check-change.js';
 import { DEAD_LETTER_FILTER } from './conditions.js';
 

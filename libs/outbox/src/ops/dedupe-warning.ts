@@ -1,6 +1,6 @@
-import { DEFAULT_DEDUPE_WINDOW_MS } from '../inbox/index.js';
-import { wallClockMs } from '../runtime/index.js';
-import { durationInWords } from './doctor/index.js';
+import { DEFAULT_DEDUPE_WINDOW_MS } from '../inbox/core/resolve-inbox-options.js';
+import { wallClockMs } from '../runtime/clock.js';
+import { durationInWords } from './doctor/in-words.js';
 
 /** The warning to show before events of these times are sent again, if consumers may no longer recognize one. */
 export function dedupeWarning(

@@ -1,8 +1,9 @@
-import { wholeNumber } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import type { Signal } from '../runtime/index.js';
-import type { ManualChange } from '../store/audit/index.js';
-import type { DestinationState, DestinationStore, FailingEndpoint } from '../store/destinations/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import type { Signal } from '../runtime/signal.js';
+import type { ManualChange } from '../store/audit/manual-change.js';
+import type { DestinationState, DestinationStore } from '../store/destinations/destination-store.js';
+import type { FailingEndpoint } from '../store/destinations/failing-endpoint.js';
 import { checkChange } from './check-change.js';
 
 /** Reports the circuit breaker state and progress of destinations, and pauses or resumes them in all dispatchers. */

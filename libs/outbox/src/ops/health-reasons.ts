@@ -1,4 +1,4 @@
-import { MOST_ENDPOINTS_COUNTED, type VitalSigns } from '../store/backlog/index.js';
+import { MOST_ENDPOINTS_COUNTED, type VitalSigns } from '../store/backlog/vital-signs-store.js';
 
 export const UNCONFIGURED_REASON =
   'events are scheduled for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or cancel them';

@@ -1,4 +1,5 @@
-import { type DestinationBacklog, FAILING_AFTER, type VitalSigns } from '../store/backlog/index.js';
+import type { DestinationBacklog } from '../store/backlog/backlog-store.js';
+import { FAILING_AFTER, type VitalSigns } from '../store/backlog/vital-signs-store.js';
 import { endpointsReason, inWords, stoppedReason, UNCONFIGURED_REASON, undecidedReason } from './health-reasons.js';
 import { describeObstacle, type Obstacle } from './recovery/obstacles.js';
 

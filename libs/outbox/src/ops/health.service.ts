@@ -1,8 +1,9 @@
-import { wholeNumber } from '../config/index.js';
-import { UnknownOptions } from '../errors/index.js';
-import { type RelayHealth, relayHealthOf } from '../relay/index.js';
-import type { DestinationBacklog, VitalSignsStore } from '../store/backlog/index.js';
-import type { RelayControl } from '../store/relay/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import { UnknownOptions } from '../errors/unknown-options.js';
+import { type RelayHealth, relayHealthOf } from '../relay/relay-health.js';
+import type { DestinationBacklog } from '../store/backlog/backlog-store.js';
+import type { VitalSignsStore } from '../store/backlog/vital-signs-store.js';
+import type { RelayControl } from '../store/relay/relay-control.js';
 import {
   DEFAULT_THRESHOLDS,
   type DestinationHealth,

@@ -1,4 +1,4 @@
-import type { Operation } from '../store/audit/index.js';
+import type { Operation } from '../store/audit/operation-store.js';
 
 /** The newest entries of the outbox's and the inbox's audit logs, which may be in different databases. */
 export function mergeOperations(logs: readonly (readonly Operation[])[], limit: number): readonly Operation[] {

@@ -1,5 +1,5 @@
-import { wholeNumber } from '../config/index.js';
-import type { Operation, OperationStore } from '../store/audit/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import type { Operation, OperationStore } from '../store/audit/operation-store.js';
 
 /** Reads the audit log of operator actions. */
 export class OperationLogService {

@@ -1,8 +1,10 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import { relayHealthOf } from '../relay/index.js';
-import type { Backlog, BacklogStore } from '../store/backlog/index.js';
-import type { RelayControl } from '../store/relay/index.js';
-import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../telemetry/index.js';
+import { relayHealthOf } from '../relay/relay-health.js';
+import type { Backlog, BacklogStore } from '../store/backlog/backlog-store.js';
+import type { RelayControl } from '../store/relay/relay-control.js';
+import type { BacklogFigures } from '../telemetry/backlog-gauges.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import type { RelayFigures } from '../telemetry/relay-gauges.js';
 
 /** Lets the application's metrics show the backlog for as long as it runs. It is read when somebody collects, not before. */
 export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {

@@ -1,17 +1,13 @@
-import { wholeNumber } from '../config/index.js';
-import { UpkeepPostponedError } from '../errors/index.js';
-import { fullJitterMs, systemRandom, waitFor } from '../runtime/index.js';
-import { isLockTimeout, type Turn } from '../store/db/index.js';
-import {
-  coversDay,
-  DAY_MS,
-  type LogConversion,
-  type LogLayout,
-  type LogPartition,
-  type PartitionContents,
-  type PartitionStore,
-  startOfDay,
-} from '../store/partitions/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import { UpkeepPostponedError } from '../errors/upkeep-errors.js';
+import { fullJitterMs } from '../runtime/full-jitter.js';
+import { systemRandom } from '../runtime/random.js';
+import { waitFor } from '../runtime/wait.js';
+import { isLockTimeout } from '../store/db/sql-state.js';
+import type { Turn } from '../store/db/turns.js';
+import { DAY_MS, startOfDay } from '../store/partitions/event-day.js';
+import { coversDay, type LogLayout, type LogPartition } from '../store/partitions/log-layout.js';
+import type { LogConversion, PartitionContents, PartitionStore } from '../store/partitions/partition-store.js';
 import { ageMs, lockTimeoutMs } from './upkeep-bounds.js';
 
 /**

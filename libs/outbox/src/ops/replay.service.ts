@@ -1,8 +1,9 @@
-import { wholeNumber } from '../config/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { type Signal, waitFor } from '../runtime/index.js';
-import type { ManualChange } from '../store/audit/index.js';
-import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from '../store/replay/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import type { Signal } from '../runtime/signal.js';
+import { waitFor } from '../runtime/wait.js';
+import type { ManualChange } from '../store/audit/manual-change.js';
+import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from '../store/replay/replay-store.js';
 import { checkChange, checkFilter } from './check-change.js';
 import { REPLAY_FILTER } from './conditions.js';
 

@@ -1,7 +1,10 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
-import type { ResolvedRetention } from '../config/index.js';
-import { describeError } from '../errors/index.js';
-import { logLine, Recurrence, type ShutdownOrder, systemRandom } from '../runtime/index.js';
+import type { ResolvedRetention } from '../config/resolved-options.js';
+import { describeError } from '../errors/describe-error.js';
+import { logLine } from '../runtime/log-line.js';
+import { systemRandom } from '../runtime/random.js';
+import { Recurrence } from '../runtime/recurrence.js';
+import type { ShutdownOrder } from '../runtime/shutdown-order.js';
 import type { KeptPartition } from './partition.service.js';
 import type { RetentionService } from './retention.service.js';
 

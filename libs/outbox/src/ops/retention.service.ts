@@ -1,6 +1,6 @@
-import { wholeNumber } from '../config/index.js';
-import type { Turn } from '../store/db/index.js';
-import type { PrunedRows, PruneRequest, RetentionStore } from '../store/retention/index.js';
+import { wholeNumber } from '../config/number-option.js';
+import type { Turn } from '../store/db/turns.js';
+import type { PrunedRows, PruneRequest, RetentionStore } from '../store/retention/retention-store.js';
 import type { LockOptions, MaintainedPartitions, MaintainOptions, PartitionService } from './partition.service.js';
 import { ageMs, lockTimeoutMs } from './upkeep-bounds.js';
 

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../config/index.js';
+import { wholeNumber } from '../config/number-option.js';
 
 const TEN_YEARS_MS = 3650 * 86_400_000;
 

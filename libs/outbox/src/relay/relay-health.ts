@@ -1,4 +1,4 @@
-import type { RelayState } from '../store/relay/index.js';
+import type { RelayState } from '../store/relay/relay-state.js';
 
 /** The health of the WAL relay. Sizes are in bytes. */
 export interface RelayHealth {

@@ -1,15 +1,13 @@
 import type { Logger } from '@nestjs/common';
-import type { ResolvedOptions } from '../config/index.js';
-import { describeError } from '../errors/index.js';
-import { logLine, monotonicMs } from '../runtime/index.js';
-import { byTheRelay } from '../store/audit/index.js';
-import {
-  lsnText,
-  type RelayChange,
-  type RelayControl,
-  type RelayState,
-  type RestoredEvents,
-} from '../store/relay/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { describeError } from '../errors/describe-error.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { logLine } from '../runtime/log-line.js';
+import { byTheRelay } from '../store/audit/manual-change.js';
+import { lsnText } from '../store/relay/lsn.js';
+import type { RelayChange, RelayControl } from '../store/relay/relay-control.js';
+import type { RelayState } from '../store/relay/relay-state.js';
+import type { RestoredEvents } from '../store/relay/restored-events.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */
 const BEGIN_AGAIN_MS = 30_000;

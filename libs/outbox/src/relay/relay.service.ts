@@ -1,16 +1,19 @@
-import type { Relay } from '../config/index.js';
-import { RelayNotChangedError } from '../errors/index.js';
-import { monotonicMs, pause, type Signal, wallClockMs } from '../runtime/index.js';
-import { checkChange, type ManualChange } from '../store/audit/index.js';
+import type { Relay } from '../config/module-options.js';
+import { RelayNotChangedError } from '../errors/upkeep-errors.js';
+import { monotonicMs, wallClockMs } from '../runtime/clock.js';
+import type { Signal } from '../runtime/signal.js';
+import { pause } from '../runtime/wait.js';
+import { checkChange } from '../store/audit/check-change.js';
+import type { ManualChange } from '../store/audit/manual-change.js';
 import type {
   DestinationTally,
   HoldBounds,
   LostEvents,
   RelayChange,
   RelayControl,
-  RelayState,
   RelayTallies,
-} from '../store/relay/index.js';
+} from '../store/relay/relay-control.js';
+import type { RelayState } from '../store/relay/relay-state.js';
 
 /** The result of `switchTo()`. */
 export interface RelaySwitchReport {

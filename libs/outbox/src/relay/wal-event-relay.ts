@@ -1,10 +1,12 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import type { Signal } from '../runtime/index.js';
-import type { DispatcherPool, OutboxNames, SqlRow } from '../store/db/index.js';
-import type { EventRelay, PendingEmit, RunningRelay } from '../store/event-log/index.js';
-import { WalOnlyWriter } from '../store/relay/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import type { Signal } from '../runtime/signal.js';
+import type { DispatcherPool } from '../store/db/dispatcher-pool.js';
+import type { SqlRow } from '../store/db/sql-client.js';
+import type { EventRelay, PendingEmit, RunningRelay } from '../store/event-log/event-relay.js';
+import { WalOnlyWriter } from '../store/relay/wal-only-writer.js';
+import type { OutboxNames } from '../store/table-names.js';
 import { WalRelay } from './wal-relay.js';
 
 /**

@@ -1,9 +1,10 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import { logLine } from '../runtime/index.js';
-import { DataSourceClient, type OutboxNames } from '../store/db/index.js';
-import { readRelayMode } from '../store/relay/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { logLine } from '../runtime/log-line.js';
+import { DataSourceClient } from '../store/db/data-source-client.js';
+import { readRelayMode } from '../store/relay/read-relay.js';
+import type { OutboxNames } from '../store/table-names.js';
 
 export const WAL_ONLY_DEPRECATION =
   'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';

@@ -1,18 +1,18 @@
-import { UnexpectedStateError } from '../errors/index.js';
-import { orderingKey } from '../event/index.js';
-import { monotonicMs, waitFor } from '../runtime/index.js';
-import {
-  type EventMessage,
-  type Lsn,
-  type QueueAnswer,
-  type ReadEvent,
-  type Reading,
-  type ReadingStore,
-  type ReadPart,
-  type ReadProgress,
-  readEventMessage,
-  type WalChange,
-} from '../store/relay/index.js';
+import { UnexpectedStateError } from '../errors/runtime-errors.js';
+import { orderingKey } from '../event/ordering-key.js';
+import { monotonicMs } from '../runtime/clock.js';
+import { waitFor } from '../runtime/wait.js';
+import { type EventMessage, readEventMessage } from '../store/relay/event-message.js';
+import type { Lsn } from '../store/relay/lsn.js';
+import type {
+  QueueAnswer,
+  ReadEvent,
+  Reading,
+  ReadingStore,
+  ReadPart,
+  ReadProgress,
+} from '../store/relay/reading-store.js';
+import type { WalChange } from '../store/relay/wal-stream.js';
 
 export interface WalReaderEvents {
   /** Names of the destinations that have something new. */

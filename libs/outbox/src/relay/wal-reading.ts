@@ -1,9 +1,11 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ConnectionError } from '../errors/index.js';
-import { logLine, waitFor } from '../runtime/index.js';
-import { onDestroy } from '../store/db/index.js';
-import { type Reading, type ReadingStore, WalStream } from '../store/relay/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
+import { logLine } from '../runtime/log-line.js';
+import { waitFor } from '../runtime/wait.js';
+import { onDestroy } from '../store/db/on-destroy.js';
+import type { Reading, ReadingStore } from '../store/relay/reading-store.js';
+import { WalStream } from '../store/relay/wal-stream.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 
 export interface WalReadingParts {

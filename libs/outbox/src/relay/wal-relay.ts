@@ -1,17 +1,20 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/index.js';
-import { describeError, storableText } from '../errors/index.js';
-import { fullJitterMs, logLine, systemRandom, waitFor } from '../runtime/index.js';
-import { DataSourceClient, type OutboxNames, type SqlClient, type SqlSteps } from '../store/db/index.js';
-import {
-  eventPrefixOf,
-  milestoneOf,
-  PostgresReadingStore,
-  PostgresRelayControl,
-  type Reading,
-  RestoredEvents,
-} from '../store/relay/index.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { describeError, storableText } from '../errors/describe-error.js';
+import { fullJitterMs } from '../runtime/full-jitter.js';
+import { logLine } from '../runtime/log-line.js';
+import { systemRandom } from '../runtime/random.js';
+import { waitFor } from '../runtime/wait.js';
+import { DataSourceClient } from '../store/db/data-source-client.js';
+import type { SqlClient, SqlSteps } from '../store/db/sql-client.js';
+import { eventPrefixOf } from '../store/relay/event-message.js';
+import { PostgresReadingStore } from '../store/relay/postgres-reading-store.js';
+import { PostgresRelayControl } from '../store/relay/postgres-relay-control.js';
+import type { Reading } from '../store/relay/reading-store.js';
+import { milestoneOf } from '../store/relay/relay-catch-up.js';
+import { RestoredEvents } from '../store/relay/restored-events.js';
+import type { OutboxNames } from '../store/table-names.js';
 import { RelayUpkeep } from './relay-upkeep.js';
 import { WalReading } from './wal-reading.js';
 

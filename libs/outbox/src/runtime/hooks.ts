@@ -1,4 +1,4 @@
-import { describeError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
 import { monotonicMs } from './clock.js';
 import { runDetached } from './detached.js';
 import { logLine } from './log-line.js';

@@ -1,4 +1,4 @@
-import { ConnectionError } from '../errors/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
 
 /**
  * What `work` resolves to, or an error with the text `complaint` when that takes longer than `ms`, or when `signal`

@@ -1,4 +1,4 @@
-import type { OutboxTableOptions } from '../config/index.js';
+import type { OutboxTableOptions } from '../config/module-options.js';
 
 /** Quoted, schema-qualified names. Only these are ever put into SQL text; values are always bound. */
 export interface OutboxNames {

@@ -1,5 +1,5 @@
 import { type Attributes, type Counter, context, type Histogram, ROOT_CONTEXT, trace } from '@opentelemetry/api';
-import { monotonicMs } from '../runtime/index.js';
+import { monotonicMs } from '../runtime/clock.js';
 import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
 import { endSpan } from './end-span.js';
 import { type Publishing, startPublishSpan } from './publish-span.js';

@@ -6,8 +6,8 @@ import {
   type ObservableResult,
   trace,
 } from '@opentelemetry/api';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../errors/index.js';
-import { monotonicMs } from '../runtime/index.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../errors/inbox-errors.js';
+import { monotonicMs } from '../runtime/clock.js';
 import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
 import { endSpan, errorTypeOf } from './end-span.js';
 import { type Processing, startProcessSpan } from './process-span.js';

@@ -1,5 +1,6 @@
 import { type Attributes, type Counter, context, SpanKind, trace } from '@opentelemetry/api';
-import { type EventHeaders, findEventDefinition } from '../event/index.js';
+import type { EventHeaders } from '../event/envelope.js';
+import { findEventDefinition } from '../event/event-definition.js';
 import { ATTRIBUTES, SYSTEM } from './attributes.js';
 import { type BacklogFigures, observeBacklog } from './backlog-gauges.js';
 import { DestinationTelemetry } from './destination-telemetry.js';

@@ -1,6 +1,6 @@
 import { type Attributes, type Context, context, type Link, type Span, SpanKind, trace } from '@opentelemetry/api';
-import type { EventHeaders } from '../event/index.js';
-import { wallClockMs } from '../runtime/index.js';
+import type { EventHeaders } from '../event/envelope.js';
+import { wallClockMs } from '../runtime/clock.js';
 import { ATTRIBUTES } from './attributes.js';
 import { PROMPT_MS } from './prompt.js';
 import { libraryTracer } from './scope.js';

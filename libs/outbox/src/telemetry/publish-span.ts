@@ -1,5 +1,5 @@
 import { type Attributes, ROOT_CONTEXT, type Span, SpanKind, trace } from '@opentelemetry/api';
-import type { EventEnvelope } from '../event/index.js';
+import type { EventEnvelope } from '../event/envelope.js';
 import { ATTRIBUTES } from './attributes.js';
 import { PROMPT_MS } from './prompt.js';
 import { libraryTracer } from './scope.js';

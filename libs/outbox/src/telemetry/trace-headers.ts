@@ -7,7 +7,7 @@ import {
   type TextMapSetter,
   trace,
 } from '@opentelemetry/api';
-import type { EventHeaders } from '../event/index.js';
+import type { EventHeaders } from '../event/envelope.js';
 
 /** W3C Trace Context. What else a propagator would write, baggage above all, is not for every receiver of an event. */
 const TRACE_HEADERS: readonly string[] = ['traceparent', 'tracestate'];

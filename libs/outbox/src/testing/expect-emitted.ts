@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert';
-import { type EventClass, requireEventDefinition } from '../event/index.js';
-import type { EmittedEvent } from '../store/testing/index.js';
+import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
+import type { EmittedEvent } from '../store/testing/postgres-test-store.js';
 import { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
 import { matchesPayload, type PayloadMatch } from './payload-match.js';
 import type { RecordingOutbox } from './unit/recording-outbox.js';

@@ -1,17 +1,14 @@
-import { OutOfRangeError } from '../errors/index.js';
-import { orderingKey } from '../event/index.js';
+import { OutOfRangeError } from '../errors/runtime-errors.js';
+import { orderingKey } from '../event/ordering-key.js';
 import {
   type Dead,
   type Defer,
   held,
-  type OutgoingEvent,
   type PublishOutcome,
   type Retry,
-  type Transport,
-  type TransportCapabilities,
-  type TransportHost,
   type Unreachable,
-} from '../transports/index.js';
+} from '../transports/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transports/transport.js';
 
 /** An outcome that FaultyTransport can return instead of delivering an event. */
 export type FaultOutcome = Retry | Defer | Dead | Unreachable;

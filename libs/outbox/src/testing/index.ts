@@ -1,4 +1,4 @@
-export type { EmittedEvent, UnfinishedDelivery } from '../store/testing/index.js';
+export type { EmittedEvent, UnfinishedDelivery } from '../store/testing/postgres-test-store.js';
 export { advanceSchedule } from './advance-schedule.js';
 export { clearOutbox } from './clear-outbox.js';
 export { type Drained, type DrainOptions, drain } from './drain.js';

@@ -1,11 +1,12 @@
 import type { INestApplicationContext, InjectionToken } from '@nestjs/common';
 import { DataSource } from 'typeorm';
-import { outboxToken } from '../config/index.js';
-import { OutboxDispatcher } from '../dispatch/index.js';
-import { OutboxService } from '../emit/index.js';
-import { ConfigurationError } from '../errors/index.js';
-import { DataSourceClient, OUTBOX_NAMES, type OutboxNames } from '../store/db/index.js';
-import { PostgresTestStore } from '../store/testing/index.js';
+import { outboxToken } from '../config/tokens.js';
+import { OutboxDispatcher } from '../dispatch/outbox-dispatcher.js';
+import { OutboxService } from '../emit/outbox.service.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { DataSourceClient } from '../store/db/data-source-client.js';
+import { OUTBOX_NAMES, type OutboxNames } from '../store/table-names.js';
+import { PostgresTestStore } from '../store/testing/postgres-test-store.js';
 
 /** Selects one of the application's outboxes. */
 export interface OutboxChoice {

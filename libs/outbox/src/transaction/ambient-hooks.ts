@@ -1,5 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import { outsideTransaction } from './ambient-context.js';
 import { hookWritingBuilders } from './builder-hooks.js';
 import { hasSingleConnection } from './exclusive-turn.js';

@@ -1,5 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { ConnectionError, DatabaseUnreachableError } from '../errors/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
+import { DatabaseUnreachableError } from '../errors/startup-errors.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';

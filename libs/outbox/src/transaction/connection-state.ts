@@ -1,5 +1,5 @@
 import type { QueryRunner } from 'typeorm';
-import { ConnectionError } from '../errors/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 
 const READ_ONLY_TRANSACTION = '25006';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
-import { DatabaseUnreachableError } from '../errors/index.js';
+import { DatabaseUnreachableError } from '../errors/startup-errors.js';
 import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
 
 const POLL_INTERVAL_MS = 5;

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ConnectionError } from '../errors/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
 import { BackendProbe } from './backend-probe.js';
 import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';

@@ -1,5 +1,5 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';
 import { hasSingleConnection } from './exclusive-turn.js';
 import type { Scope } from './scope.js';

@@ -1,5 +1,6 @@
 import type { QueryRunner } from 'typeorm';
-import { EventNotStoredError, OutboxError } from '../errors/index.js';
+import { EventNotStoredError } from '../errors/event-errors.js';
+import { OutboxError } from '../errors/outbox-error.js';
 import { hasLostConnection } from './connection-state.js';
 import { hasState, IN_FAILED_TRANSACTION } from './pg-client.js';
 import { swallowedError } from './transaction-errors.js';

@@ -1,5 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { ConnectionError } from '../errors/index.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
 import { checkOut } from './check-out.js';
 import { ConnectionState } from './connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection-watchdog.js';

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { OutboxError } from '../errors/index.js';
+import { OutboxError } from '../errors/outbox-error.js';
 
 /** What this room uses of node-postgres. `connection` and its events are not documented, hence the checks below. */
 export interface PgClient {

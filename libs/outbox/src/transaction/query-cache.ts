@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { describeError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
 import { ambientScope } from './scope.js';
 
 /** Makes removals from TypeORM's query cache use the ambient transaction, in which a cached read has stored its entry. */

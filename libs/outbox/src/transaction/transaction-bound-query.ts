@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { EntityManager } from 'typeorm';
-import { NoActiveTransactionError, TransactionNotCommittedError } from '../errors/index.js';
+import { NoActiveTransactionError, TransactionNotCommittedError } from '../errors/transaction-errors.js';
 import { noteWriteOfOperation } from './ambient-context.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES, withDefaultParsers } from './default-types.js';

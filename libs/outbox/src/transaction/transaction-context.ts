@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { ForeignDataSourceError, NoActiveTransactionError } from '../errors/transaction-errors.js';
 import { enlistDataSource } from './ambient-hooks.js';
 import { hasLostConnection } from './connection-state.js';
 import { setDatabaseTimeout } from './database-timeout.js';

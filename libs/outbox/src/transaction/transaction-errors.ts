@@ -1,11 +1,7 @@
-import {
-  ConfigurationError,
-  ConnectionError,
-  DatabaseUnreachableError,
-  EventNotStoredError,
-  TransactionEndedError,
-  TransactionNotCommittedError,
-} from '../errors/index.js';
+import { EventNotStoredError } from '../errors/event-errors.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
+import { ConfigurationError, DatabaseUnreachableError } from '../errors/startup-errors.js';
+import { TransactionEndedError, TransactionNotCommittedError } from '../errors/transaction-errors.js';
 import { asRefusal } from './unhandled-rejections.js';
 
 export function rolledBackError(): TransactionEndedError {

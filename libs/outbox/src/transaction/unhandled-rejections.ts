@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { describeError, TransactionEndedError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { TransactionEndedError } from '../errors/transaction-errors.js';
 import { enclosingEntries } from './ambient-context.js';
 import { hasHooks, needsHooks, processWide } from './process-state.js';
 

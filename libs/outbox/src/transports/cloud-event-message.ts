@@ -1,5 +1,5 @@
-import { describeError } from '../errors/index.js';
-import { envelopeToCloudEvent } from '../event/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { envelopeToCloudEvent } from '../event/cloud-event.js';
 import type { CustomMessage, PreparedEvent } from './custom-message.js';
 import type { Dead } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import { runIsolated } from '../runtime/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { runIsolated } from '../runtime/detached.js';
 import { isDead } from './cloud-event-message.js';
 import { encodeBatch } from './encode-batch.js';
 import { type Dead, held, type PublishOutcome } from './publish-outcome.js';

@@ -1,4 +1,4 @@
-import { runIsolated } from '../runtime/index.js';
+import { runIsolated } from '../runtime/detached.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';
 import { outcomeOfThrown } from './outcome-of-thrown.js';

@@ -1,5 +1,7 @@
-import { ConnectionError, describeError } from '../errors/index.js';
-import { runDetached, waitFor } from '../runtime/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { ConnectionError } from '../errors/runtime-errors.js';
+import { runDetached } from '../runtime/detached.js';
+import { waitFor } from '../runtime/wait.js';
 import { held, type PublishOutcome, withCause } from './publish-outcome.js';
 import type { OutgoingEvent } from './transport.js';
 import { untilAborted } from './until-aborted.js';

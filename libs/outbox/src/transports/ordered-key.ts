@@ -1,4 +1,4 @@
-import { orderingKey } from '../event/index.js';
+import { orderingKey } from '../event/ordering-key.js';
 import type { OutgoingEvent } from './transport.js';
 
 /** The aggregate's key; undefined for unordered events: they neither hold others nor are held. */

@@ -1,4 +1,5 @@
-import { DestinationUnavailableError, describeError, NonRetryableError, RetryLaterError } from '../errors/index.js';
+import { describeError } from '../errors/describe-error.js';
+import { DestinationUnavailableError, NonRetryableError, RetryLaterError } from '../errors/retry-control.js';
 import { type PublishOutcome, withCause } from './publish-outcome.js';
 
 /**

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../errors/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
 
 /** @throws ConfigurationError unless the value is a whole number within the bounds. */
 export function requireWhole(

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../errors/index.js';
-import { isUriReference } from '../event/index.js';
+import { ConfigurationError } from '../errors/startup-errors.js';
+import { isUriReference } from '../event/cloud-event-rules.js';
 
 /** What `source` says of an event when nobody says better. */
 const DEFAULT_SOURCE = '/nestjs-transactional-outbox';

@@ -1,4 +1,4 @@
-import type { EventEnvelope } from '../event/index.js';
+import type { EventEnvelope } from '../event/envelope.js';
 import type { PublishOutcome } from './publish-outcome.js';
 
 /** An event to publish to one destination. */

@@ -1,4 +1,4 @@
-import { within } from '../runtime/index.js';
+import { within } from '../runtime/within.js';
 
 /** Settles as `work` does, or rejects after `timeoutMs` or when `signal` aborts. The caller cancels the work. */
 export function withDeadline<T>(

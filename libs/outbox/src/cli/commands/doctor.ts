@@ -1,15 +1,12 @@
 import { Option } from 'commander';
-import { ConfigurationError } from '../../errors/index.js';
-import { resolveInboxOptions } from '../../inbox/index.js';
-import {
-  type DebeziumPlace,
-  diagnose,
-  examinedAt,
-  examinedInbox,
-  examineInboxTables,
-  type Finding,
-} from '../../ops/index.js';
-import { applicationPoolSize } from '../../store/db/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { resolveInboxOptions } from '../../inbox/core/resolve-inbox-options.js';
+import { examineInboxTables } from '../../ops/doctor/check-at-start.js';
+import { diagnose } from '../../ops/doctor/examine.js';
+import { type DebeziumPlace, examinedAt } from '../../ops/doctor/examined-at.js';
+import { examinedInbox } from '../../ops/doctor/examined-inbox.js';
+import type { Finding } from '../../ops/doctor/finding.js';
+import { applicationPoolSize } from '../../store/db/application-pool.js';
 import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

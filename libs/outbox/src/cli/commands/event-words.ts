@@ -1,4 +1,4 @@
-import { worstFirst } from '../../ops/index.js';
+import { worstFirst } from '../../ops/events/timeline-steps.js';
 import type {
   ConsumerOutcome,
   EventDelivery,
@@ -6,7 +6,7 @@ import type {
   EventTimeline,
   FoundEvent,
   TimelineStep,
-} from '../../store/search/index.js';
+} from '../../store/search/event-views.js';
 import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 

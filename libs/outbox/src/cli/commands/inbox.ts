@@ -1,11 +1,11 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import type { Command } from 'commander';
-import { outboxToken } from '../../config/index.js';
-import { describeError } from '../../errors/index.js';
-import { ParkedMessageService } from '../../inbox/index.js';
-import { parseIds } from '../../ops/index.js';
-import type { ManualChange } from '../../store/audit/index.js';
-import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/index.js';
+import { outboxToken } from '../../config/tokens.js';
+import { describeError } from '../../errors/describe-error.js';
+import { ParkedMessageService } from '../../inbox/adapters/redrive/parked-message.service.js';
+import { parseIds } from '../../ops/input/parse-ids.js';
+import type { ManualChange } from '../../store/audit/manual-change.js';
+import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/failed-message-store.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';

@@ -1,10 +1,5 @@
-import {
-  latestVersion,
-  migrate,
-  pendingSteps,
-  readVersion,
-  type SchemaComponent,
-} from '../../store/migrations/index.js';
+import { latestVersion, type SchemaComponent } from '../../store/migrations/schema-component.js';
+import { migrate, pendingSteps, readVersion } from '../../store/migrations/schema-guard.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { addCommand, type Call, type Shelf, withChange } from '../command.js';

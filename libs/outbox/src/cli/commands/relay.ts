@@ -1,7 +1,10 @@
-import type { Relay } from '../../config/index.js';
-import { bytesInWords } from '../../ops/index.js';
-import { type RelaySwitchReport, relayHealthOf, WAL_ONLY_DEPRECATION } from '../../relay/index.js';
-import { lsnText, type RelayState } from '../../store/relay/index.js';
+import type { Relay } from '../../config/module-options.js';
+import { bytesInWords } from '../../ops/doctor/in-words.js';
+import type { RelaySwitchReport } from '../../relay/relay.service.js';
+import { relayHealthOf } from '../../relay/relay-health.js';
+import { WAL_ONLY_DEPRECATION } from '../../relay/wal-only-deprecation.js';
+import { lsnText } from '../../store/relay/lsn.js';
+import type { RelayState } from '../../store/relay/relay-state.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { durationMs } from '../arguments.js';

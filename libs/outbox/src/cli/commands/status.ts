@@ -1,18 +1,16 @@
+import { bytesInWords, durationInWords } from '../../ops/doctor/in-words.js';
 import {
-  bytesInWords,
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
-  describeObstacle,
-  durationInWords,
   judgeDestination,
-  obstaclesOf,
   type Verdict,
   worstOf,
-} from '../../ops/index.js';
-import { type RelayHealth, relayHealthOf } from '../../relay/index.js';
-import type { DestinationBacklog } from '../../store/backlog/index.js';
-import type { DestinationState } from '../../store/destinations/index.js';
-import type { RelayState } from '../../store/relay/index.js';
+} from '../../ops/health-verdict.js';
+import { describeObstacle, obstaclesOf } from '../../ops/recovery/obstacles.js';
+import { type RelayHealth, relayHealthOf } from '../../relay/relay-health.js';
+import type { DestinationBacklog } from '../../store/backlog/backlog-store.js';
+import type { DestinationState } from '../../store/destinations/destination-store.js';
+import type { RelayState } from '../../store/relay/relay-state.js';
 import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

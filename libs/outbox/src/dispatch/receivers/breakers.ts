@@ -1,8 +1,9 @@
-import type { EndpointReport } from '../../config/index.js';
-import { DeliveryError, storableText } from '../../errors/index.js';
-import { halfJitterMs } from '../../runtime/index.js';
-import type { TripRequest } from '../../store/destinations/index.js';
-import type { Endpoint } from '../../transports/index.js';
+import type { EndpointReport } from '../../config/hooks.js';
+import { storableText } from '../../errors/describe-error.js';
+import { DeliveryError } from '../../errors/runtime-errors.js';
+import { halfJitterMs } from '../../runtime/full-jitter.js';
+import type { TripRequest } from '../../store/destinations/breaker-store.js';
+import type { Endpoint } from '../../transports/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { rateOf } from '../rate-limit.js';
 import { deferralMs, type Failure } from '../retry-rule.js';

@@ -1,8 +1,12 @@
-import { storableText } from '../../errors/index.js';
-import { halfJitterMs, runIsolated, within } from '../../runtime/index.js';
-import type { Receiver, ReceiverState } from '../../store/destinations/index.js';
-import type { ClaimedDelivery, Resume } from '../../store/queue/index.js';
-import { type Endpoint, held, type OutgoingEvent, type PublishOutcome } from '../../transports/index.js';
+import { storableText } from '../../errors/describe-error.js';
+import { runIsolated } from '../../runtime/detached.js';
+import { halfJitterMs } from '../../runtime/full-jitter.js';
+import { within } from '../../runtime/within.js';
+import type { Receiver, ReceiverState } from '../../store/destinations/receiver-store.js';
+import type { ClaimedDelivery } from '../../store/queue/delivery-store.js';
+import type { Resume } from '../../store/queue/dispatch-store.js';
+import { held, type PublishOutcome } from '../../transports/publish-outcome.js';
+import type { Endpoint, OutgoingEvent } from '../../transports/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { Breakers } from './breakers.js';
 import { EndpointSlots } from './endpoint-slots.js';

@@ -1,5 +1,5 @@
-import type { Receiver } from '../../store/destinations/index.js';
-import type { Endpoint } from '../../transports/index.js';
+import type { Receiver } from '../../store/destinations/receiver-store.js';
+import type { Endpoint } from '../../transports/transport.js';
 import { receiversOf } from './visit.js';
 
 /** The part of each limit that only the first call of an endpoint may use. */

@@ -1,7 +1,8 @@
-import { storableText } from '../../errors/index.js';
-import { halfJitterMs } from '../../runtime/index.js';
-import { FAILURES_IN_A_ROW, type FailureStreak } from '../../store/destinations/index.js';
-import type { Claim } from '../../store/queue/index.js';
+import { storableText } from '../../errors/describe-error.js';
+import { halfJitterMs } from '../../runtime/full-jitter.js';
+import { FAILURES_IN_A_ROW } from '../../store/db/failing-receiver.js';
+import type { FailureStreak } from '../../store/destinations/receiver-store.js';
+import type { Claim } from '../../store/queue/delivery-store.js';
 import type { ClaimPlanner } from '../claim-planner.js';
 import { type NextClaim, RESUME } from '../claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';

@@ -1,5 +1,5 @@
-import type { Receiver } from '../../store/destinations/index.js';
-import type { Endpoint } from '../../transports/index.js';
+import type { Receiver } from '../../store/destinations/receiver-store.js';
+import type { Endpoint } from '../../transports/transport.js';
 
 /** A receiver that a call goes to, as the database described it before the call. */
 export interface Visit {

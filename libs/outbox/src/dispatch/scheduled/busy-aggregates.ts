@@ -1,5 +1,5 @@
-import { waitFor } from '../../runtime/index.js';
-import { type BusyAggregate, CONCURRENT_WAITS } from '../../store/scheduled/index.js';
+import { waitFor } from '../../runtime/wait.js';
+import { type BusyAggregate, CONCURRENT_WAITS } from '../../store/scheduled/postgres-scheduled-store.js';
 
 const FIRST_WAIT_MS = 1000;
 /** A first wait, and the time to open its connection. */

@@ -1,5 +1,5 @@
-import type { ResolvedOptions } from '../../config/index.js';
-import type { Presence } from '../../store/scheduled/index.js';
+import type { ResolvedOptions } from '../../config/resolved-options.js';
+import type { Presence } from '../../store/scheduled/postgres-scheduled-store.js';
 
 const SHORTEST_INTERVAL_MS = 60_000;
 /** The next run of a cron job or call of `drain()` is unknown. This allows for a daily one. */

@@ -1,7 +1,14 @@
 import type { Logger } from '@nestjs/common';
-import { ConfigurationError, describeError } from '../../errors/index.js';
-import { logLine, runDetached, type Signal } from '../../runtime/index.js';
-import type { BusyAggregate, PostgresScheduledStore, Promotion } from '../../store/scheduled/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { runDetached } from '../../runtime/detached.js';
+import { logLine } from '../../runtime/log-line.js';
+import type { Signal } from '../../runtime/signal.js';
+import type {
+  BusyAggregate,
+  PostgresScheduledStore,
+  Promotion,
+} from '../../store/scheduled/postgres-scheduled-store.js';
 import { BusyAggregates } from './busy-aggregates.js';
 
 const LOCKED_RETRY_MS = 50;

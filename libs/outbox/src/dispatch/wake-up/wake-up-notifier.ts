@@ -1,8 +1,9 @@
 import type { Logger } from '@nestjs/common';
-import { describeError } from '../../errors/index.js';
-import { logLine, waitFor } from '../../runtime/index.js';
-import type { SqlClient } from '../../store/db/index.js';
-import { notifyDestinations } from '../../store/wake-up/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { logLine } from '../../runtime/log-line.js';
+import { waitFor } from '../../runtime/wait.js';
+import type { SqlClient } from '../../store/db/sql-client.js';
+import { notifyDestinations } from '../../store/wake-up/wake-up-channel.js';
 import { gapMs } from './gap.js';
 
 /** Longest wait for the last statement; a database that does not answer must not keep the process. */

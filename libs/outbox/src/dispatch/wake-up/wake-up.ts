@@ -1,9 +1,12 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { describeError } from '../../errors/index.js';
-import { logLine, Signal } from '../../runtime/index.js';
-import { ApplicationPool, type OutboxNames } from '../../store/db/index.js';
-import { WakeUpListener, wakeUpChannel } from '../../store/wake-up/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { logLine } from '../../runtime/log-line.js';
+import { Signal } from '../../runtime/signal.js';
+import { ApplicationPool } from '../../store/db/application-pool.js';
+import type { OutboxNames } from '../../store/table-names.js';
+import { wakeUpChannel } from '../../store/wake-up/wake-up-channel.js';
+import { WakeUpListener } from '../../store/wake-up/wake-up-listener.js';
 import { LookPacer } from './look-pacer.js';
 import { WakeUpNotifier } from './wake-up-notifier.js';
 

@@ -1,4 +1,4 @@
-import { MAX_ERROR_CHARACTERS } from '../../errors/index.js';
+import { MAX_ERROR_CHARACTERS } from '../../errors/describe-error.js';
 import { MASK } from './mask.js';
 
 /** Shorter values occur in unrelated words and numbers too often. */

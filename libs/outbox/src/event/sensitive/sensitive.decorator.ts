@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 
 const MARKS = Symbol('nestjs-transactional-outbox:sensitive');
 

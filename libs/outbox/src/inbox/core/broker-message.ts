@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
-import { logLine } from '../../runtime/index.js';
-import type { RawMessage } from '../../store/inbox/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { logLine } from '../../runtime/log-line.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { readMessage } from '../sources/read-message.js';
 import { readWithSource } from '../sources/read-with-source.js';

@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { logLine, monotonicMs } from '../../runtime/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { logLine } from '../../runtime/log-line.js';
 
 /** An outage that no message has confirmed for this long after its retry was due is forgotten. */
 const OUTAGE_EXPIRY_MS = 120_000;

@@ -1,7 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { describeError, NonRetryableError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
-import type { FailedMessageKey, FailedMessageStore } from '../../store/inbox/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { NonRetryableError } from '../../errors/retry-control.js';
+import { logLine } from '../../runtime/log-line.js';
+import type { FailedMessageKey, FailedMessageStore } from '../../store/inbox/failed-message-store.js';
 import { peekMessage } from '../sources/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
 import type { CrashGuard } from './crash-guard.js';

@@ -1,14 +1,12 @@
-import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../../errors/index.js';
-import {
-  chooseVersion,
-  type EventDefinition,
-  findViolations,
-  type Instantiated,
-  instantiate,
-  isObject,
-  type ReceivedEvent,
-  upcastPayload,
-} from '../../event/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { RetryLaterError } from '../../errors/retry-control.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
+import type { EventDefinition } from '../../event/event-definition.js';
+import { type Instantiated, instantiate } from '../../event/instantiate.js';
+import { isObject } from '../../event/json-object.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { chooseVersion, upcastPayload } from '../../event/versions.js';
+import { findViolations } from '../../event/violations.js';
 
 const UNKNOWN_VERSION_RETRY_MS = 5000;
 

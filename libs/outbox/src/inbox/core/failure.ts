@@ -1,13 +1,8 @@
 import { Logger } from '@nestjs/common';
-import {
-  describeError,
-  InboxConflictError,
-  InboxRefusedError,
-  InboxUnavailableError,
-  storableText,
-} from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
-import { logLine } from '../../runtime/index.js';
+import { describeError, storableText } from '../../errors/describe-error.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/inbox-errors.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { logLine } from '../../runtime/log-line.js';
 import { maskReceived, type WithClasses } from './sensitive-fields.js';
 
 /** Why a handler did not process a message. */

@@ -1,7 +1,7 @@
-import type { ListenerForm } from '../../config/index.js';
-import type { EventDefinition } from '../../event/index.js';
-import type { FailedMessageStore } from '../../store/inbox/index.js';
-import type { InboxTelemetry } from '../../telemetry/index.js';
+import type { ListenerForm } from '../../config/listener-form.js';
+import type { EventDefinition } from '../../event/event-definition.js';
+import type { FailedMessageStore } from '../../store/inbox/failed-message-store.js';
+import type { InboxTelemetry } from '../../telemetry/inbox-telemetry.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import type { CrashGuard } from './crash-guard.js';

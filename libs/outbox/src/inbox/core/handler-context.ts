@@ -1,5 +1,6 @@
-import { ConfigurationError } from '../../errors/index.js';
-import { type EventHeaders, runCausedBy } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { runCausedBy } from '../../event/causation.js';
+import type { EventHeaders } from '../../event/envelope.js';
 import type { InboxMessage } from './inbox-message.js';
 
 /** Restores the application's context from an event. It must call `next`, which runs the handler. */

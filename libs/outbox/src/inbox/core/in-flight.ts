@@ -1,4 +1,5 @@
-import { monotonicMs, waitFor } from '../../runtime/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { waitFor } from '../../runtime/wait.js';
 
 /**
  * Lets the deliveries of one event through one at a time, inside this process. The database would do it as well, but

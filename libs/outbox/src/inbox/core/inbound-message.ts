@@ -1,12 +1,11 @@
 import type { EntityManager } from 'typeorm';
-import {
-  ConfigurationError,
-  describeError,
-  InboxRefusedError,
-  TransactionNotCommittedError,
-} from '../../errors/index.js';
-import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
-import { rollbackOf } from '../../transaction/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { TransactionNotCommittedError } from '../../errors/transaction-errors.js';
+import type { HandlerAttempt } from '../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { rollbackOf } from '../../transaction/outer-transaction.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { isRealType } from '../sources/read-message.js';
 import { declaredTypeOf } from '../sources/unreadable-message.js';

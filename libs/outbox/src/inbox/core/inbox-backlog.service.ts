@@ -1,5 +1,5 @@
-import { wholeNumber } from '../../config/index.js';
-import type { ConsumerBacklog, InboxBacklogStore } from '../../store/inbox/index.js';
+import { wholeNumber } from '../../config/number-option.js';
+import type { ConsumerBacklog, InboxBacklogStore } from '../../store/inbox/inbox-backlog-store.js';
 
 const DAY_MS = 86_400_000;
 const FIVE_MINUTES_MS = 300_000;

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
-import type { EventQueue } from '../../event/index.js';
-import type { CheckedErasure } from '../../store/erasure/index.js';
-import type { ErasedMessages, MessageErasure } from '../../store/inbox/index.js';
+import type { EventQueue } from '../../event/event-queue.js';
+import type { CheckedErasure } from '../../store/erasure/erasure-request.js';
+import type { ErasedMessages, MessageErasure } from '../../store/inbox/message-erasure.js';
 import { peekMessage } from '../sources/read-message.js';
 
 /** What an erasure removed from an inbox. */

@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../event/index.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
 
 /** An event for one consumer. */
 export interface InboxMessage {

@@ -1,7 +1,8 @@
 import type { InjectionToken } from '@nestjs/common';
-import type { MigrateMode } from '../../config/index.js';
-import { type OptionNames } from '../../errors/index.js';
-import type { CurrentManager, IsolationLevel } from '../../transaction/index.js';
+import type { MigrateMode } from '../../config/module-options.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import type { IsolationLevel } from '../../transaction/owned-transaction.js';
+import type { CurrentManager } from '../../transaction/transaction-context.js';
 import type { AroundHandler } from './handler-context.js';
 
 /** Automatic pruning of records older than the deduplication window. It runs in one process at a time. */

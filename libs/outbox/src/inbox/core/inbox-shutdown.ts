@@ -1,7 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
-import { describeError, InboxRefusedError, InboxUnavailableError } from '../../errors/index.js';
-import { logLine, UnfinishedWork, waitFor } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { InboxRefusedError, InboxUnavailableError } from '../../errors/inbox-errors.js';
+import { logLine } from '../../runtime/log-line.js';
+import { UnfinishedWork } from '../../runtime/unfinished-work.js';
+import { waitFor } from '../../runtime/wait.js';
 import type { Failure } from './failure.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 

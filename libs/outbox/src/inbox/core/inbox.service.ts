@@ -1,19 +1,20 @@
 import type { EntityManager } from 'typeorm';
-import {
-  ConnectionError,
-  InboxConflictError,
-  InboxUnavailableError,
-  NoActiveTransactionError,
-  NonRetryableError,
-  OutboxError,
-} from '../../errors/index.js';
-import { toPayloadJson } from '../../event/index.js';
-import { monotonicMs, unlessAbandoned } from '../../runtime/index.js';
-import { isCanceled, isInaccessible } from '../../store/db/index.js';
-import { checkErasure, type ErasureRequest } from '../../store/erasure/index.js';
-import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from '../../store/inbox/index.js';
-import type { InboxTelemetry } from '../../telemetry/index.js';
-import { interruptStatement, isLostToOutage, type TransactionContext } from '../../transaction/index.js';
+import { InboxConflictError, InboxUnavailableError } from '../../errors/inbox-errors.js';
+import { OutboxError } from '../../errors/outbox-error.js';
+import { NonRetryableError } from '../../errors/retry-control.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
+import { NoActiveTransactionError } from '../../errors/transaction-errors.js';
+import { toPayloadJson } from '../../event/payload-json.js';
+import { unlessAbandoned } from '../../runtime/abandonment.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { isCanceled, isInaccessible } from '../../store/db/sql-state.js';
+import { checkErasure, type ErasureRequest } from '../../store/erasure/erasure-request.js';
+import { aggregateDigest } from '../../store/inbox/aggregate-digest.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/inbox-store.js';
+import type { InboxTelemetry } from '../../telemetry/inbox-telemetry.js';
+import { isLostToOutage } from '../../transaction/connection-state.js';
+import { interruptStatement } from '../../transaction/interrupt-statement.js';
+import type { TransactionContext } from '../../transaction/transaction-context.js';
 import { runInEventContext } from './handler-context.js';
 import { InFlight } from './in-flight.js';
 import type { EraseFromInbox, InboxErasureResult } from './inbox-erasure.js';

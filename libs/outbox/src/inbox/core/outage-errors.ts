@@ -1,5 +1,6 @@
-import { DestinationUnavailableError, InboxUnavailableError } from '../../errors/index.js';
-import { isLimitedToEvent } from '../../store/inbox/index.js';
+import { InboxUnavailableError } from '../../errors/inbox-errors.js';
+import { DestinationUnavailableError } from '../../errors/retry-control.js';
+import { isLimitedToEvent } from '../../store/inbox/event-error.js';
 
 /** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */
 export class InboxOutageError extends InboxUnavailableError {

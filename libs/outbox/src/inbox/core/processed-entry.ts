@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import canonicalizeExport from 'canonicalize';
-import { InboxRefusedError } from '../../errors/index.js';
-import type { ProcessedEntry } from '../../store/inbox/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import type { ProcessedEntry } from '../../store/inbox/inbox-store.js';
 import type { InboxMessage } from './inbox-message.js';
 
 /** The package is CommonJS and exports the function itself, which its declaration, written for ESM, does not say. */

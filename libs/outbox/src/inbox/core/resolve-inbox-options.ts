@@ -1,13 +1,12 @@
-import {
-  type MigrateMode,
-  optionalFunction,
-  resolveDatabaseTimeout,
-  resolveHooks,
-  wholeNumber,
-} from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
-import { type InboxSchemaOptions, resolveInboxNames } from '../../store/migrations/index.js';
-import type { CurrentManager, IsolationLevel } from '../../transaction/index.js';
+import { optionalFunction } from '../../config/function-option.js';
+import { resolveHooks } from '../../config/hooks.js';
+import type { MigrateMode } from '../../config/module-options.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { resolveDatabaseTimeout } from '../../config/resolve-database-timeout.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { type InboxSchemaOptions, resolveInboxNames } from '../../store/migrations/inbox-schema.js';
+import type { IsolationLevel } from '../../transaction/owned-transaction.js';
+import type { CurrentManager } from '../../transaction/transaction-context.js';
 import type { InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
 
 export type ResolvedInboxRetention = Required<InboxRetentionOptions>;

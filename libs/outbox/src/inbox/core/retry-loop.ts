@@ -1,8 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import { DeliveryError, describeError } from '../../errors/index.js';
-import type { HandlerAttempt, ReceivedEvent } from '../../event/index.js';
-import { monotonicMs, runIsolated, waitFor } from '../../runtime/index.js';
-import type { RawMessage } from '../../store/inbox/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { DeliveryError } from '../../errors/runtime-errors.js';
+import type { HandlerAttempt } from '../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { runIsolated } from '../../runtime/detached.js';
+import { waitFor } from '../../runtime/wait.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import { withExactNumbers } from '../formats/exact-numbers.js';
 import type { InboxSource } from '../sources/inbox-source.js';
 import { peekMessage } from '../sources/read-message.js';

@@ -1,15 +1,11 @@
-import {
-  type EventClass,
-  type EventDefinition,
-  type FieldPath,
-  instantiate,
-  isObject,
-  marksOf,
-  maskText,
-  type ReceivedEvent,
-  sensitivePaths,
-  sensitiveValues,
-} from '../../event/index.js';
+import type { EventClass, EventDefinition } from '../../event/event-definition.js';
+import { instantiate } from '../../event/instantiate.js';
+import { isObject } from '../../event/json-object.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { sensitiveValues } from '../../event/sensitive/mask.js';
+import { maskText } from '../../event/sensitive/mask-text.js';
+import { type FieldPath, marksOf } from '../../event/sensitive/sensitive.decorator.js';
+import { sensitivePaths } from '../../event/sensitive/sensitive-paths.js';
 
 /** A handler, as far as its event classes are known. */
 export interface WithClasses {

@@ -1,11 +1,8 @@
 import { createHash } from 'node:crypto';
-import {
-  type EventQueue,
-  type FieldPath,
-  type QueuedEvent,
-  type ReceivedEvent,
-  toPayloadJson,
-} from '../../event/index.js';
+import type { EventQueue, QueuedEvent } from '../../event/event-queue.js';
+import { toPayloadJson } from '../../event/payload-json.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import type { FieldPath } from '../../event/sensitive/sensitive.decorator.js';
 import type { ApplyEvent } from './apply-event.js';
 import { positionOf } from './order/position.js';
 import { toUnavailableError } from './outage-errors.js';

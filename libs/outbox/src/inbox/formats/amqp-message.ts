@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../store/inbox/index.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import { headerTexts } from './header-texts.js';
 
 /** What is used of a message of amqplib. */

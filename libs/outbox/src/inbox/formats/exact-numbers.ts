@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { peekJson, quoteRoundedNumbers } from '../../event/index.js';
+import { peekJson, quoteRoundedNumbers } from '../../event/exact-json.js';
 
 /**
  * Repairs what Nest has parsed from a body, or from its member `data`: a number that was rounded becomes a string with its

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { InboxRefusedError } from '../../errors/index.js';
-import { InexactJsonError, parseExactJson, parseLosslessJson } from '../../event/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { InexactJsonError, parseExactJson, parseLosslessJson } from '../../event/exact-json.js';
 
 /** @throws InboxRefusedError (400) for invalid UTF-8, because different bodies would decode to the same text. */
 export function decodeBody(bytes: Buffer): string {

@@ -1,4 +1,4 @@
-import { InboxRefusedError } from '../../errors/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
 
 /** The headers that begin with a prefix, by what follows it. */
 export function prefixedAttributes(

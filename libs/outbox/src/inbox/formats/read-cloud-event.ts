@@ -1,11 +1,7 @@
-import { InboxRefusedError } from '../../errors/index.js';
-import {
-  type CloudEvent,
-  cloudEventToReceivedEvent,
-  InvalidCloudEventError,
-  type ReceivedEvent,
-  requireCloudEvent,
-} from '../../event/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { cloudEventToReceivedEvent } from '../../event/cloud-event.js';
+import { type CloudEvent, InvalidCloudEventError, requireCloudEvent } from '../../event/cloud-event-rules.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
 import { decodeBody, parseBody } from './json-body.js';
 import { isJson, mediaTypeOf } from './media-type.js';
 

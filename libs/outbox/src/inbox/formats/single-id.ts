@@ -1,4 +1,4 @@
-import { InboxRefusedError } from '../../errors/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
 
 /** Added to a Kafka record whose id header is repeated with another value, so that it is still rejected after parking. */
 export const SECOND_ID_HEADER = 'kafka-second-id';

@@ -1,7 +1,7 @@
 import { createHmac, createPublicKey, timingSafeEqual, verify } from 'node:crypto';
 import { Logger } from '@nestjs/common';
-import { ConfigurationError } from '../../errors/index.js';
-import { decodeWebhookSecret } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { decodeWebhookSecret } from '../../event/webhook-secret.js';
 
 const PUBLIC_KEY_PREFIX = 'whpk_';
 const PRIVATE_KEY_PREFIX = 'whsk_';

@@ -1,5 +1,5 @@
-import { InboxRefusedError } from '../../errors/index.js';
-import { wallClockMs } from '../../runtime/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { wallClockMs } from '../../runtime/clock.js';
 import { toWebhookKey, type WebhookKey } from './webhook-key.js';
 
 export interface WebhookVerifierOptions {

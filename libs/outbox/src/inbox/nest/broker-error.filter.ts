@@ -2,8 +2,8 @@ import 'reflect-metadata';
 import { type ArgumentsHost, type ExceptionFilter, Logger } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import { of, throwError } from 'rxjs';
-import { describeError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { logLine } from '../../runtime/log-line.js';
 import { messagesOf } from './attached-messages.js';
 
 /**

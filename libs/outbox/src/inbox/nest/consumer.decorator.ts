@@ -1,9 +1,13 @@
 import { requireStalePolicy } from '../core/order/stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
-import { isDestinationSetting, type ListenerForm, wholeNumber } from '../../config/index.js';
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import type { EventClass } from '../../event/index.js';
+import type { ListenerForm } from '../../config/listener-form.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { isDestinationSetting } from '../../config/option-names.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import type { EventClass } from '../../event/event-definition.js';
 import { MAX_CONSUMER_CHARACTERS } from '../core/processed-entry.js';
 import type { InboxSource, InboxSourceFactory } from '../sources/inbox-source.js';
 import { InboxGuard } from './inbox.guard.js';

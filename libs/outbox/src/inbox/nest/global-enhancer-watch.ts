@@ -6,7 +6,10 @@ import {
   ValidationPipe,
 } from '@nestjs/common';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
-import { ConfigurationError, describeError, OutboxError, UnexpectedStateError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { OutboxError } from '../../errors/outbox-error.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { messagesOf } from './attached-messages.js';
 
 /** Wraps global enhancers, and remembers which of them caused an error. The errors pass unchanged. */

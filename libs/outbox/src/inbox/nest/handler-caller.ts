@@ -6,7 +6,7 @@ import {
   ROUTE_ARGS_METADATA,
 } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
-import { UnexpectedStateError } from '../../errors/index.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
 import type { InboundMessage } from '../core/inbound-message.js';
 import { attachMessages } from './attached-messages.js';
 import { directCall } from './direct-call.js';

@@ -1,13 +1,9 @@
-import {
-  type DestinationSettings,
-  isDestinationSetting,
-  type ListenerBatchOptions,
-  type ListenerForm,
-  optionalFunction,
-  SETTING_NAMES,
-  wholeNumber,
-} from '../../config/index.js';
-import { ConfigurationError, type OptionNames } from '../../errors/index.js';
+import { optionalFunction } from '../../config/function-option.js';
+import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/listener-form.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import { ConfigurationError } from '../../errors/index.js';
-import type { EventClass } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import type { EventClass } from '../../event/event-definition.js';
 import {
   addEventClasses,
   ContextParameter,

@@ -1,7 +1,9 @@
 import 'reflect-metadata';
 import { applyDecorators, UseGuards } from '@nestjs/common';
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import type { EventClass } from '../../event/index.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import type { EventClass } from '../../event/event-definition.js';
 import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
-import { ConfigurationError } from '../../errors/index.js';
-import { type EventClass, findEventDefinition } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { type EventClass, findEventDefinition } from '../../event/event-definition.js';
 import type { InboundMessage } from '../core/inbound-message.js';
 import { messageOf } from './attached-messages.js';
 

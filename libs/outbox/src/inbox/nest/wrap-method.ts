@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 
 /**
  * Replaces a method of one object of another library. Every adapter wraps through this function, so a version that lacks

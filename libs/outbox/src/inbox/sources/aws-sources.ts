@@ -1,12 +1,9 @@
-import { InboxRefusedError, warnAboutUnknownOptions } from '../../errors/index.js';
-import {
-  isEventBridgeEvent,
-  isSnsNotification,
-  memberAt,
-  parseTimestamp,
-  peekJson,
-  snsAttributes,
-} from '../../event/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { isEventBridgeEvent, isSnsNotification, snsAttributes } from '../../event/aws-envelope.js';
+import { parseTimestamp } from '../../event/declared-dates.js';
+import { peekJson } from '../../event/exact-json.js';
+import { memberAt } from '../../event/json-object.js';
 import { parseSourceBody } from '../formats/json-body.js';
 import type { InboxSource, SourceEvent, SourceMessage, SourceOptions } from './inbox-source.js';
 import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';

@@ -1,5 +1,5 @@
-import { warnAboutUnknownOptions } from '../../errors/index.js';
-import { isObject, type JsonObject } from '../../event/index.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { isObject, type JsonObject } from '../../event/json-object.js';
 import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import type { InboxSource, SourceOptions } from './inbox-source.js';
 import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';

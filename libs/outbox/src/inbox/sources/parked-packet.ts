@@ -1,4 +1,4 @@
-import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../event/index.js';
+import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../event/exact-json.js';
 import { isNestPacket } from './nest-client-source.js';
 
 const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;

@@ -1,18 +1,17 @@
-import { InboxRefusedError } from '../../errors/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
 import {
-  declaredType,
   isEventBridgeEvent,
   isSnsNotification,
-  memberAt,
-  parseHeaders,
-  parseSequence,
-  parseTimestamp,
-  peekJson,
-  type ReceivedEvent,
   type SnsNotification,
   snsAttributes,
-} from '../../event/index.js';
-import type { RawMessage } from '../../store/inbox/index.js';
+} from '../../event/aws-envelope.js';
+import { parseHeaders, parseSequence } from '../../event/cloud-event.js';
+import { parseTimestamp } from '../../event/declared-dates.js';
+import { declaredType } from '../../event/declared-type.js';
+import { peekJson } from '../../event/exact-json.js';
+import { memberAt } from '../../event/json-object.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import { decodeBody, parseBody } from '../formats/json-body.js';
 import { mediaTypeOf } from '../formats/media-type.js';

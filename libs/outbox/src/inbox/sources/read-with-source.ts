@@ -1,6 +1,7 @@
-import { InboxRefusedError, OutboxError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
-import type { RawMessage } from '../../store/inbox/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { OutboxError } from '../../errors/outbox-error.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import type { InboxSource, SourceMessage } from './inbox-source.js';
 import { toReceivedEvent } from './source-event.js';
 import { toLenientMessage, toSourceMessage } from './source-message.js';

@@ -1,5 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
-import { ConfigurationError, describeError, UnexpectedStateError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type { InboxSource, InboxSourceFactory } from './inbox-source.js';
 
 export type FindProvider = (token: InjectionToken) => unknown;

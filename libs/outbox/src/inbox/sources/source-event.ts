@@ -1,5 +1,5 @@
-import { InboxRefusedError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
 import { MESSAGE_ID_HEADER } from '../formats/amqp-message.js';
 import { idInHeader } from '../formats/single-id.js';
 import type { SourceEvent, SourceMessage } from './inbox-source.js';

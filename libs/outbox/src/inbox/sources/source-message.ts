@@ -1,6 +1,6 @@
-import { InboxRefusedError } from '../../errors/index.js';
-import { peekJson } from '../../event/index.js';
-import type { RawMessage } from '../../store/inbox/index.js';
+import { InboxRefusedError } from '../../errors/inbox-errors.js';
+import { peekJson } from '../../event/exact-json.js';
+import type { RawMessage } from '../../store/inbox/failed-message-store.js';
 import { decodeText } from '../formats/decode-text.js';
 import { parseSourceBody } from '../formats/json-body.js';
 import type { SourceMessage } from './inbox-source.js';

@@ -1,5 +1,6 @@
-import { wholeNumber } from '../../config/index.js';
-import { ConfigurationError, type OptionNames } from '../../errors/index.js';
+import { wholeNumber } from '../../config/number-option.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type {
   InboxSource,
   SignedSourceOptions,

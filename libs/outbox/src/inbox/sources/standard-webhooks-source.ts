@@ -1,5 +1,5 @@
-import { warnAboutUnknownOptions } from '../../errors/index.js';
-import { parseTimestamp } from '../../event/index.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { parseTimestamp } from '../../event/declared-dates.js';
 import { requireSingleId } from '../formats/single-id.js';
 import { WebhookVerifier } from '../formats/webhook-verifier.js';
 import type { InboxSource, SourceEvent, SourceMessage, TimestampedSourceOptions } from './inbox-source.js';

@@ -1,5 +1,5 @@
-import type { DestinationBacklog } from '../../store/backlog/index.js';
-import type { DestinationState } from '../../store/destinations/index.js';
+import type { DestinationBacklog } from '../../store/backlog/backlog-store.js';
+import type { DestinationState } from '../../store/destinations/destination-store.js';
 import type { DestinationHealth } from '../health-verdict.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';

@@ -1,6 +1,9 @@
 import { Logger, type OnApplicationShutdown } from '@nestjs/common';
-import { describeError } from '../../errors/index.js';
-import { logLine, runDetached, waitFor, wallClockMs } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { wallClockMs } from '../../runtime/clock.js';
+import { runDetached } from '../../runtime/detached.js';
+import { logLine } from '../../runtime/log-line.js';
+import { waitFor } from '../../runtime/wait.js';
 import type { DashboardFigures, DestinationFigures } from './dashboard-figures.js';
 
 /** A visible page requests samples every five seconds. */

@@ -1,5 +1,5 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
-import { type OptionNames } from '../../errors/index.js';
+import type { OptionNames } from '../../errors/option-names.js';
 
 /** The dashboard's route, access control and thresholds. */
 export interface OutboxDashboardOptions {

@@ -1,5 +1,6 @@
-import type { InboxBacklogService, ParkedMessageService } from '../../inbox/index.js';
-import type { OutboxOperations } from '../index.js';
+import type { ParkedMessageService } from '../../inbox/adapters/redrive/parked-message.service.js';
+import type { InboxBacklogService } from '../../inbox/core/inbox-backlog.service.js';
+import type { OutboxOperations } from '../operations.js';
 
 /** What the dashboard shows and does is done by these; it has no way of its own to the tables. */
 export interface DashboardServices extends OutboxOperations {

@@ -1,8 +1,10 @@
 import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
 import { ApplicationConfig } from '@nestjs/core';
-import { outboxToken } from '../../config/index.js';
-import { InboxBacklogService, InboxRetentionService, ParkedMessageService } from '../../inbox/index.js';
-import { OPERATOR_SERVICES } from '../index.js';
+import { outboxToken } from '../../config/tokens.js';
+import { ParkedMessageService } from '../../inbox/adapters/redrive/parked-message.service.js';
+import { InboxBacklogService } from '../../inbox/core/inbox-backlog.service.js';
+import { InboxRetentionService } from '../../inbox/core/retention/inbox-retention.service.js';
+import { OPERATOR_SERVICES } from '../operations.js';
 import { DashboardFigures } from './dashboard-figures.js';
 import { DashboardHistory } from './dashboard-history.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';

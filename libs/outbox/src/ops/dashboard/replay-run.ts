@@ -1,8 +1,8 @@
 import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
-import { describeError } from '../../errors/index.js';
-import { runDetached } from '../../runtime/index.js';
-import type { ManualChange } from '../../store/audit/index.js';
-import type { ReplayFilter } from '../../store/replay/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { runDetached } from '../../runtime/detached.js';
+import type { ManualChange } from '../../store/audit/manual-change.js';
+import type { ReplayFilter } from '../../store/replay/replay-store.js';
 import type { ReplayService } from '../replay.service.js';
 
 /** A replay that somebody started from the page. */

@@ -1,5 +1,6 @@
-import { wholeNumber } from '../../config/index.js';
-import { ConfigurationError, warnAboutUnknownOptions } from '../../errors/index.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
 import { DEFAULT_THRESHOLDS } from '../health-verdict.js';
 import {
   DASHBOARD_OPTION_NAMES,

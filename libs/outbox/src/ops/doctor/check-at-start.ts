@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
-import type { StartUpChecks } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
+import type { StartUpChecks } from '../../config/module-options.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { logLine } from '../../runtime/log-line.js';
 import { apiRolesCheck } from './checks/api-roles.js';
 import { defaultSchemaCheck } from './checks/default-schema.js';
 import { START_UP_CHECKS } from './checks/index.js';

@@ -1,5 +1,5 @@
-import { describeError } from '../../errors/index.js';
-import type { SchemaComponent } from '../../store/migrations/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import type { SchemaComponent } from '../../store/migrations/schema-component.js';
 import { SCHEMA_CHECKS, TABLE_CHECKS } from './checks/index.js';
 import type { Examined } from './examined.js';
 import { type Check, type Finding, type Verdict, warning } from './finding.js';

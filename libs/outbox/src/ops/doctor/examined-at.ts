@@ -1,11 +1,16 @@
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../../config/index.js';
-import { applicationPoolSize, DataSourceClient, type OutboxNames } from '../../store/db/index.js';
-import { PostgresDestinationStore } from '../../store/destinations/index.js';
-import { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
-import { outboxComponent, readVersion } from '../../store/migrations/index.js';
-import { outboxTables, TableRecovery } from '../../store/recovery/index.js';
-import { PostgresRelayControl } from '../../store/relay/index.js';
+import type { ResolvedOptions } from '../../config/resolved-options.js';
+import { applicationPoolSize } from '../../store/db/application-pool.js';
+import { DataSourceClient } from '../../store/db/data-source-client.js';
+import { PostgresDestinationStore } from '../../store/destinations/postgres-destination-store.js';
+import { DatabaseInspection } from '../../store/inspection/database-inspection.js';
+import { ReplicationInspection } from '../../store/inspection/replication-inspection.js';
+import { outboxComponent } from '../../store/migrations/outbox-component.js';
+import { readVersion } from '../../store/migrations/schema-guard.js';
+import { TableRecovery } from '../../store/recovery/table-recovery.js';
+import { outboxTables } from '../../store/recovery/table-set.js';
+import { PostgresRelayControl } from '../../store/relay/postgres-relay-control.js';
+import type { OutboxNames } from '../../store/table-names.js';
 import type { Examined, ExaminedDebezium, ExaminedInbox } from './examined.js';
 
 export interface OutboxPlace {

@@ -1,7 +1,7 @@
-import type { ResolvedInboxOptions } from '../../inbox/index.js';
-import { relationsOf } from '../../store/db/index.js';
-import type { InboxDatabase } from '../../store/inbox/index.js';
-import { resolveInboxNames } from '../../store/migrations/index.js';
+import type { ResolvedInboxOptions } from '../../inbox/core/resolve-inbox-options.js';
+import type { InboxDatabase } from '../../store/inbox/choose-inbox-database.js';
+import { resolveInboxNames } from '../../store/migrations/inbox-schema.js';
+import { relationsOf } from '../../store/table-names.js';
 import type { ExaminedInbox } from './examined.js';
 
 export function examinedInbox(

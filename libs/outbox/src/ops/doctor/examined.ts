@@ -1,11 +1,13 @@
-import type { ResolvedOptions } from '../../config/index.js';
-import type { OutboxNames } from '../../store/db/index.js';
-import type { DestinationStore } from '../../store/destinations/index.js';
-import type { FailedMessageStore } from '../../store/inbox/index.js';
-import type { DatabaseInspection, ReplicationInspection } from '../../store/inspection/index.js';
-import type { SchemaComponent, SchemaVersion } from '../../store/migrations/index.js';
-import type { TableRecovery } from '../../store/recovery/index.js';
-import type { RelayControl } from '../../store/relay/index.js';
+import type { ResolvedOptions } from '../../config/resolved-options.js';
+import type { DestinationStore } from '../../store/destinations/destination-store.js';
+import type { FailedMessageStore } from '../../store/inbox/failed-message-store.js';
+import type { DatabaseInspection } from '../../store/inspection/database-inspection.js';
+import type { ReplicationInspection } from '../../store/inspection/replication-inspection.js';
+import type { SchemaComponent } from '../../store/migrations/schema-component.js';
+import type { SchemaVersion } from '../../store/migrations/schema-version.js';
+import type { TableRecovery } from '../../store/recovery/table-recovery.js';
+import type { RelayControl } from '../../store/relay/relay-control.js';
+import type { OutboxNames } from '../../store/table-names.js';
 
 /** The configuration, as far as it is known, and the live database. */
 export interface Examined {

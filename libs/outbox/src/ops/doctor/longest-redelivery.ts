@@ -1,4 +1,5 @@
-import { type ResolvedDestination, retryDelayMs } from '../../config/index.js';
+import type { ResolvedDestination } from '../../config/resolved-options.js';
+import { retryDelayMs } from '../../config/retry-schedule.js';
 
 /**
  * The longest time in ms after which a destination that can be reached still gets an event: every attempt and every wait as

@@ -1,6 +1,6 @@
-import { ConfigurationError } from '../../errors/index.js';
-import { parseTimestamp } from '../../event/index.js';
-import { EVENT_STATES, type EventFilter, type EventState } from '../../store/search/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { parseTimestamp } from '../../event/declared-dates.js';
+import { EVENT_STATES, type EventFilter, type EventState } from '../../store/search/event-views.js';
 import { checkEventIds } from '../check-change.js';
 
 const CURSOR = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)_[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;

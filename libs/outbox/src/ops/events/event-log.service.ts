@@ -1,24 +1,25 @@
-import { wholeNumber } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
-import { type EventHeaders, maskStoredEvent } from '../../event/index.js';
-import { type Signal, wallClockMs } from '../../runtime/index.js';
-import type { Confirmed, ManualChange } from '../../store/audit/index.js';
-import { DAY_MS } from '../../store/partitions/index.js';
-import {
-  type DiscardedPending,
-  type EventFilter,
-  type EventPage,
-  type EventTimeline,
-  type FailureGroup,
-  type FoundEvent,
-  type FoundPending,
-  type PendingCount,
-  type PendingFilter,
-  type PostgresSearchStore,
-  type RetryFilter,
-  type SearchIndex,
-  type TimelineStep,
-} from '../../store/search/index.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import type { EventHeaders } from '../../event/envelope.js';
+import { maskStoredEvent } from '../../event/sensitive/stored-marks.js';
+import { wallClockMs } from '../../runtime/clock.js';
+import type { Signal } from '../../runtime/signal.js';
+import type { Confirmed, ManualChange } from '../../store/audit/manual-change.js';
+import { DAY_MS } from '../../store/partitions/event-day.js';
+import type {
+  DiscardedPending,
+  EventFilter,
+  EventPage,
+  EventTimeline,
+  FailureGroup,
+  FoundEvent,
+  PendingCount,
+  PendingFilter,
+  RetryFilter,
+  TimelineStep,
+} from '../../store/search/event-views.js';
+import type { FoundPending, PostgresSearchStore } from '../../store/search/postgres-search-store.js';
+import type { SearchIndex } from '../../store/search/search-index.js';
 import { checkChange, checkEventIds, checkFilter } from '../check-change.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../conditions.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';

@@ -1,18 +1,15 @@
-import { wallClockMs } from '../../runtime/index.js';
-import { isCanceled, isInaccessible } from '../../store/db/index.js';
+import { wallClockMs } from '../../runtime/clock.js';
+import { isCanceled, isInaccessible } from '../../store/db/sql-state.js';
+import { cursorBefore, timeOfCursor } from '../../store/search/cursor.js';
+import type { EventFilter, EventPage } from '../../store/search/event-views.js';
+import { type InboxOutcomes, MOST_INBOXES } from '../../store/search/inbox-outcomes.js';
 import {
-  cursorBefore,
-  type EventFilter,
-  type EventPage,
   type FoundRow,
-  type InboxOutcomes,
-  MOST_INBOXES,
   type PostgresSearchStore,
-  type SearchIndex,
   type SearchRequest,
   startOf,
-  timeOfCursor,
-} from '../../store/search/index.js';
+} from '../../store/search/postgres-search-store.js';
+import type { SearchIndex } from '../../store/search/search-index.js';
 import { scanBackwards } from './scan-backwards.js';
 
 /** The audit log of an application that cancels little is read in a few milliseconds, whatever the budget is. */

@@ -1,5 +1,5 @@
-import { monotonicMs } from '../../runtime/index.js';
-import { DAY_MS } from '../../store/partitions/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { DAY_MS } from '../../store/partitions/event-day.js';
 
 const FIRST_SPAN_MS = 300_000;
 const SHORTEST_SPAN_MS = 1000;

@@ -4,7 +4,7 @@ import type {
   EventDelivery,
   FoundEvent,
   TimelineStep,
-} from '../../store/search/index.js';
+} from '../../store/search/event-views.js';
 
 type Step = Omit<TimelineStep, 'destination'>;
 

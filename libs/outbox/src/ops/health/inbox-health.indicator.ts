@@ -1,6 +1,6 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
-import { InboxHealthService } from '../../inbox/index.js';
+import { InboxHealthService } from '../../inbox/core/inbox-health.service.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';
 
 /**

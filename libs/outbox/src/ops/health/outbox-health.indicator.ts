@@ -1,6 +1,6 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { explainHealth, type HealthThresholds } from '../health-verdict.js';
 import { INDICATOR_SERVICE, indicatorSession } from './indicator-session.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { plainText } from './typed-text.js';
 
 /** Reads the id of a failure group. @throws ConfigurationError for other text, such as the error message. */

@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../runtime/index.js';
+import { wallClockMs } from '../../runtime/clock.js';
 import { parseDuration } from './parse-duration.js';
 import { InvalidInput, plainText } from './typed-text.js';
 

@@ -1,4 +1,4 @@
-import type { TableState, TablesState } from '../../store/recovery/index.js';
+import type { TableState, TablesState } from '../../store/recovery/table-recovery.js';
 
 /** Something that another tool has done to the tables, and that the queue itself does not show. */
 export interface Obstacle {

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
-import type { TableRecovery } from '../../store/recovery/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { logLine } from '../../runtime/log-line.js';
+import type { TableRecovery } from '../../store/recovery/table-recovery.js';
 import { REPAIR_ADVICE } from './obstacles.js';
 
 /** Repairs sequences that are behind before this process emits or dispatches. A failure does not prevent the start. */

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type { ManualChange } from './manual-change.js';
 
 const LONGEST_NAME = 200;

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../../errors/index.js';
-import { parseTimestamp } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { parseTimestamp } from '../../event/declared-dates.js';
 
 export const ROW_ID = /^\d{1,19}$/;
 export const EVENT_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;

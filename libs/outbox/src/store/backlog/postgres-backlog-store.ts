@@ -1,5 +1,6 @@
 import type { SqlClient } from '../db/sql-client.js';
-import { readAccess, scheduledDestinations } from '../scheduled/index.js';
+import { readAccess } from '../scheduled/read-access.js';
+import { scheduledDestinations } from '../scheduled/scheduled-destinations.js';
 import type { OutboxNames } from '../table-names.js';
 import type { Backlog, BacklogStore, DestinationBacklog } from './backlog-store.js';
 import { readBacklogSql } from './read-backlog.sql.js';

@@ -1,5 +1,5 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
-import { withConnection } from '../../transaction/index.js';
+import { withConnection } from '../../transaction/with-connection.js';
 import type { SqlClient, SqlRow } from './sql-client.js';
 
 interface PgClient {

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { withConnection } from '../../transaction/index.js';
+import { withConnection } from '../../transaction/with-connection.js';
 import type { SqlClient, SqlRow } from './sql-client.js';
 
 /** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */

@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../../errors/index.js';
-import { DEFAULT_TYPES, poolOf } from '../../transaction/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { DEFAULT_TYPES } from '../../transaction/default-types.js';
+import { poolOf } from '../../transaction/pg-client.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { destroyedError, onDestroy } from './on-destroy.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';

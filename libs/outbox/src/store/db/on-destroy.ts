@@ -1,5 +1,5 @@
 import type { DataSource, Driver } from 'typeorm';
-import { ConnectionError } from '../../errors/index.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
 
 type Close = () => unknown;
 

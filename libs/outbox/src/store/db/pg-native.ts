@@ -1,4 +1,4 @@
-import { DEFAULT_TYPES } from '../../transaction/index.js';
+import { DEFAULT_TYPES } from '../../transaction/default-types.js';
 import type { SqlRow } from './sql-client.js';
 
 // TypeORM selects pg-native whenever it is installed. This file has what the store needs to work with both clients.

@@ -1,4 +1,4 @@
-import type { Relay } from '../../config/index.js';
+import type { Relay } from '../../config/module-options.js';
 
 // Values of the sequence from which emitters read the relay. They are stored data, and statements rely on their order.
 export const POLL = 1;

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 
 /** Which tables are in use by a module of this process; it belongs to the DataSource and goes with it. */
 const owned = new WeakMap<DataSource, Set<string>>();

@@ -1,4 +1,4 @@
-import { DatabaseUnreachableError } from '../../errors/index.js';
+import { DatabaseUnreachableError } from '../../errors/startup-errors.js';
 
 /** True if the error, or one that it wraps, is a database timeout or has a code that matches `codes`. */
 export function isTransientError(error: unknown, codes: RegExp): boolean {

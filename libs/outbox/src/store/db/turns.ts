@@ -1,5 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { outsideTransaction, runOwnTransaction, withDefaultTypes } from '../../transaction/index.js';
+import { outsideTransaction } from '../../transaction/ambient-context.js';
+import { withDefaultTypes } from '../../transaction/default-types.js';
+import { runOwnTransaction } from '../../transaction/owned-transaction.js';
 import { rowsOf } from './data-source-client.js';
 import type { SqlClient } from './sql-client.js';
 import { TAKE_TURN_SQL } from './take-turn.sql.js';

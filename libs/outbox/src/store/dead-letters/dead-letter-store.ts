@@ -1,4 +1,4 @@
-import type { EventHeaders } from '../../event/index.js';
+import type { EventHeaders } from '../../event/envelope.js';
 import type { ChangedDeliveries, Confirmed, ManualChange } from '../audit/manual-change.js';
 
 /** An event whose delivery to one destination has failed permanently. */

@@ -1,4 +1,4 @@
-import type { EventHeaders } from '../../event/index.js';
+import type { EventHeaders } from '../../event/envelope.js';
 import { type ChangedDeliveries, changedIn, type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';

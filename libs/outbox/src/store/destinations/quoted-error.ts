@@ -1,4 +1,4 @@
-import { ERASED } from '../erasure/index.js';
+import { ERASED } from '../erasure/erasure-request.js';
 import type { OutboxNames } from '../table-names.js';
 
 /**

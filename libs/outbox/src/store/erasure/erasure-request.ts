@@ -1,5 +1,7 @@
-import { ConfigurationError } from '../../errors/index.js';
-import { checkChange, checkFilter, type ManualChange } from '../audit/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { checkChange } from '../audit/check-change.js';
+import { checkFilter } from '../audit/check-filter.js';
+import type { ManualChange } from '../audit/manual-change.js';
 
 /** Replaces a text that may have quoted erased data. */
 export const ERASED = '[erased]';

@@ -1,9 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import { memberAt, orderingKey, peekJson } from '../../event/index.js';
+import { peekJson } from '../../event/exact-json.js';
+import { memberAt } from '../../event/json-object.js';
+import { orderingKey } from '../../event/ordering-key.js';
 import { operationValues } from '../audit/manual-change.js';
 import { rowsOf } from '../db/data-source-client.js';
 import type { SqlRow } from '../db/sql-client.js';
-import { outboxTables, requireVisibleRows } from '../recovery/index.js';
+import { requireVisibleRows } from '../recovery/require-visible-rows.js';
+import { outboxTables } from '../recovery/table-set.js';
 import type { OutboxNames } from '../table-names.js';
 import {
   countUnattributedSql,

@@ -1,4 +1,4 @@
-import type { TransactionTicket } from '../../transaction/index.js';
+import type { TransactionTicket } from '../../transaction/transaction-bound-query.js';
 
 /** An event that has passed every check, ready to be written. */
 export interface StorableEvent {

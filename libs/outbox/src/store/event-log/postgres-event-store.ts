@@ -1,4 +1,6 @@
-import { endedError, type PgResult, type TransactionTicket } from '../../transaction/index.js';
+import type { PgResult } from '../../transaction/pg-client.js';
+import type { TransactionTicket } from '../../transaction/transaction-bound-query.js';
+import { endedError } from '../../transaction/transaction-errors.js';
 import { byteaText } from '../db/pg-native.js';
 import type { SqlRow } from '../db/sql-client.js';
 import { type Statement, statementOf } from '../db/statement.js';

@@ -1,11 +1,12 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { Turns } from '../db/turns.js';
 import { inboxComponent } from '../migrations/inbox-component.js';
 import { type InboxSchemaOptions, resolveInboxNames, sqliteInbox } from '../migrations/inbox-schema.js';
 import type { SchemaComponent } from '../migrations/schema-component.js';
-import { inboxTables, TableRecovery } from '../recovery/index.js';
+import { TableRecovery } from '../recovery/table-recovery.js';
+import { inboxTables } from '../recovery/table-set.js';
 import { DatabaseFailedMessageStore, withQuestionMarks } from './database-failed-message-store.js';
 import type { FailedMessageStore } from './failed-message-store.js';
 import { InboxAuditLog } from './inbox-audit-log.js';

@@ -1,4 +1,4 @@
-import { ERASED } from '../erasure/index.js';
+import { ERASED } from '../erasure/erasure-request.js';
 import type { InboxNames } from '../table-names.js';
 
 // These run on PostgreSQL and SQLite. Those with an aggregate's digest read the whole table and lock only its rows.

@@ -1,5 +1,7 @@
-import { describeError } from '../../errors/index.js';
-import { checkChange, type ManualChange, type Operation } from '../audit/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { checkChange } from '../audit/check-change.js';
+import type { ManualChange } from '../audit/manual-change.js';
+import type { Operation } from '../audit/operation-store.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import type { InboxNames } from '../table-names.js';

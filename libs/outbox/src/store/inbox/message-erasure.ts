@@ -1,10 +1,11 @@
 import type { EntityManager } from 'typeorm';
-import type { ReceivedEvent } from '../../event/index.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
 import { operationValues } from '../audit/manual-change.js';
 import { rowsOf } from '../db/data-source-client.js';
 import type { SqlRow } from '../db/sql-client.js';
-import type { CheckedErasure } from '../erasure/index.js';
-import { inboxTables, requireVisibleRows } from '../recovery/index.js';
+import type { CheckedErasure } from '../erasure/erasure-request.js';
+import { requireVisibleRows } from '../recovery/require-visible-rows.js';
+import { inboxTables } from '../recovery/table-set.js';
 import type { InboxNames } from '../table-names.js';
 import { aggregateDigest } from './aggregate-digest.js';
 import { toRawMessage, withQuestionMarks } from './database-failed-message-store.js';

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ticketOf } from '../../transaction/index.js';
+import { ticketOf } from '../../transaction/transaction-bound-query.js';
 import { byteaText } from '../db/pg-native.js';
 import { type Statement, statementOf } from '../db/statement.js';
 import { isTransientError } from '../db/transient-error.js';

@@ -1,13 +1,13 @@
 import type { DataSource } from 'typeorm';
-import { UnexpectedStateError } from '../../errors/index.js';
-import { withConnection } from '../../transaction/index.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
+import { withConnection } from '../../transaction/with-connection.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { detectPooler } from '../db/detect-pooler.js';
-import { type DestinationMarks, listMarks } from '../destinations/index.js';
+import { type DestinationMarks, listMarks } from '../destinations/unconfigured.js';
 import { isEmptySql } from '../partitions/convert-log.sql.js';
 import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { NAME_SLOT_SQL } from '../relay/replication-slot.sql.js';
-import { scheduledDestinations } from '../scheduled/index.js';
+import { scheduledDestinations } from '../scheduled/scheduled-destinations.js';
 import type { OutboxNames } from '../table-names.js';
 import { queuedDestinationsSql } from './queued-destinations.sql.js';
 import { readAgesSql } from './read-ages.sql.js';

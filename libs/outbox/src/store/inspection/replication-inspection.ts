@@ -1,4 +1,4 @@
-import { UnexpectedStateError } from '../../errors/index.js';
+import { UnexpectedStateError } from '../../errors/runtime-errors.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import {
   READ_PUBLICATION_SQL,

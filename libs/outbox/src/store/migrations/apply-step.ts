@@ -1,6 +1,6 @@
 import type { QueryRunner } from 'typeorm';
-import { SchemaVersionError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
+import { SchemaVersionError } from '../../errors/startup-errors.js';
+import { logLine } from '../../runtime/log-line.js';
 import { buildConcurrently, unfinishedAmong } from './build-index.js';
 import { lockTablesSql } from './lock-tables.js';
 import { betweenTransactions, callerTransactionOf, markNewTables, retryTransaction } from './migration-transaction.js';

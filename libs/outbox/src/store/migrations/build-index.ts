@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { QueryRunner } from 'typeorm';
-import { describeError } from '../../errors/index.js';
-import { pause } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { pause } from '../../runtime/wait.js';
 import { isLockTimeout } from '../db/sql-state.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import type { MigrationWait } from './migration-wait.js';

@@ -1,5 +1,5 @@
-import { identifier, resolveSchema } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { identifier, resolveSchema } from '../../config/resolve-tables.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { type InboxNames, inboxNames, sqliteInboxNames } from '../table-names.js';
 import { inboxComponent, sqliteInboxComponent } from './inbox-component.js';
 import type { SchemaComponent } from './schema-component.js';

@@ -1,6 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { describeError } from '../../errors/index.js';
-import { depthOf } from '../../transaction/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { depthOf } from '../../transaction/pg-client.js';
 import { isLockTimeout } from '../db/sql-state.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import type { MigrationWait } from './migration-wait.js';

@@ -1,6 +1,10 @@
 import { Logger } from '@nestjs/common';
-import { describeError, SchemaVersionError } from '../../errors/index.js';
-import { logLine, monotonicMs, pause, systemRandom } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { SchemaVersionError } from '../../errors/startup-errors.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { logLine } from '../../runtime/log-line.js';
+import { systemRandom } from '../../runtime/random.js';
+import { pause } from '../../runtime/wait.js';
 import { WAIT_LIMIT_MS } from './lock-tables.js';
 import type { Queryable } from './schema-version.js';
 import type { Settings } from './session-settings.js';

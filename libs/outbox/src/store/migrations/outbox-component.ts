@@ -1,4 +1,4 @@
-import { resolveTables } from '../../config/index.js';
+import { resolveTables } from '../../config/resolve-tables.js';
 import { type OutboxNames, quoteIdentifier } from '../table-names.js';
 import { componentKey } from './component-key.js';
 import { eventLogAndDeliveryQueue } from './outbox-0001-event-log-and-delivery-queue.js';

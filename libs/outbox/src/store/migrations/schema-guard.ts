@@ -1,9 +1,11 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { MigrateMode } from '../../config/index.js';
-import { DatabaseUnreachableError, SchemaVersionError } from '../../errors/index.js';
-import { logLine } from '../../runtime/index.js';
-import { NO_LIMIT, runOwnTransaction, withConnection } from '../../transaction/index.js';
+import type { MigrateMode } from '../../config/module-options.js';
+import { DatabaseUnreachableError, SchemaVersionError } from '../../errors/startup-errors.js';
+import { logLine } from '../../runtime/log-line.js';
+import { NO_LIMIT } from '../../transaction/connection-watchdog.js';
+import { runOwnTransaction } from '../../transaction/owned-transaction.js';
+import { withConnection } from '../../transaction/with-connection.js';
 import { applySqliteStep, applyStep } from './apply-step.js';
 import { unfinishedAmong } from './build-index.js';
 import type { MigrationLog } from './migration-wait.js';

@@ -1,6 +1,6 @@
-import type { OutboxTableOptions } from '../../config/index.js';
-import { resolveSchema, resolveTables } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
+import type { OutboxTableOptions } from '../../config/module-options.js';
+import { resolveSchema, resolveTables } from '../../config/resolve-tables.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { outboxNames } from '../table-names.js';
 import { concurrentBuildSql } from './build-index.js';
 import { lockTablesSql, WAIT_LIMIT_MS } from './lock-tables.js';

@@ -1,5 +1,5 @@
 import type { QueryRunner } from 'typeorm';
-import { clientOf } from '../../transaction/index.js';
+import { clientOf } from '../../transaction/pg-client.js';
 
 /** PostgreSQL parameters by name, in the order in which they are set. */
 export type Settings = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { resolveSchema, resolveTables } from '../../config/index.js';
+import { resolveSchema, resolveTables } from '../../config/resolve-tables.js';
 import { outboxNames } from '../table-names.js';
 import { applyStep, revertStep } from './apply-step.js';
 import { outboxComponent } from './outbox-component.js';

@@ -1,4 +1,4 @@
-import { resolveSchema, resolveTables } from '../../config/index.js';
+import { resolveSchema, resolveTables } from '../../config/resolve-tables.js';
 import { type OutboxNames, outboxNames } from '../table-names.js';
 import { wakeUpChannel } from '../wake-up/wake-up-channel.js';
 import type { OutboxSchemaOptions } from './schema-sql.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { DAY_MS, startOfDay, timeOfId } from './event-day.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import type { Turn, Turns } from '../db/turns.js';

@@ -1,5 +1,7 @@
-import { describeError } from '../../errors/index.js';
-import { type EventEnvelope, type EventHeaders, parseStoredJson, splitMarks } from '../../event/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
+import { parseStoredJson } from '../../event/exact-json.js';
+import { splitMarks } from '../../event/sensitive/stored-marks.js';
 import { DEAD } from '../db/delivery-state.js';
 import type { TextRow } from '../db/sql-client.js';
 import type { ClaimedDelivery, ReapedDelivery } from './delivery-store.js';

@@ -1,4 +1,4 @@
-import type { EventEnvelope } from '../../event/index.js';
+import type { EventEnvelope } from '../../event/envelope.js';
 
 /** The destination, limits and lease duration of a claim. */
 export interface ClaimRequest {

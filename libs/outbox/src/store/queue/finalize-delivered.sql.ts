@@ -1,4 +1,4 @@
-import type { Completion } from '../../config/index.js';
+import type { Completion } from '../../config/module-options.js';
 import { DONE } from '../db/delivery-state.js';
 import { namedParameters } from '../db/parameters.js';
 import type { OutboxNames } from '../table-names.js';

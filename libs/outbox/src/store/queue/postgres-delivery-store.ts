@@ -1,4 +1,4 @@
-import type { Completion } from '../../config/index.js';
+import type { Completion } from '../../config/module-options.js';
 import { withAsciiFallback } from '../db/ascii-fallback.js';
 import { bigints } from '../db/parameters.js';
 import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../db/sql-client.js';

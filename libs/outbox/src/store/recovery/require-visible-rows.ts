@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { READ_TABLE_STATES_SQL } from './read-table-states.sql.js';
 import type { TableSet } from './table-set.js';
 

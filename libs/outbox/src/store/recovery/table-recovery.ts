@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { pause } from '../../runtime/index.js';
+import { pause } from '../../runtime/wait.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { Turns } from '../db/turns.js';

@@ -1,4 +1,4 @@
-import { describeError, storableText } from '../../errors/index.js';
+import { describeError, storableText } from '../../errors/describe-error.js';
 import type { SqlClient, SqlSteps, Statement } from '../db/sql-client.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import type { OutboxNames } from '../table-names.js';

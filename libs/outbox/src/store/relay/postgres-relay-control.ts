@@ -1,6 +1,6 @@
 import type { DataSource } from 'typeorm';
-import { monotonicMs } from '../../runtime/index.js';
-import { withConnection } from '../../transaction/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { withConnection } from '../../transaction/with-connection.js';
 import { byTheRelay, type ManualChange } from '../audit/manual-change.js';
 import { DataSourceClient } from '../db/data-source-client.js';
 import { POLL, WAL, WAL_ONLY } from '../db/relay-mode.js';

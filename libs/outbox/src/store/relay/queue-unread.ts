@@ -1,4 +1,4 @@
-import { orderingKey } from '../../event/index.js';
+import { orderingKey } from '../../event/ordering-key.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { moveHorizonSql, queueUnreadEventsSql, READ_SNAPSHOT_SQL } from './queue-unread-events.sql.js';

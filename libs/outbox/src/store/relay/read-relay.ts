@@ -1,4 +1,4 @@
-import type { Relay } from '../../config/index.js';
+import type { Relay } from '../../config/module-options.js';
 import { relayOfMode } from '../db/relay-mode.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';

@@ -1,4 +1,5 @@
-import { monotonicMs, pause } from '../../runtime/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { pause } from '../../runtime/wait.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { parseLsn } from './lsn.js';

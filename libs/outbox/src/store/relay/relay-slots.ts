@@ -1,5 +1,7 @@
-import { describeError, RelayNotChangedError } from '../../errors/index.js';
-import { monotonicMs, pause } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { RelayNotChangedError } from '../../errors/upkeep-errors.js';
+import { monotonicMs } from '../../runtime/clock.js';
+import { pause } from '../../runtime/wait.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import type { OutboxNames } from '../table-names.js';

@@ -1,4 +1,4 @@
-import { monotonicMs } from '../../runtime/index.js';
+import { monotonicMs } from '../../runtime/clock.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';
 import { findRestoredEventSql, markRestoredEventsSql } from './restored-events.sql.js';

@@ -1,7 +1,9 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError, ConnectionError, describeError } from '../../errors/index.js';
-import { waitFor } from '../../runtime/index.js';
-import { DEFAULT_TYPES } from '../../transaction/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { waitFor } from '../../runtime/wait.js';
+import { DEFAULT_TYPES } from '../../transaction/default-types.js';
 import { sqlStateOf } from '../db/sql-state.js';
 import { onClientError } from './client-errors.js';
 import { type Lsn, lsnText, parseLsn } from './lsn.js';

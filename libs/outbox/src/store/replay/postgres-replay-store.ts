@@ -1,4 +1,4 @@
-import { orderingKey } from '../../event/index.js';
+import { orderingKey } from '../../event/ordering-key.js';
 import { type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient } from '../db/sql-client.js';
 import type { OutboxNames } from '../table-names.js';

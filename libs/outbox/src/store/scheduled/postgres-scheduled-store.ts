@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../../errors/index.js';
-import type { TransactionTicket } from '../../transaction/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import type { TransactionTicket } from '../../transaction/transaction-bound-query.js';
 import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../db/dispatcher-pool.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { isCanceled, isLockTimeout } from '../db/sql-state.js';

@@ -2,7 +2,7 @@ import { operationId, recordOperation } from '../audit/record-operation.js';
 import { CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../db/cancellations.js';
 import { DEAD, PENDING } from '../db/delivery-state.js';
 import { causeOf, hasCause, patternOf } from '../db/failure-cause.js';
-import { releaseDedupeKeys } from '../scheduled/index.js';
+import { releaseDedupeKeys } from '../event-log/release-dedupe-keys.js';
 import type { OutboxNames } from '../table-names.js';
 import type { RetryFilter } from './event-views.js';
 import { queueState } from './expressions.js';

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import type { EventHeaders } from '../../event/index.js';
+import type { EventHeaders } from '../../event/envelope.js';
 import { type ChangedDeliveries, changedIn, type ManualChange, operationValues } from '../audit/manual-change.js';
 import type { SqlClient, SqlRow } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../../errors/index.js';
-import { waitFor } from '../../runtime/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { waitFor } from '../../runtime/wait.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { isLockTimeout } from '../db/sql-state.js';
 import type { Turns } from '../db/turns.js';

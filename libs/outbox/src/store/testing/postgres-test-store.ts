@@ -1,4 +1,5 @@
-import { type EventEnvelope, splitMarks } from '../../event/index.js';
+import type { EventEnvelope } from '../../event/envelope.js';
+import { splitMarks } from '../../event/sensitive/stored-marks.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { readAccess } from '../scheduled/read-access.js';
 import type { OutboxNames } from '../table-names.js';

@@ -1,7 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
-import { ConnectionError } from '../../errors/index.js';
-import { waitFor, within } from '../../runtime/index.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
+import { waitFor } from '../../runtime/wait.js';
+import { within } from '../../runtime/within.js';
 import { detectPooler, type PostgresConnection } from '../db/detect-pooler.js';
 import { destroyedError } from '../db/on-destroy.js';
 import { quoteIdentifier } from '../table-names.js';

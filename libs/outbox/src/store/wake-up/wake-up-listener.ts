@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { DataSource } from 'typeorm';
-import { ConnectionError } from '../../errors/index.js';
-import { type Random, systemRandom, waitFor, within } from '../../runtime/index.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
+import { type Random, systemRandom } from '../../runtime/random.js';
+import { waitFor } from '../../runtime/wait.js';
+import { within } from '../../runtime/within.js';
 import { onDestroy } from '../db/on-destroy.js';
 import type { SqlClient } from '../db/sql-client.js';
 import { notifyDestinations, probeChannel } from './wake-up-channel.js';

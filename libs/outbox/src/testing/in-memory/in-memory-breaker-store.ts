@@ -1,4 +1,4 @@
-import type { BreakerStore, TripRequest } from '../../store/destinations/index.js';
+import type { BreakerStore, TripRequest } from '../../store/destinations/breaker-store.js';
 import type { InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryBreakerStore implements BreakerStore {

@@ -1,5 +1,5 @@
-import type { ChangedDeliveries } from '../../store/audit/index.js';
-import type { DeadLetter, DeadLetterFilter, DeadLetterStore } from '../../store/dead-letters/index.js';
+import type { ChangedDeliveries } from '../../store/audit/manual-change.js';
+import type { DeadLetter, DeadLetterFilter, DeadLetterStore } from '../../store/dead-letters/dead-letter-store.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryDeadLetterStore implements DeadLetterStore {

@@ -1,15 +1,14 @@
-import type { Completion } from '../../config/index.js';
-import { FAILURES_IN_A_ROW } from '../../store/destinations/index.js';
+import type { Completion } from '../../config/module-options.js';
+import { FAILURES_IN_A_ROW } from '../../store/db/failing-receiver.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   DeliveryStore,
-  EarlyRetries,
   Finalization,
   ReapedDelivery,
-  WindowRequest,
-} from '../../store/queue/index.js';
+} from '../../store/queue/delivery-store.js';
+import type { EarlyRetries, WindowRequest } from '../../store/queue/dispatch-store.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';

@@ -1,5 +1,5 @@
-import type { Completion } from '../../config/index.js';
-import type { Claim, DeadLettered, Finalization, Rescheduled } from '../../store/queue/index.js';
+import type { Completion } from '../../config/module-options.js';
+import type { Claim, DeadLettered, Finalization, Rescheduled } from '../../store/queue/delivery-store.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 /**

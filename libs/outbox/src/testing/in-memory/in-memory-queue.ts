@@ -1,5 +1,6 @@
-import { type EventEnvelope, orderingKey } from '../../event/index.js';
-import { LANES, SHARED_LANE } from '../../store/queue/index.js';
+import type { EventEnvelope } from '../../event/envelope.js';
+import { orderingKey } from '../../event/ordering-key.js';
+import { LANES, SHARED_LANE } from '../../store/queue/lanes.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
 export type Clock = () => number;

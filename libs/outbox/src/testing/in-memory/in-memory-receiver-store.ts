@@ -1,4 +1,4 @@
-import type { FailureNote, FailureStreak } from '../../store/destinations/index.js';
+import type { FailureNote, FailureStreak } from '../../store/destinations/receiver-store.js';
 import { InMemoryBreakerStore } from './in-memory-breaker-store.js';
 import type { InMemoryDestination } from './in-memory-queue.js';
 

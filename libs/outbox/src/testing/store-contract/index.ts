@@ -3,9 +3,14 @@
  * @module
  */
 
-export type { ChangedDeliveries, ManualChange } from '../../store/audit/index.js';
-export type { DeadLetter, DeadLetterFilter, DeadLetterStore, RedriveRequest } from '../../store/dead-letters/index.js';
-export type { BreakerStore, TripRequest } from '../../store/destinations/index.js';
+export type { ChangedDeliveries, ManualChange } from '../../store/audit/manual-change.js';
+export type {
+  DeadLetter,
+  DeadLetterFilter,
+  DeadLetterStore,
+  RedriveRequest,
+} from '../../store/dead-letters/dead-letter-store.js';
+export type { BreakerStore, TripRequest } from '../../store/destinations/breaker-store.js';
 export type {
   Claim,
   ClaimAnswer,
@@ -16,7 +21,7 @@ export type {
   Finalization,
   ReapedDelivery,
   Rescheduled,
-} from '../../store/queue/index.js';
+} from '../../store/queue/delivery-store.js';
 export type { ContractCase } from '../transport-contract/index.js';
 export { storeContract } from './store-contract.js';
 export type { DeliveryState, Emitted, LaneState, QueueState, StoreUnderTest } from './store-under-test.js';

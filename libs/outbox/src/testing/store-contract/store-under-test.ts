@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
-import type { ManualChange } from '../../store/audit/index.js';
-import type { DeadLetterStore } from '../../store/dead-letters/index.js';
-import type { BreakerStore } from '../../store/destinations/index.js';
-import type { Claim, ClaimAnswer, ClaimRequest, DeliveryStore, Finalization } from '../../store/queue/index.js';
+import type { ManualChange } from '../../store/audit/manual-change.js';
+import type { DeadLetterStore } from '../../store/dead-letters/dead-letter-store.js';
+import type { BreakerStore } from '../../store/destinations/breaker-store.js';
+import type {
+  Claim,
+  ClaimAnswer,
+  ClaimRequest,
+  DeliveryStore,
+  Finalization,
+} from '../../store/queue/delivery-store.js';
 
 /** A delivery to be written: ordered within `aggregate` when that is given. */
 export interface Emitted {

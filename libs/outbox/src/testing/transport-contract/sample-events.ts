@@ -1,5 +1,5 @@
-import { newEventId } from '../../event/index.js';
-import type { OutgoingEvent } from '../../transports/index.js';
+import { newEventId } from '../../event/event-id.js';
+import type { OutgoingEvent } from '../../transports/transport.js';
 
 /** An event like those that the dispatcher hands over; unordered unless a `sequence` is given. */
 export function sampleEvent(

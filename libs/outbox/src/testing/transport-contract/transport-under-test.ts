@@ -1,4 +1,5 @@
-import type { OutgoingEvent, PublishOutcome, Transport } from '../../transports/index.js';
+import type { PublishOutcome } from '../../transports/publish-outcome.js';
+import type { OutgoingEvent, Transport } from '../../transports/transport.js';
 
 /** An event as a consumer reads it from the destination. */
 export interface HeldEvent {

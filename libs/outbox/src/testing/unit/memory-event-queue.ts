@@ -1,6 +1,8 @@
-import { InboxConflictError, InboxRefusedError } from '../../errors/index.js';
-import { type EventQueue, newEventId, type QueuedEvent, type ReceivedEvent } from '../../event/index.js';
-import { fromStoredEvent } from '../../inbox/index.js';
+import { InboxConflictError, InboxRefusedError } from '../../errors/inbox-errors.js';
+import { newEventId } from '../../event/event-id.js';
+import type { EventQueue, QueuedEvent } from '../../event/event-queue.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { fromStoredEvent } from '../../inbox/core/stored-event.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 interface Delivery {

@@ -1,8 +1,10 @@
-import { splitMarks } from '../../event/index.js';
-import { wallClockMs } from '../../runtime/index.js';
-import { type CheckedErasure, type ErasedEvents, type EventErasure, withCaused } from '../../store/erasure/index.js';
-import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../store/event-log/index.js';
-import type { EmittedEvent } from '../../store/testing/index.js';
+import { splitMarks } from '../../event/sensitive/stored-marks.js';
+import { wallClockMs } from '../../runtime/clock.js';
+import type { CheckedErasure } from '../../store/erasure/erasure-request.js';
+import type { ErasedEvents, EventErasure } from '../../store/erasure/event-erasure.js';
+import { withCaused } from '../../store/erasure/with-caused.js';
+import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../store/event-log/event-store.js';
+import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 interface ScheduledEntry {

@@ -1,22 +1,20 @@
 import type { InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
-import { outboxToken } from '../../config/index.js';
-import { ConfigurationError } from '../../errors/index.js';
-import {
-  ConsumerHealth,
-  HandlerCaller,
-  HttpAdapter,
-  InboxHandlers,
-  InboxService,
-  type InboxServices,
-  InboxShutdown,
-  InProcessHandlers,
-  MAX_BODY_BYTES,
-  RequestReceiver,
-  type ResolvedInboxOptions,
-} from '../../inbox/index.js';
-import { aggregateDigest } from '../../store/inbox/index.js';
-import { InboxTelemetry } from '../../telemetry/index.js';
+import { outboxToken } from '../../config/tokens.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { MAX_BODY_BYTES } from '../../inbox/adapters/http/enable-inbox-routes.js';
+import { HttpAdapter } from '../../inbox/adapters/http/http-adapter.js';
+import { InProcessHandlers } from '../../inbox/adapters/in-process/in-process-handlers.js';
+import { ConsumerHealth } from '../../inbox/core/consumer-health.js';
+import type { InboxServices } from '../../inbox/core/guarded-handler.js';
+import { InboxService } from '../../inbox/core/inbox.service.js';
+import { InboxShutdown } from '../../inbox/core/inbox-shutdown.js';
+import type { ResolvedInboxOptions } from '../../inbox/core/resolve-inbox-options.js';
+import { InboxHandlers } from '../../inbox/nest/discovery/inbox-handlers.js';
+import { HandlerCaller } from '../../inbox/nest/handler-caller.js';
+import { RequestReceiver } from '../../inbox/nest/inbox.guard.js';
+import { aggregateDigest } from '../../store/inbox/aggregate-digest.js';
+import { InboxTelemetry } from '../../telemetry/inbox-telemetry.js';
 import { MemoryEventQueue } from './memory-event-queue.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';

@@ -1,10 +1,5 @@
-import type {
-  AppliedPosition,
-  InboxStore,
-  PositionKey,
-  ProcessedEntry,
-  ProcessedEvent,
-} from '../../store/inbox/index.js';
+import type { AppliedPosition, PositionKey } from '../../store/inbox/applied-position.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/inbox-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 /** The processed events of a unit test. */

@@ -1,13 +1,11 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import { EntityManager, type QueryRunner } from 'typeorm';
-import { ConfigurationError, TransactionEndedError } from '../../errors/index.js';
-import {
-  type BoundTicket,
-  logUnawaited,
-  onUnhandled,
-  rolledBackError,
-  TransactionLocal,
-} from '../../transaction/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { TransactionEndedError } from '../../errors/transaction-errors.js';
+import { TransactionLocal } from '../../transaction/ambient-context.js';
+import type { BoundTicket } from '../../transaction/transaction-context.js';
+import { rolledBackError } from '../../transaction/transaction-errors.js';
+import { logUnawaited, onUnhandled } from '../../transaction/unhandled-rejections.js';
 
 interface Frame {
   readonly effects: (() => void)[];

@@ -1,10 +1,14 @@
 import { type DynamicModule, Global, type InjectionToken, Module, type ModuleMetadata } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { FEATURE_ROUTES, outboxToken } from '../../config/index.js';
-import { OutboxService } from '../../emit/index.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { INBOX_OPTION_NAMES, type InboxModuleOptions, InboxService, resolveInboxOptions } from '../../inbox/index.js';
+import { FEATURE_ROUTES } from '../../config/feature-routes.js';
+import { outboxToken } from '../../config/tokens.js';
+import { OutboxService } from '../../emit/outbox.service.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { InboxService } from '../../inbox/core/inbox.service.js';
+import { INBOX_OPTION_NAMES, type InboxModuleOptions } from '../../inbox/core/inbox-options.js';
+import { resolveInboxOptions } from '../../inbox/core/resolve-inbox-options.js';
 import { memoryInboxProviders } from './memory-inbox-providers.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 import { TestListeners } from './test-listeners.js';

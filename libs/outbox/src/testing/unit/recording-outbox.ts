@@ -1,10 +1,14 @@
 import type { EntityManager } from 'typeorm';
-import { type OutboxModuleOptions, resolveOptions } from '../../config/index.js';
-import { attachOutbox, type EmitOptions, isEvents, OutboxService } from '../../emit/index.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { Signal } from '../../runtime/index.js';
-import type { EmittedEvent } from '../../store/testing/index.js';
-import { OutboxTelemetry } from '../../telemetry/index.js';
+import type { OutboxModuleOptions } from '../../config/module-options.js';
+import { resolveOptions } from '../../config/resolve-options.js';
+import type { EmitOptions } from '../../emit/emit-options.js';
+import { attachOutbox } from '../../emit/emits-event.decorator.js';
+import { isEvents, OutboxService } from '../../emit/outbox.service.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { Signal } from '../../runtime/signal.js';
+import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
+import { OutboxTelemetry } from '../../telemetry/outbox-telemetry.js';
 import { MemoryEventStore } from './memory-event-store.js';
 import { MemoryTransactions } from './memory-transactions.js';
 

@@ -1,9 +1,9 @@
-import type { EmitOptions } from '../../emit/index.js';
-import { ConfigurationError } from '../../errors/index.js';
-import type { ReceivedEvent } from '../../event/index.js';
-import type { InProcessHandlers } from '../../inbox/index.js';
-import { runDetached } from '../../runtime/index.js';
-import type { EmittedEvent } from '../../store/testing/index.js';
+import type { EmitOptions } from '../../emit/emit-options.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import type { InProcessHandlers } from '../../inbox/adapters/in-process/in-process-handlers.js';
+import { runDetached } from '../../runtime/detached.js';
+import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
 import type { MemoryEventQueue } from './memory-event-queue.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 

@@ -1,6 +1,6 @@
 import type { ModulesContainer } from '@nestjs/core';
 import type { DataSource, EntityManager } from 'typeorm';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { ambient, contextOutside } from '../ambient-context.js';
 import { isOfLeftTransaction } from '../left-transactions.js';
 import { dataSourceOf } from '../pg-client.js';

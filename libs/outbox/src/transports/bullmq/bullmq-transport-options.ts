@@ -1,6 +1,8 @@
 import type { JobsOptions } from 'bullmq';
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { isolated } from '../../runtime/index.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { isolated } from '../../runtime/detached.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomValue, invalidEncoding } from '../custom-message.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams/redis-streams-transport-options.js';

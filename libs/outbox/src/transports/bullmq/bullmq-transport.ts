@@ -1,5 +1,5 @@
 import { type JobsOptions, Queue } from 'bullmq';
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
 import { computedName } from '../computed-name.js';
 import type { CustomValue, PreparedEvent } from '../custom-message.js';

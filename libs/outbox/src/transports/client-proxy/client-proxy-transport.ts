@@ -1,6 +1,9 @@
 import { lastValueFrom, type Observable } from 'rxjs';
-import { ConfigurationError, describeError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { runIsolated } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { runIsolated } from '../../runtime/detached.js';
 import { isDead, toCloudEventJson } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import type { CustomValue, PreparedEvent } from '../custom-message.js';

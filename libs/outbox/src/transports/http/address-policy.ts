@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { isPublicAddress, parseAddress, unwrapAddress } from './public-address.js';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;

@@ -1,5 +1,6 @@
-import { ConfigurationError, NonRetryableError, RetryLaterError } from '../../errors/index.js';
-import { runIsolated } from '../../runtime/index.js';
+import { NonRetryableError, RetryLaterError } from '../../errors/retry-control.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { runIsolated } from '../../runtime/detached.js';
 import { type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { OutgoingEvent } from '../transport.js';
 import { untilAborted } from '../until-aborted.js';

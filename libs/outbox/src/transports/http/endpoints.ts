@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { EventEnvelope } from '../../event/index.js';
+import type { EventEnvelope } from '../../event/envelope.js';
 import type { Endpoint, OutgoingEvent } from '../transport.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
 import { parseTarget, TargetRefusedError } from './target.js';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import type { Ending, ExchangeResult } from './exchange.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';

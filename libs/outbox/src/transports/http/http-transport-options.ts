@@ -1,7 +1,10 @@
 import type { LookupFunction } from 'node:net';
 import type { SecureContext } from 'node:tls';
-import { ConfigurationError, describeError, type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { isolated } from '../../runtime/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { isolated } from '../../runtime/detached.js';
 import { isDead } from '../cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../custom-message.js';

@@ -1,6 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { Agent } from 'undici';
-import { halfJitterMs, systemRandom, wallClockMs } from '../../runtime/index.js';
+import { wallClockMs } from '../../runtime/clock.js';
+import { halfJitterMs } from '../../runtime/full-jitter.js';
+import { systemRandom } from '../../runtime/random.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../cloud-event-message.js';
 import type { PreparedEvent } from '../custom-message.js';
 import { held, type PublishOutcome, withCause } from '../publish-outcome.js';

@@ -4,7 +4,9 @@ import { request as httpsRequest } from 'node:https';
 import { isIP, isIPv6, type LookupFunction, type Socket } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import type { buildConnector } from 'undici';
-import { ConfigurationError, ConnectionError, describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import type { AddressPolicy } from './address-policy.js';
 import type { HttpTlsOptions } from './client-tls.js';
 

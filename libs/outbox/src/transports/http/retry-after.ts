@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../runtime/index.js';
+import { wallClockMs } from '../../runtime/clock.js';
 
 /** `Sun, 06 Nov 1994 08:49:37 GMT`, the only form that RFC 9110 lets a server send. */
 const HTTP_DATE = /^[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2} GMT$/;

@@ -1,5 +1,5 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 
 /** Names that the transport or the connection sets; a second value could break framing or the signature. */
 const RESERVED = new Set([

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { OutboxError } from '../../errors/index.js';
+import { OutboxError } from '../../errors/outbox-error.js';
 import type { AddressPolicy } from './address-policy.js';
 
 export const NOT_PUBLIC = 'it resolves to an address that is not public. Add it to ssrfGuard.allow to permit it.';

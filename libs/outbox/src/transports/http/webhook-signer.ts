@@ -1,6 +1,6 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto';
-import { ConfigurationError } from '../../errors/index.js';
-import { decodeWebhookSecret } from '../../event/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { decodeWebhookSecret } from '../../event/webhook-secret.js';
 
 /**
  * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret. It uses Node's HMAC, because that of the

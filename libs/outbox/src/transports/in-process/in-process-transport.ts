@@ -1,21 +1,12 @@
-import {
-  ConfigurationError,
-  DestinationUnavailableError,
-  describeError,
-  InboxConflictError,
-  InboxRefusedError,
-  InboxUnavailableError,
-  type OptionNames,
-  RetryLaterError,
-  warnAboutUnknownOptions,
-} from '../../errors/index.js';
-import {
-  type BatchOutcome,
-  EVENT_HANDLERS,
-  type EventEnvelope,
-  type EventHandlers,
-  type ReceivedEvent,
-} from '../../event/index.js';
+import { describeError } from '../../errors/describe-error.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../errors/inbox-errors.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { DestinationUnavailableError, RetryLaterError } from '../../errors/retry-control.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import type { EventEnvelope } from '../../event/envelope.js';
+import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
 import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { requireSource } from '../source.js';
 import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transport.js';

@@ -1,4 +1,4 @@
-import { pause } from '../../runtime/index.js';
+import { pause } from '../../runtime/wait.js';
 import { isStaleMetadata } from './kafka-failure.js';
 
 const DELAYS_MS = [50, 200, 500, 1000];

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { isRetryControl, outcomeOfThrown } from '../outcome-of-thrown.js';
 import { type PublishOutcome, withCause } from '../publish-outcome.js';
 

@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../runtime/index.js';
+import { wallClockMs } from '../../runtime/clock.js';
 import { isDead, prefixedHeaders, toCloudEventMessage } from '../cloud-event-message.js';
 import { groupBy } from '../group-by.js';
 import type { Dead } from '../publish-outcome.js';

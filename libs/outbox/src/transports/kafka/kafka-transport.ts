@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { encodeBatch } from '../encode-batch.js';
 import { Link } from '../link.js';
 import { orderedKey } from '../ordered-key.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../errors/index.js';
+import { ConfigurationError } from '../../errors/startup-errors.js';
 import { followLeaders } from './follow-leaders.js';
 import type { KafkaProducer } from './kafka-producer.js';
 import { rotateBrokers } from './rotate-brokers.js';

@@ -1,4 +1,4 @@
-import { DeliveryError } from '../../errors/index.js';
+import { DeliveryError } from '../../errors/runtime-errors.js';
 import { rejectsSendOptions, sendThroughConfluent, warnAboutWeakAcks } from './confluent-producer.js';
 import { countAttempts } from './count-attempts.js';
 import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';

@@ -1,5 +1,7 @@
-import { type OptionNames, warnAboutUnknownOptions } from '../../errors/index.js';
-import { isolated, waitFor } from '../../runtime/index.js';
+import type { OptionNames } from '../../errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
+import { isolated } from '../../runtime/detached.js';
+import { waitFor } from '../../runtime/wait.js';
 import { orderedKey } from '../ordered-key.js';
 import { isRetryControl, outcomeOfThrown } from '../outcome-of-thrown.js';
 import { delivered, held, type PublishOutcome } from '../publish-outcome.js';

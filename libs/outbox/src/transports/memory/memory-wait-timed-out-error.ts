@@ -1,4 +1,4 @@
-import { OutboxError } from '../../errors/index.js';
+import { OutboxError } from '../../errors/outbox-error.js';
 
 /**
  * `MemoryTransport.waitForCount()`: fewer events than expected were accepted in time.

@@ -1,8 +1,7 @@
 import { JetStreamApiError } from '@nats-io/jetstream';
 import { errors } from '@nats-io/transport-node';
-import { describeError } from '../../errors/index.js';
-import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
-import { withCause } from '../publish-outcome.js';
+import { describeError } from '../../errors/describe-error.js';
+import { type Dead, type Retry, type Unreachable, withCause } from '../publish-outcome.js';
 
 /** JetStream error codes: the message, or its headers, exceed the limit. */
 const TOO_LARGE = new Set([10054, 10097]);

@@ -1,5 +1,5 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
-import { within } from '../../runtime/index.js';
+import { within } from '../../runtime/within.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
 /** How long RabbitMQ may take to answer that a connection is closed; one that is dead would take as long as its heartbeat. */

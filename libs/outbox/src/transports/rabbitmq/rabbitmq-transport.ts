@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { type CloudEventMessage, isDead, prefixedHeaders, toCloudEventMessage } from '../cloud-event-message.js';
 import { invalidEncoding } from '../custom-message.js';
 import { encodeBatch, isSilent } from '../encode-batch.js';

@@ -1,5 +1,5 @@
 import type { Cluster, Redis } from 'ioredis';
-import { ConnectionError } from '../../errors/index.js';
+import { ConnectionError } from '../../errors/runtime-errors.js';
 import { withDeadline } from '../with-deadline.js';
 
 /**

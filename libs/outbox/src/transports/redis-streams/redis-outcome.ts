@@ -1,5 +1,5 @@
 import { ReplyError } from 'ioredis';
-import { describeError } from '../../errors/index.js';
+import { describeError } from '../../errors/describe-error.js';
 import { delivered, held, type PublishOutcome, withCause } from '../publish-outcome.js';
 import { unanswered } from '../unanswered.js';
 

@@ -1,7 +1,6 @@
 import type { BatchResultErrorEntry } from '@aws-sdk/client-sqs';
-import { describeError } from '../../errors/index.js';
-import type { Dead, Retry, Unreachable } from '../publish-outcome.js';
-import { withCause } from '../publish-outcome.js';
+import { describeError } from '../../errors/describe-error.js';
+import { type Dead, type Retry, type Unreachable, withCause } from '../publish-outcome.js';
 
 /** About the queue or the account as a whole. Some servers put the name of the service before it. */
 const QUEUE_REFUSES =

@@ -1,5 +1,5 @@
 import { SendMessageBatchCommand, type SendMessageBatchRequestEntry, type SQSClient } from '@aws-sdk/client-sqs';
-import { warnAboutUnknownOptions } from '../../errors/index.js';
+import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
 import { isDead } from '../cloud-event-message.js';
 import { computedName } from '../computed-name.js';
 import { dedupeId } from '../dedupe-id.js';

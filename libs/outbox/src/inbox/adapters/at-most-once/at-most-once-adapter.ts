@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../../store/inbox/index.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import { headerTexts } from '../../formats/header-texts.js';
 import type { BrokerAdapter } from '../../nest/servers/broker-adapter.js';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../event/index.js';
+import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../event/exact-json.js';
 import { bodyOf } from '../../formats/body-of.js';
 import { wrapMethod } from '../../nest/wrap-method.js';
 

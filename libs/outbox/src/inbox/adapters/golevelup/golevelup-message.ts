@@ -1,7 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { DeliveryError } from '../../../errors/index.js';
-import { logLine, pause, waitFor } from '../../../runtime/index.js';
-import type { RawMessage } from '../../../store/inbox/index.js';
+import { DeliveryError } from '../../../errors/runtime-errors.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { pause, waitFor } from '../../../runtime/wait.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import type { Failure } from '../../core/failure.js';
 import type { InboxShutdown } from '../../core/inbox-shutdown.js';

@@ -1,5 +1,5 @@
 import type { ModulesContainer } from '@nestjs/core';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import type { GolevelupHandler } from '../../nest/discovery/golevelup-handler.js';
 import type { HandlerMethod } from '../../nest/discovery/handler-method.js';
 

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { type PlatformResponse, rewriteStatus } from '../../../runtime/index.js';
+import { type PlatformResponse, rewriteStatus } from '../../../runtime/rewrite-status.js';
 
 /** The status that replaces a 2xx status, or `allowed` when the response may report success. */
 const VERDICTS = new WeakMap<PlatformResponse, number | 'allowed'>();

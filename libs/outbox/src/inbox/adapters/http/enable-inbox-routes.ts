@@ -1,6 +1,6 @@
 import type { INestApplication } from '@nestjs/common';
 import { type AbstractHttpAdapter, MetadataScanner, ModulesContainer } from '@nestjs/core';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import { methodOf } from '../../nest/attached-messages.js';
 import { findConsumer } from '../../nest/consumer.decorator.js';
 import { hasInboxInterceptor } from '../../nest/inbox.interceptor.js';

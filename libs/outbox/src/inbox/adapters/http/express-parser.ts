@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import { peekJson, quoteRoundedNumbers } from '../../../event/index.js';
+import { peekJson, quoteRoundedNumbers } from '../../../event/exact-json.js';
 import { decodeText } from '../../formats/decode-text.js';
 import { FORM, isJson, mediaTypeOf } from '../../formats/media-type.js';
 import { decompress } from './decompress.js';

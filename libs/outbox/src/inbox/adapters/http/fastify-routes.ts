@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import { quoteRoundedNumbers } from '../../../event/index.js';
-import type { PlatformResponse } from '../../../runtime/index.js';
+import { quoteRoundedNumbers } from '../../../event/exact-json.js';
+import type { PlatformResponse } from '../../../runtime/rewrite-status.js';
 import { decodeText } from '../../formats/decode-text.js';
 import { isJson } from '../../formats/media-type.js';
 import { withholdAcknowledgement } from './acknowledgement.js';

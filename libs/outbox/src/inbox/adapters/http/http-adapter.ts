@@ -1,8 +1,8 @@
 import { type CanActivate, type ExecutionContext, Logger } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
-import { ConfigurationError } from '../../../errors/index.js';
-import type { EventQueue } from '../../../event/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import type { EventQueue } from '../../../event/event-queue.js';
 import type { ApplyEvent } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage } from '../../core/inbound-message.js';

@@ -1,15 +1,12 @@
 import type { Writable } from 'node:stream';
 import { HttpException } from '@nestjs/common';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import {
-  InboxConflictError,
-  InboxRefusedError,
-  InboxUnavailableError,
-  type OutboxError,
-  RetryLaterError,
-} from '../../../errors/index.js';
-import type { HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
-import type { PlatformResponse } from '../../../runtime/index.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../../errors/inbox-errors.js';
+import type { OutboxError } from '../../../errors/outbox-error.js';
+import { RetryLaterError } from '../../../errors/retry-control.js';
+import type { HandlerAttempt } from '../../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
+import type { PlatformResponse } from '../../../runtime/rewrite-status.js';
 import type { ApplyEvent } from '../../core/apply-event.js';
 import type { Failure } from '../../core/failure.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';

@@ -1,4 +1,4 @@
-import { InboxRefusedError } from '../../../errors/index.js';
+import { InboxRefusedError } from '../../../errors/inbox-errors.js';
 import { InboxOutageError } from '../../core/outage-errors.js';
 import { isJson, mediaTypeOf } from '../../formats/media-type.js';
 

@@ -1,5 +1,5 @@
-import { InboxRefusedError } from '../../../errors/index.js';
-import type { ReceivedEvent } from '../../../event/index.js';
+import { InboxRefusedError } from '../../../errors/inbox-errors.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 import { withExactNumbers } from '../../formats/exact-numbers.js';
 import { headerTexts } from '../../formats/header-texts.js';
 import { decodeBody } from '../../formats/json-body.js';

@@ -1,5 +1,5 @@
 import { Logger, PayloadTooLargeException } from '@nestjs/common';
-import { logLine } from '../../../runtime/index.js';
+import { logLine } from '../../../runtime/log-line.js';
 
 /** The parser rejects a large body before the inbox sees it, with an error that names neither the route nor the option. */
 export function reportLargeBody(error: unknown, url: string | undefined, limit: number): void {

@@ -1,13 +1,13 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { InboxUnavailableError } from '../../../errors/index.js';
+import { InboxUnavailableError } from '../../../errors/inbox-errors.js';
+import { outsideTransaction } from '../../../transaction/ambient-context.js';
 import {
   checkDeferredConstraints,
   isReplaceable,
   isTestTransaction,
-  outsideTransaction,
   rollbackOf,
-} from '../../../transaction/index.js';
+} from '../../../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 

@@ -1,6 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ConfigurationError } from '../../../errors/index.js';
-import { type EventHeaders, isPerEventHeader, isPlainObject, type ReceivedEvent } from '../../../event/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { isPerEventHeader } from '../../../event/causation.js';
+import type { EventHeaders } from '../../../event/envelope.js';
+import { isPlainObject } from '../../../event/json-object.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../../core/handler-context.js';
 
 /** The default key with `aroundHandler`: the headers, apart from those that the library sets for each event. */

@@ -1,12 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import {
-  DeliveryError,
-  DestinationUnavailableError,
-  InboxUnavailableError,
-  RetryLaterError,
-} from '../../../errors/index.js';
-import { type BatchDelivery, type BatchOutcome, copyJson, type ReceivedEvent } from '../../../event/index.js';
-import { abandon, runIsolated } from '../../../runtime/index.js';
+import { InboxUnavailableError } from '../../../errors/inbox-errors.js';
+import { DestinationUnavailableError, RetryLaterError } from '../../../errors/retry-control.js';
+import { DeliveryError } from '../../../errors/runtime-errors.js';
+import type { BatchDelivery, BatchOutcome } from '../../../event/event-handlers.js';
+import { copyJson } from '../../../event/json-object.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
+import { abandon } from '../../../runtime/abandonment.js';
+import { runIsolated } from '../../../runtime/detached.js';
 import { type ApplyEvent, instanceFor } from '../../core/apply-event.js';
 import { positionOf } from '../../core/order/position.js';
 import { headersKey, runInBatchContext } from './batch-context.js';

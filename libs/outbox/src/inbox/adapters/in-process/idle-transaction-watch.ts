@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { statementActivityOf } from '../../../transaction/index.js';
+import { statementActivityOf } from '../../../transaction/statement-activity.js';
 
 const CHECK_EVERY_MS = 1000;
 const IDLE_CHECKS = 3;

@@ -1,4 +1,5 @@
-import type { HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
+import type { HandlerAttempt } from '../../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 
 /** The `@Ctx()` value for an event that is delivered in process. For a batch, it describes the first event. */
 export class InProcessContext {

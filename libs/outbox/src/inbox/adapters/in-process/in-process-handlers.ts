@@ -4,8 +4,8 @@ import type {
   EventHandlers,
   HandlerAttempt,
   HandlerSlots,
-  ReceivedEvent,
-} from '../../../event/index.js';
+} from '../../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 import { fromStoredEvent, isStoredEvent } from '../../core/stored-event.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';

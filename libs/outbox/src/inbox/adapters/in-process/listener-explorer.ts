@@ -1,9 +1,10 @@
 import { Logger, type OnModuleInit } from '@nestjs/common';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
-import type { DeclaredListener, OutboxModuleOptions } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
-import { logLine } from '../../../runtime/index.js';
+import type { OutboxModuleOptions } from '../../../config/module-options.js';
+import type { DeclaredListener } from '../../../config/resolve-routing.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { logLine } from '../../../runtime/log-line.js';
 import { findConsumer } from '../../nest/consumer.decorator.js';
 import { isInProcessHandler } from '../../nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../../nest/parameter.decorators.js';

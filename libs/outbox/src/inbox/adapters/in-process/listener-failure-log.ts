@@ -1,8 +1,10 @@
 import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
-import { describeError, InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../../errors/index.js';
-import type { ReceivedEvent } from '../../../event/index.js';
-import { logLine, monotonicMs } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../../errors/inbox-errors.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
+import { monotonicMs } from '../../../runtime/clock.js';
+import { logLine } from '../../../runtime/log-line.js';
 
 const QUIET_MS = 60_000;
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];

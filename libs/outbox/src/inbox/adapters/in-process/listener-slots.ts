@@ -1,5 +1,6 @@
-import type { HandlerSlots } from '../../../event/index.js';
-import { monotonicMs, runDetached } from '../../../runtime/index.js';
+import type { HandlerSlots } from '../../../event/event-handlers.js';
+import { monotonicMs } from '../../../runtime/clock.js';
+import { runDetached } from '../../../runtime/detached.js';
 
 /** A call that has run this long no longer keeps another consumer from starting. */
 const SLOW_MS = 50;

@@ -1,8 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { ListenerForm } from '../../../config/index.js';
-import { ConfigurationError, DestinationUnavailableError, describeError } from '../../../errors/index.js';
-import type { HandlerAttempt, ListenerAttempt, ReceivedEvent } from '../../../event/index.js';
-import { isInaccessible } from '../../../store/db/index.js';
+import type { ListenerForm } from '../../../config/listener-form.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { DestinationUnavailableError } from '../../../errors/retry-control.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import type { HandlerAttempt, ListenerAttempt } from '../../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
+import { isInaccessible } from '../../../store/db/sql-state.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../../core/apply-event.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbound-message.js';

@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../../event/index.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 import { positionOf } from '../../core/order/position.js';
 
 /** One event of a batch listener, and what decides which call it shares. */

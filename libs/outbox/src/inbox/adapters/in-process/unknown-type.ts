@@ -1,6 +1,6 @@
-import { RetryLaterError } from '../../../errors/index.js';
-import type { ReceivedEvent } from '../../../event/index.js';
-import { wallClockMs } from '../../../runtime/index.js';
+import { RetryLaterError } from '../../../errors/retry-control.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
+import { wallClockMs } from '../../../runtime/clock.js';
 import { logFailure } from '../../core/failure.js';
 
 const SHORTEST_WAIT_MS = 1000;

@@ -1,5 +1,5 @@
 import type { ConsumerInfo, JsMsg } from '@nats-io/jetstream';
-import { monotonicMs } from '../../../runtime/index.js';
+import { monotonicMs } from '../../../runtime/clock.js';
 
 /**
  * NATS delivers new messages while older ones are still assigned to a dead process or were lost with a connection. That

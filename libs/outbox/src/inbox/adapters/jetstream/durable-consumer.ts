@@ -10,8 +10,8 @@ import {
 } from '@nats-io/jetstream';
 import { millis, nanos } from '@nats-io/transport-node';
 import type { LoggerService } from '@nestjs/common';
-import { ConfigurationError } from '../../../errors/index.js';
-import { logLine } from '../../../runtime/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { logLine } from '../../../runtime/log-line.js';
 import { requireWhole } from '../../../transports/require-whole.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 

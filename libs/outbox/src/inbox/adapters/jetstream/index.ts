@@ -1,3 +1,4 @@
-export type { ConsumedMessage, MessageContext, MessageServerHealth } from '../../nest/message-server/index.js';
+export type { ConsumedMessage, MessageContext } from '../../nest/message-server/message-context.js';
+export type { MessageServerHealth } from '../../nest/message-server/message-server.js';
 export { JetStreamServer } from './jetstream-server.js';
 export type { JetStreamServerOptions } from './jetstream-server-options.js';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { JetStreamApiCodes, JetStreamApiError, type JetStreamManager } from '@nats-io/jetstream';
-import { monotonicMs } from '../../../runtime/index.js';
-import type { ConsumerLease } from '../../nest/message-server/index.js';
+import { monotonicMs } from '../../../runtime/clock.js';
+import type { ConsumerLease } from '../../nest/message-server/active-consumer.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 
 /** Some accounts require a limit for every stream. */

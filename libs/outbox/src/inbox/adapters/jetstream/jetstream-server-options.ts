@@ -1,6 +1,6 @@
-import { type OptionNames } from '../../../errors/index.js';
+import type { OptionNames } from '../../../errors/option-names.js';
 import type { NatsTransportOptions } from '../../../transports/nats/nats-transport-options.js';
-import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../nest/message-server/index.js';
+import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../nest/message-server/message-server-options.js';
 
 /** The stream and durable consumer of JetStreamServer. */
 export interface JetStreamServerOptions extends MessageServerOptions {

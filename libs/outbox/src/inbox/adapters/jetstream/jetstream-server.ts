@@ -7,20 +7,18 @@ import {
   jetstreamManager,
 } from '@nats-io/jetstream';
 import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
-import { DeliveryError, warnAboutUnknownOptions } from '../../../errors/index.js';
-import { waitFor } from '../../../runtime/index.js';
+import { DeliveryError } from '../../../errors/runtime-errors.js';
+import { warnAboutUnknownOptions } from '../../../errors/unknown-options.js';
+import { waitFor } from '../../../runtime/wait.js';
 import { Link } from '../../../transports/link.js';
 import { connector } from '../../../transports/nats/nats-transport-options.js';
 import { withDeadline } from '../../../transports/with-deadline.js';
-import {
-  ActiveConsumer,
-  type Activity,
-  type ConsumedMessage,
-  MessageServer,
-  readParts,
-  resolveLimits,
-  wantsActiveConsumer,
-} from '../../nest/message-server/index.js';
+import { ActiveConsumer, wantsActiveConsumer } from '../../nest/message-server/active-consumer.js';
+import type { ConsumedMessage } from '../../nest/message-server/message-context.js';
+import { MessageServer } from '../../nest/message-server/message-server.js';
+import { resolveLimits } from '../../nest/message-server/message-server-options.js';
+import { readParts } from '../../nest/message-server/read-parts.js';
+import type { Activity } from '../../nest/message-server/server-activities.js';
 import { DeliveryGaps } from './delivery-gaps.js';
 import { DurableConsumer } from './durable-consumer.js';
 import { JetStreamLease } from './jetstream-lease.js';

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../../store/inbox/index.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import { commitOffset } from './kafka-commit.js';
 import { contentOf, type KafkaRecord } from './kafka-record.js';

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { pause } from '../../../runtime/index.js';
+import { pause } from '../../../runtime/wait.js';
 import { wrapMethod } from '../../nest/wrap-method.js';
 import type { KafkaConsumer, KafkaDelivery, KafkaServer } from './kafka-server.js';
 

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../../errors/index.js';
-import { logLine, waitFor } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { waitFor } from '../../../runtime/wait.js';
 import type { ServerState } from '../../core/consumer-health.js';
 import type { KafkaConsumer, KafkaCrash, KafkaServer } from './kafka-server.js';
 

@@ -1,7 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { describeError, InboxRefusedError } from '../../../errors/index.js';
-import { declaredType } from '../../../event/index.js';
-import { logLine } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { InboxRefusedError } from '../../../errors/inbox-errors.js';
+import { declaredType } from '../../../event/declared-type.js';
+import { logLine } from '../../../runtime/log-line.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { AggregateQueues } from '../../core/order/aggregate-queues.js';
 import { RetryLoop } from '../../core/retry-loop.js';

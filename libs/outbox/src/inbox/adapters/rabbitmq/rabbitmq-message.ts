@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../../store/inbox/index.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../formats/amqp-message.js';
 import { type Channel, closingOf } from './rabbitmq-subscription.js';

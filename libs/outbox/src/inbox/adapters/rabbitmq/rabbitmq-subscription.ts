@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../../errors/index.js';
-import { logLine, waitFor } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { waitFor } from '../../../runtime/wait.js';
 import type { GuardedServer } from '../../nest/servers/broker-adapter.js';
 import { wrapMethod } from '../../nest/wrap-method.js';
 

@@ -2,7 +2,7 @@ import { type Cluster, Command, type Redis } from 'ioredis';
 import { Link } from '../../../transports/link.js';
 import { closeClient, openClient } from '../../../transports/redis-streams/open-client.js';
 import { withDeadline } from '../../../transports/with-deadline.js';
-import type { ConsumerLease } from '../../nest/message-server/index.js';
+import type { ConsumerLease } from '../../nest/message-server/active-consumer.js';
 import type { ResolvedRedisStreamsServerOptions } from './redis-streams-server-options.js';
 import type { StreamEntry } from './stream-entry.js';
 

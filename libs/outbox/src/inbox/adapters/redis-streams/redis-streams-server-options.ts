@@ -1,17 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
-import { ConfigurationError, type OptionNames, warnAboutUnknownOptions } from '../../../errors/index.js';
+import type { OptionNames } from '../../../errors/option-names.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../../errors/unknown-options.js';
 import {
   clientFactory,
   type RedisStreamsTransportOptions,
 } from '../../../transports/redis-streams/redis-streams-transport-options.js';
 import { requireWhole } from '../../../transports/require-whole.js';
-import {
-  type MessageServerOptions,
-  SERVER_OPTION_NAMES,
-  wantsActiveConsumer,
-} from '../../nest/message-server/index.js';
+import { wantsActiveConsumer } from '../../nest/message-server/active-consumer.js';
+import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../nest/message-server/message-server-options.js';
 
 /** The streams and consumer group of RedisStreamsServer. */
 export interface RedisStreamsServerOptions extends MessageServerOptions {

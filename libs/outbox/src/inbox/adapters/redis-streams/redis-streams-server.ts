@@ -1,12 +1,11 @@
-import { logLine, waitFor } from '../../../runtime/index.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { waitFor } from '../../../runtime/wait.js';
 import { groupBy } from '../../../transports/group-by.js';
-import {
-  ActiveConsumer,
-  type Activity,
-  MessageServer,
-  readParts,
-  resolveLimits,
-} from '../../nest/message-server/index.js';
+import { ActiveConsumer } from '../../nest/message-server/active-consumer.js';
+import { MessageServer } from '../../nest/message-server/message-server.js';
+import { resolveLimits } from '../../nest/message-server/message-server-options.js';
+import { readParts } from '../../nest/message-server/read-parts.js';
+import type { Activity } from '../../nest/message-server/server-activities.js';
 import { type Claimed, GroupConnection, SCAN_BOUNDARY } from './group-connection.js';
 import {
   type RedisStreamsServerOptions,

@@ -1,4 +1,4 @@
-import type { ConsumedMessage } from '../../nest/message-server/index.js';
+import type { ConsumedMessage } from '../../nest/message-server/message-context.js';
 
 export interface StreamEntry {
   readonly stream: string;

@@ -1,5 +1,6 @@
-import { MASK, marksOf, maskFields } from '../../../event/index.js';
-import type { ParkedMessage } from '../../../store/inbox/index.js';
+import { MASK, maskFields } from '../../../event/sensitive/mask.js';
+import { marksOf } from '../../../event/sensitive/sensitive.decorator.js';
+import type { ParkedMessage } from '../../../store/inbox/failed-message-store.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { receivedPaths } from '../../core/sensitive-fields.js';
 import { peekMessage } from '../../sources/read-message.js';

@@ -1,14 +1,16 @@
 import { Logger } from '@nestjs/common';
-import { wholeNumber } from '../../../config/index.js';
-import { runDetached } from '../../../runtime/index.js';
-import { checkFilter, type ManualChange, type Operation } from '../../../store/audit/index.js';
+import { wholeNumber } from '../../../config/number-option.js';
+import { runDetached } from '../../../runtime/detached.js';
+import { checkFilter } from '../../../store/audit/check-filter.js';
+import type { ManualChange } from '../../../store/audit/manual-change.js';
+import type { Operation } from '../../../store/audit/operation-store.js';
 import type {
   FailedMessageStore,
-  InboxAuditLog,
   ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
-} from '../../../store/inbox/index.js';
+} from '../../../store/inbox/failed-message-store.js';
+import type { InboxAuditLog } from '../../../store/inbox/inbox-audit-log.js';
 import type { InboxHandlers } from '../../nest/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../nest/handler-caller.js';
 import { maskedBody } from './masked-body.js';

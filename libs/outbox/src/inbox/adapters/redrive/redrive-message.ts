@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
-import { ConfigurationError } from '../../../errors/index.js';
-import { peekJson, quoteRoundedNumbers } from '../../../event/index.js';
-import type { ParkedMessage, RawMessage } from '../../../store/inbox/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { peekJson, quoteRoundedNumbers } from '../../../event/exact-json.js';
+import type { ParkedMessage, RawMessage } from '../../../store/inbox/failed-message-store.js';
 import { readBrokerMessage } from '../../core/broker-message.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbound-message.js';

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../../store/inbox/index.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 import type { ServerState } from '../../core/consumer-health.js';
 import type { BrokerAdapter } from '../../nest/servers/broker-adapter.js';
 

@@ -5,19 +5,20 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import { type OptionNames, warnAboutUnknownOptions } from '../../../errors/index.js';
+import type { OptionNames } from '../../../errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../../errors/unknown-options.js';
 import { requireWhole } from '../../../transports/require-whole.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../../../transports/sqs/sqs-transport-options.js';
 import { withDeadline } from '../../../transports/with-deadline.js';
+import type { ConsumedMessage } from '../../nest/message-server/message-context.js';
+import { MessageServer } from '../../nest/message-server/message-server.js';
 import {
-  type Activity,
-  type ConsumedMessage,
-  MessageServer,
   type MessageServerOptions,
-  readParts,
   resolveLimits,
   SERVER_OPTION_NAMES,
-} from '../../nest/message-server/index.js';
+} from '../../nest/message-server/message-server-options.js';
+import { readParts } from '../../nest/message-server/read-parts.js';
+import type { Activity } from '../../nest/message-server/server-activities.js';
 
 /** The queue, concurrency and polling of SqsServer. */
 export interface SqsServerOptions extends Pick<SqsTransportOptions, 'queueUrl' | 'sqs'>, MessageServerOptions {

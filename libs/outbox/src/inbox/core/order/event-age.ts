@@ -1,4 +1,4 @@
-import type { AppliedPosition } from '../../../store/inbox/index.js';
+import type { AppliedPosition } from '../../../store/inbox/applied-position.js';
 
 /** What tells the age of an ordered event. */
 export interface EventStamp {

@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../../event/index.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 
 /** The place of an ordered event among the events of its aggregate. */
 export interface Position {

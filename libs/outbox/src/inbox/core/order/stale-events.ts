@@ -1,9 +1,12 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../../../errors/index.js';
-import { logLine, wallClockMs } from '../../../runtime/index.js';
-import type { InboxStore } from '../../../store/inbox/index.js';
-import type { InboxTelemetry } from '../../../telemetry/index.js';
+import { InboxRefusedError } from '../../../errors/inbox-errors.js';
+import { NonRetryableError } from '../../../errors/retry-control.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { wallClockMs } from '../../../runtime/clock.js';
+import { logLine } from '../../../runtime/log-line.js';
+import type { InboxStore } from '../../../store/inbox/inbox-store.js';
+import type { InboxTelemetry } from '../../../telemetry/inbox-telemetry.js';
 import type { InboxMessage } from '../inbox-message.js';
 import { ageOf, type EventAge, positionAfter } from './event-age.js';
 import { type Position, positionOf } from './position.js';

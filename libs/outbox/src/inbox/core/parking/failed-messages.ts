@@ -1,28 +1,18 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import {
-  ConfigurationError,
-  describeError,
-  InboxConflictError,
-  InboxRefusedError,
-  InboxUnavailableError,
-  RetryLaterError,
-} from '../../../errors/index.js';
-import {
-  detachHooks,
-  fullJitterMs,
-  logLine,
-  monotonicMs,
-  type Random,
-  type UnfinishedWork,
-} from '../../../runtime/index.js';
-import {
-  aggregateDigest,
-  type FailedMessageStore,
-  type MessageFailure,
-  type RawMessage,
-} from '../../../store/inbox/index.js';
-import type { InboxTelemetry } from '../../../telemetry/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../../errors/inbox-errors.js';
+import { RetryLaterError } from '../../../errors/retry-control.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { monotonicMs } from '../../../runtime/clock.js';
+import { fullJitterMs } from '../../../runtime/full-jitter.js';
+import { detachHooks } from '../../../runtime/hooks.js';
+import { logLine } from '../../../runtime/log-line.js';
+import type { Random } from '../../../runtime/random.js';
+import type { UnfinishedWork } from '../../../runtime/unfinished-work.js';
+import { aggregateDigest } from '../../../store/inbox/aggregate-digest.js';
+import type { FailedMessageStore, MessageFailure, RawMessage } from '../../../store/inbox/failed-message-store.js';
+import type { InboxTelemetry } from '../../../telemetry/inbox-telemetry.js';
 import { canBeHeld } from '../../formats/amqp-message.js';
 import type { ConsumerHealth } from '../consumer-health.js';
 import type { Failure, Retry } from '../failure.js';

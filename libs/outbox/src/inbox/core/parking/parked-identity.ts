@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { storableText } from '../../../errors/index.js';
-import type { RawMessage } from '../../../store/inbox/index.js';
+import { storableText } from '../../../errors/describe-error.js';
+import type { RawMessage } from '../../../store/inbox/failed-message-store.js';
 
 /** The length of the `message_id` and `event_type` columns. */
 const MAX_CHARACTERS = 255;

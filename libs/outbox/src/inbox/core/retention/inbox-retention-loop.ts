@@ -1,6 +1,9 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
-import { describeError } from '../../../errors/index.js';
-import { logLine, Recurrence, type ShutdownOrder, systemRandom } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { systemRandom } from '../../../runtime/random.js';
+import { Recurrence } from '../../../runtime/recurrence.js';
+import type { ShutdownOrder } from '../../../runtime/shutdown-order.js';
 import type { ResolvedInboxRetention } from '../resolve-inbox-options.js';
 import type { InboxRetentionService } from './inbox-retention.service.js';
 

@@ -1,5 +1,5 @@
-import { wholeNumber } from '../../../config/index.js';
-import type { ProcessedEventRetention } from '../../../store/inbox/index.js';
+import { wholeNumber } from '../../../config/number-option.js';
+import type { ProcessedEventRetention } from '../../../store/inbox/processed-event-retention.js';
 
 /** What pruning the inbox removed. */
 export interface InboxPrunedRows {

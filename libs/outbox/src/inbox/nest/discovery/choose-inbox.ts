@@ -1,7 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
 import { DataSource } from 'typeorm';
-import { nameOfToken } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
+import { nameOfToken } from '../../../config/tokens.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 
 /**
  * The inbox that a handler means: the one that it names, else the only one, else that of the default DataSource.

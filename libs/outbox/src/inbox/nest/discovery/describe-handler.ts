@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../../../errors/index.js';
-import { type EventClass, type EventDefinition, findEventDefinition } from '../../../event/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { type EventClass, type EventDefinition, findEventDefinition } from '../../../event/event-definition.js';
 import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.js';
 import { type FindProvider, lazySource } from '../../sources/resolve-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../consumer.decorator.js';

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { DeliveryError } from '../../../errors/index.js';
+import { DeliveryError } from '../../../errors/runtime-errors.js';
 
 /** What `@RabbitSubscribe` and `@RabbitRPC` of `@golevelup/nestjs-rabbitmq` say, as far as it is looked at. */
 export interface GolevelupHandler {

@@ -1,8 +1,8 @@
 import type { InjectionToken } from '@nestjs/common';
 import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { nameOfToken } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
+import { nameOfToken } from '../../../config/tokens.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import type { GuardedHandler, InboxServices } from '../../core/guarded-handler.js';
 import { methodOf } from '../attached-messages.js';
 import { addBrokerErrorFilter } from '../broker-error.filter.js';

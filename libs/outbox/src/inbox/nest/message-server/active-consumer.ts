@@ -1,6 +1,7 @@
 import type { LoggerService } from '@nestjs/common';
-import { ConfigurationError } from '../../../errors/index.js';
-import { logLine, waitFor } from '../../../runtime/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { waitFor } from '../../../runtime/wait.js';
 import { untilAborted } from '../../../transports/until-aborted.js';
 
 const STANDBY_POLL_MS = 500;

@@ -1,4 +1,4 @@
-import { type OptionNames } from '../../../errors/index.js';
+import type { OptionNames } from '../../../errors/option-names.js';
 import { requireWhole } from '../../../transports/require-whole.js';
 
 /** The deadlines of a Redis Streams, JetStream or SQS server. */

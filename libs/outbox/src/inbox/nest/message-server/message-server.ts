@@ -1,8 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
-import { ConfigurationError, describeError } from '../../../errors/index.js';
-import { logLine, runDetached } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { runDetached } from '../../../runtime/detached.js';
+import { logLine } from '../../../runtime/log-line.js';
 import { untilAborted } from '../../../transports/until-aborted.js';
 import { withDeadline } from '../../../transports/with-deadline.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';

@@ -1,4 +1,5 @@
-import { declaredType, peekJson } from '../../../event/index.js';
+import { declaredType } from '../../../event/declared-type.js';
+import { peekJson } from '../../../event/exact-json.js';
 import type { ConsumedMessage } from './message-context.js';
 import type { ReadMessage } from './message-server.js';
 

@@ -1,6 +1,9 @@
 import type { LoggerService } from '@nestjs/common';
-import { describeError } from '../../../errors/index.js';
-import { fullJitterMs, logLine, systemRandom, waitFor } from '../../../runtime/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { fullJitterMs } from '../../../runtime/full-jitter.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { systemRandom } from '../../../runtime/random.js';
+import { waitFor } from '../../../runtime/wait.js';
 
 const RETRY_BASE_MS = 200;
 const RETRY_CAP_MS = 5000;

@@ -1,7 +1,9 @@
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import { catchError, defaultIfEmpty, finalize, isObservable, map, of, throwError } from 'rxjs';
-import { describeError, NonRetryableError, RetryLaterError } from '../../../errors/index.js';
-import type { HandlerAttempt, ReceivedEvent } from '../../../event/index.js';
+import { describeError } from '../../../errors/describe-error.js';
+import { NonRetryableError, RetryLaterError } from '../../../errors/retry-control.js';
+import type { HandlerAttempt } from '../../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../../event/received-event.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../../core/broker-message.js';
 import type { Failure } from '../../core/failure.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';

@@ -1,5 +1,5 @@
 import { defaultIfEmpty, from, mergeAll, type Observable } from 'rxjs';
-import { runIsolated } from '../../../runtime/index.js';
+import { runIsolated } from '../../../runtime/detached.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import type { GuardedHandler } from '../../core/guarded-handler.js';
 import type { AggregateQueues } from '../../core/order/aggregate-queues.js';

@@ -1,5 +1,5 @@
 import type { ModulesContainer } from '@nestjs/core';
-import { runDetached, runIsolated } from '../../../runtime/index.js';
+import { runDetached, runIsolated } from '../../../runtime/detached.js';
 import type { BrokerMessage } from '../../core/broker-message.js';
 import type { ServerState } from '../../core/consumer-health.js';
 import type { InboxServices } from '../../core/guarded-handler.js';

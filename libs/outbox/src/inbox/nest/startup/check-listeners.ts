@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import type { ListenerForm } from '../../../config/index.js';
-import { ConfigurationError } from '../../../errors/index.js';
-import { findEventDefinition } from '../../../event/index.js';
+import type { ListenerForm } from '../../../config/listener-form.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { findEventDefinition } from '../../../event/event-definition.js';
 import { consumerOf } from '../discovery/describe-handler.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import { InboxInterceptor } from '../inbox.interceptor.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import { findConsumer } from '../consumer.decorator.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import { inboxParametersOf } from '../parameter.decorators.js';

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import type { BrokerAdapter } from '../servers/broker-adapter.js';
 import { microserviceServers } from '../servers/microservice-servers.js';

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { EventQueue } from '../../../event/index.js';
+import type { EventQueue } from '../../../event/event-queue.js';
 
 /** Warns about `@OnOutboxEvent` methods for which no outbox of the application has an in-process destination. */
 export function warnAboutIdleListeners(

@@ -1,6 +1,6 @@
 import { verify } from '@octokit/webhooks-methods';
-import { warnAboutUnknownOptions } from '../../../errors/index.js';
-import { memberAt } from '../../../event/index.js';
+import { warnAboutUnknownOptions } from '../../../errors/unknown-options.js';
+import { memberAt } from '../../../event/json-object.js';
 import { parseSourceBody } from '../../formats/json-body.js';
 import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../inbox-source.js';
 import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../source-options.js';

@@ -1,6 +1,7 @@
 import Stripe from 'stripe';
-import { ConfigurationError, warnAboutUnknownOptions } from '../../../errors/index.js';
-import { parseTimestamp } from '../../../event/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../../errors/unknown-options.js';
+import { parseTimestamp } from '../../../event/declared-dates.js';
 import type { InboxSource, TimestampedSourceOptions } from '../inbox-source.js';
 import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from '../source-options.js';
 

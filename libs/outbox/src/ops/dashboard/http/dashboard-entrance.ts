@@ -1,5 +1,5 @@
 import type { CanActivate, ExecutionContext, Type } from '@nestjs/common';
-import { type PlatformResponse, rewriteStatus } from '../../../runtime/index.js';
+import { type PlatformResponse, rewriteStatus } from '../../../runtime/rewrite-status.js';
 import type { OutboxDashboardOptions } from '../dashboard-options.js';
 import { PageController } from './page.controller.js';
 import type { Replies } from './replies.js';

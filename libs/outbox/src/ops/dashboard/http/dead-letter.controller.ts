@@ -1,8 +1,9 @@
 import { hash } from 'node:crypto';
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
-import type { DeadLetterDetails } from '../../../store/dead-letters/index.js';
+import type { DeadLetterDetails } from '../../../store/dead-letters/dead-letter-store.js';
 import { DEAD_LETTER_FILTER } from '../../conditions.js';
-import { dedupeWarning, type RedriveOptions } from '../../index.js';
+import type { RedriveOptions } from '../../dead-letter.service.js';
+import { dedupeWarning } from '../../dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { deadLetterFilter } from './filters.js';

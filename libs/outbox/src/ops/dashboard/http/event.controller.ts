@@ -1,6 +1,7 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { RETRY_FILTER } from '../../conditions.js';
-import { EVENT_NOT_FOUND, parseId } from '../../index.js';
+import { EVENT_NOT_FOUND } from '../../events/event-log.service.js';
+import { parseId } from '../../input/parse-ids.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { EVENT_FILTER, eventFilter } from './filters.js';

@@ -1,5 +1,8 @@
 import { BadRequestException } from '@nestjs/common';
-import { InvalidInput, parseCount, parseIds, parseTime } from '../../input/index.js';
+import { parseCount } from '../../input/parse-count.js';
+import { parseIds } from '../../input/parse-ids.js';
+import { parseTime } from '../../input/parse-time.js';
+import { InvalidInput } from '../../input/typed-text.js';
 
 const LONGEST_TEXT = 255;
 const MOST_IDS = 1000;

@@ -1,9 +1,11 @@
-import type { BlockedKeyFilter, DeadLetterFilter } from '../../../store/dead-letters/index.js';
-import type { ReplayFilter } from '../../../store/replay/index.js';
-import type { EventFilter } from '../../../store/search/index.js';
+import type { BlockedKeyFilter } from '../../../store/dead-letters/blocked-key-store.js';
+import type { DeadLetterFilter } from '../../../store/dead-letters/dead-letter-store.js';
+import type { ReplayFilter } from '../../../store/replay/replay-store.js';
+import type { EventFilter } from '../../../store/search/event-views.js';
 import { RETRY_FILTER } from '../../conditions.js';
 import { eventState } from '../../events/check-event-filter.js';
-import { parseCause, parseId } from '../../input/index.js';
+import { parseCause } from '../../input/parse-cause.js';
+import { parseId } from '../../input/parse-ids.js';
 import type { Fields } from './fields.js';
 
 export const EVENT_FILTER = [

@@ -12,8 +12,8 @@ import {
   Req,
   Res,
 } from '@nestjs/common';
-import { logLine } from '../../../runtime/index.js';
-import { dedupeWarning } from '../../index.js';
+import { logLine } from '../../../runtime/log-line.js';
+import { dedupeWarning } from '../../dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields } from './fields.js';
 import { CHANGE, Operator } from './operator.js';

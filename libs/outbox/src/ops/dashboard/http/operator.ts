@@ -1,5 +1,5 @@
 import { ForbiddenException, Inject, Injectable } from '@nestjs/common';
-import type { ManualChange } from '../../../store/audit/index.js';
+import type { ManualChange } from '../../../store/audit/manual-change.js';
 import type { ResolvedDashboardOptions } from '../dashboard-options.js';
 import { OPTIONS } from '../dashboard-services.js';
 import type { Fields } from './fields.js';

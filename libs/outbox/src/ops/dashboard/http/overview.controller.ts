@@ -1,7 +1,7 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
-import { relayHealthOf } from '../../../relay/index.js';
-import { wallClockMs } from '../../../runtime/index.js';
-import { mergeOperations } from '../../index.js';
+import { relayHealthOf } from '../../../relay/relay-health.js';
+import { wallClockMs } from '../../../runtime/clock.js';
+import { mergeOperations } from '../../merge-operations.js';
 import { readCounts } from '../dashboard-counts.js';
 import { DashboardFigures } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';

@@ -6,8 +6,8 @@ import {
   ServiceUnavailableException,
 } from '@nestjs/common';
 import { catchError, type Observable, throwError } from 'rxjs';
-import { ConfigurationError } from '../../../errors/index.js';
-import { isReadOnly } from '../../../store/db/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
+import { isReadOnly } from '../../../store/db/sql-state.js';
 
 /** What a service refuses to do is the request's fault here, and its reason is for whoever sits before the page. */
 export class RefusalsInterceptor implements NestInterceptor {

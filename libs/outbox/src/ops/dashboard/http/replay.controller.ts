@@ -1,6 +1,6 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
 import { REPLAY_FILTER } from '../../conditions.js';
-import { dedupeWarning } from '../../index.js';
+import { dedupeWarning } from '../../dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
 import { Fields } from './fields.js';

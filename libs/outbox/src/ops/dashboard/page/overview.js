@@ -6,7 +6,7 @@ import { el } from './dom.js';
 import { state } from './state.js';
 import { showVerdict } from './verdict.js';
 
-/** @import { RelayHealth } from '../../../relay/index.js' */
+/** @import { RelayHealth } from '../../../relay/relay-health.js' */
 /** @import { DashboardCounts } from '../dashboard-counts.js' */
 /** @import { Sample } from '../dashboard-history.js' */
 /** @import { Figures } from './destination-row.js' */

@@ -1,4 +1,4 @@
-import { relationsOf } from '../../../store/db/index.js';
+import { relationsOf } from '../../../store/table-names.js';
 import { type Check, warning } from '../finding.js';
 
 /** The roles with which Supabase's Data API runs requests from browsers. */

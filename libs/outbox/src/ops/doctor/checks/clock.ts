@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../../runtime/index.js';
+import { wallClockMs } from '../../../runtime/clock.js';
 import { type Check, ok, warning } from '../finding.js';
 import { durationInWords } from '../in-words.js';
 

@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../../runtime/index.js';
+import { wallClockMs } from '../../../runtime/clock.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from '../examined.js';
 import { type Check, ok, problem, type Verdict, warning } from '../finding.js';
 import { durationInWords as words } from '../in-words.js';

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../../store/db/index.js';
+import type { OutboxNames } from '../../../store/table-names.js';
 import { type Check, ok, problem } from '../finding.js';
 import { namesInWords } from '../in-words.js';
 

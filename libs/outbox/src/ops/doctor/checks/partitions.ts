@@ -1,4 +1,5 @@
-import { coversDay, DAY_MS, startOfDay } from '../../../store/partitions/index.js';
+import { DAY_MS, startOfDay } from '../../../store/partitions/event-day.js';
+import { coversDay } from '../../../store/partitions/log-layout.js';
 import { type Check, ok, warning } from '../finding.js';
 
 const AHEAD_DAYS = 2;

@@ -1,4 +1,4 @@
-import type { ResolvedDispatcher } from '../../../config/index.js';
+import type { ResolvedDispatcher } from '../../../config/resolved-options.js';
 import { type Check, ok, problem, warning } from '../finding.js';
 
 const MUCH = 0.8;

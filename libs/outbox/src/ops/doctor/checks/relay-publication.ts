@@ -1,4 +1,4 @@
-import type { Replication } from '../../../store/inspection/index.js';
+import type { Replication } from '../../../store/inspection/database-inspection.js';
 import { type Check, ok, problem } from '../finding.js';
 
 /** PostgreSQL passes over what a publication does not name, and says nothing of it. */

@@ -1,4 +1,4 @@
-import { replicationObstacles } from '../../../store/relay/index.js';
+import { replicationObstacles } from '../../../store/relay/replication-obstacles.js';
 import { type Check, ok, problem, warning } from '../finding.js';
 import { bytesInWords, durationInWords } from '../in-words.js';
 

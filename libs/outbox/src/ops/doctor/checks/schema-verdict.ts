@@ -1,4 +1,5 @@
-import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../../store/migrations/index.js';
+import { latestVersion, type SchemaComponent } from '../../../store/migrations/schema-component.js';
+import type { SchemaVersion } from '../../../store/migrations/schema-version.js';
 import { ok, problem, type Verdict, warning } from '../finding.js';
 
 export function schemaVerdict(component: SchemaComponent, { version, compatibleFrom }: SchemaVersion): Verdict {

@@ -6,7 +6,7 @@ import {
   stringSerializer,
   UserError,
 } from '@platformatic/kafka';
-import { ConfigurationError } from '../../../errors/index.js';
+import { ConfigurationError } from '../../../errors/startup-errors.js';
 import { followLeaders } from '../follow-leaders.js';
 import { isStaleMetadata } from '../kafka-failure.js';
 import type { KafkaBatch, KafkaProducer } from '../kafka-producer.js';

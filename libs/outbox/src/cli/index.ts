@@ -1,1 +1,0 @@
-export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './configuration/outbox-config.js';

@@ -1,2 +1,0 @@
-export type { DispatchSummary } from './dispatch-summary.js';
-export { OutboxDispatcher } from './outbox-dispatcher.js';

@@ -1,2 +1,0 @@
-export { PostgresRetentionStore } from './postgres-retention-store.js';
-export type { PrunedBatch, PrunedRows, PruneRequest, RetentionStore } from './retention-store.js';

@@ -1,1 +1,0 @@
-export { type EmittedEvent, PostgresTestStore, type UnfinishedDelivery } from './postgres-test-store.js';

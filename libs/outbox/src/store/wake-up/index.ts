@@ -1,2 +1,0 @@
-export { notifyDestinations, wakeUpChannel } from './wake-up-channel.js';
-export { WakeUpListener, type WakeUpListenerEvents, type WakeUpListenerTimes } from './wake-up-listener.js';
