@@ -8,8 +8,8 @@ import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transaction
 import { defer, lastValueFrom } from 'rxjs';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RabbitmqMessage } from '../../libs/outbox/src/inbox/adapters/rabbitmq/rabbitmq-message.js';
-import { TransactionContext } from '../../libs/outbox/src/transaction/transaction-context.js';
+import { RabbitmqMessage } from '../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-message.js';
+import { TransactionContext } from '../../libs/outbox/src/core/transaction/transaction-context.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';

@@ -1,8 +1,8 @@
 import { AggregateId, OutboxEvent, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
-import { resolveOptions } from '../../libs/outbox/src/config/resolve-options.js';
-import { ConfigurationError } from '../../libs/outbox/src/errors/startup-errors.js';
+import { resolveOptions } from '../../libs/outbox/src/core/config/resolve-options.js';
+import { ConfigurationError } from '../../libs/outbox/src/core/support/errors/startup-errors.js';
 import { OrderNoted } from '../support/outbox-app.js';
 
 const transport = new MemoryTransport();

@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { ConfigurationError } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { DispatcherEngine } from '../../libs/outbox/src/dispatch/dispatcher-engine.js';
+import { DispatcherEngine } from '../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
 import { type ClaimWatch, watchClaims } from '../support/claim-watch.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';

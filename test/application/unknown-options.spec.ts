@@ -33,7 +33,7 @@ import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
 import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { DashboardFigures } from '../../libs/outbox/src/ops/dashboard/dashboard-figures.js';
+import { DashboardFigures } from '../../libs/outbox/src/dashboard/dashboard-figures.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, OrderNoted, startOutboxApp } from '../support/outbox-app.js';
 

@@ -2,18 +2,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { lazySource } from '../../libs/outbox/src/inbox/sources/resolve-source.js';
+import { lazySource } from '../../libs/outbox/src/core/inbox/resolve-source.js';
+import { within } from '../../libs/outbox/src/core/support/runtime/within.js';
+import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/http/transport/index.js';
+import { parseTarget } from '../../libs/outbox/src/http/transport/target.js';
 import {
   ConnectionError,
   OutOfRangeError,
   RetryLaterError,
   UnexpectedStateError,
 } from '../../libs/outbox/src/index.js';
-import { within } from '../../libs/outbox/src/runtime/within.js';
 import { FaultyTransport } from '../../libs/outbox/src/testing/index.js';
-import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/transports/http/index.js';
-import { parseTarget } from '../../libs/outbox/src/transports/http/target.js';
-import { MemoryTransport } from '../../libs/outbox/src/transports/memory/index.js';
+import { MemoryTransport } from '../../libs/outbox/src/testing/memory/index.js';
 import { ROOT } from '../docs/pages.js';
 import { PublicApi } from '../docs/reference/public-api.js';
 

@@ -106,7 +106,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
 
   it('a warning about the configuration stays out of the standard output', async () => {
     const file = join(directory, 'warning.mjs');
-    const memory = new URL('../../libs/outbox/dist/transports/memory/index.js', import.meta.url);
+    const memory = new URL('../../libs/outbox/dist/testing/memory/index.js', import.meta.url);
     await writeFile(file, `import { MemoryTransport } from '${memory}'; new MemoryTransport({ responds: 1 });`);
     const { out, err } = await outboxProgram(['status', '--config', file]);
     expect(out).toBe('');

@@ -4,8 +4,8 @@ import { DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
 import { SkipThrottle, ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { DashboardFigures } from '../../libs/outbox/src/ops/dashboard/dashboard-figures.js';
-import { DashboardHistory } from '../../libs/outbox/src/ops/dashboard/dashboard-history.js';
+import { DashboardFigures } from '../../libs/outbox/src/dashboard/dashboard-figures.js';
+import { DashboardHistory } from '../../libs/outbox/src/dashboard/dashboard-history.js';
 import {
   AlwaysOkFilter,
   GLOBAL_JWT,

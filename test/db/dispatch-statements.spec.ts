@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { inboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
-import { outboxSchemaSql } from '../../libs/outbox/src/store/migrations/schema-sql.js';
-import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
-import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
-import { CLAIM_COLUMNS } from '../../libs/outbox/src/store/queue/claimed-row.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+import { resolveSchema, resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import { claimDeliveriesSql } from '../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
+import { claimValues } from '../../libs/outbox/src/core/dispatch/claim/claim-parameters.js';
+import { CLAIM_COLUMNS } from '../../libs/outbox/src/core/dispatch/claim/claimed-row.js';
+import { inboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/core/schema/inbox-schema.js';
+import { outboxSchemaSql } from '../../libs/outbox/src/core/schema/schema-sql.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { claimRequest } from '../support/outbox-queue.js';
 
@@ -14,7 +14,7 @@ import { claimRequest } from '../support/outbox-queue.js';
 const SCHEMA = 'Mess"aging select';
 const TABLES = { event: 'the "log"', delivery: 'Order', lane: 'select', aggregate: 'a.b', destination: "it's" };
 const COMPLETIONS = ['delete', 'keep', 'archive'];
-const SQL_FOLDER = new URL('../../libs/outbox/src/store/', import.meta.url);
+const SQL_FOLDER = new URL('../../libs/outbox/src/core/database/', import.meta.url);
 
 const schema = resolveSchema(SCHEMA);
 const names = {

@@ -4,10 +4,10 @@ import { InboxModule, InboxService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { DataSourceClient } from '../../libs/outbox/src/store/db/data-source-client.js';
-import { DatabaseFailedMessageStore } from '../../libs/outbox/src/store/inbox/database-failed-message-store.js';
-import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
-import { WakeUpConnection } from '../../libs/outbox/src/store/wake-up/wake-up-connection.js';
+import { DatabaseFailedMessageStore } from '../../libs/outbox/src/brokers/shared/parking/database-failed-message-store.js';
+import { DataSourceClient } from '../../libs/outbox/src/core/database/data-source-client.js';
+import { WakeUpConnection } from '../../libs/outbox/src/core/dispatch/wake-up/wake-up-connection.js';
+import { resolveInboxNames } from '../../libs/outbox/src/core/schema/inbox-schema.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, Order, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 

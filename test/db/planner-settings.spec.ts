@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
+import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { startOutboxApp } from '../support/outbox-app.js';
 
 it('a step runs without JIT compilation behind a pooler, and leaves the session as it was', async () => {

@@ -1,10 +1,10 @@
 import { ConnectionError } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ApplicationPool } from '../../libs/outbox/src/store/db/application-pool.js';
-import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
-import { WalStream } from '../../libs/outbox/src/store/relay/wal-stream.js';
-import { runOwnTransaction } from '../../libs/outbox/src/transaction/owned-transaction.js';
+import { ApplicationPool } from '../../libs/outbox/src/core/database/application-pool.js';
+import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { runOwnTransaction } from '../../libs/outbox/src/core/transaction/owned-transaction.js';
+import { WalStream } from '../../libs/outbox/src/wal/reader/wal-stream.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { type SessionEndingProxy, startSessionEndingProxy } from '../support/session-ending-proxy.js';
 

@@ -1,7 +1,7 @@
 import { OutboxHealthService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { resolveDestination } from '../../libs/outbox/src/config/resolve-destination.js';
+import { resolveDestination } from '../../libs/outbox/src/core/config/resolve-destination.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { dispatcherProgram, environmentOf } from '../support/dispatcher-process.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';

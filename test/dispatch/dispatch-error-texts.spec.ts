@@ -1,6 +1,6 @@
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
 

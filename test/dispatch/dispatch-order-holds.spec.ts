@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { OnDead, PublishOutcome, Transport } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import {
   finalization,

@@ -1,7 +1,7 @@
 import type { PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher, type BareDispatcherOptions } from '../support/bare-dispatcher.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { OutgoingEvent, PublishOutcome, Transport } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { eventually } from '../support/eventually.js';
 import { noted, skippable, step } from '../support/outbox-app.js';

@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { OutgoingEvent } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../support/bare-dispatcher.js';
 import { DESTINATION, type OutboxQueue, type QueueStore, startOutboxQueue } from '../support/outbox-queue.js';
 

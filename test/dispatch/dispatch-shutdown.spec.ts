@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import type { DestinationOptions, OutgoingEvent, PublishOutcome, Transport } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { shutOut } from '../support/database-access.js';
 import { eventually } from '../support/eventually.js';
 import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';

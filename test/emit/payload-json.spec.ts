@@ -1,6 +1,6 @@
 import { UnserializablePayloadError } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { toPayloadJson } from '../../libs/outbox/src/event/payload-json.js';
+import { toPayloadJson } from '../../libs/outbox/src/core/event/payload-json.js';
 
 const MEGABYTE = 1_048_576;
 const NUL = String.fromCharCode(0);

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { DataSource, type EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import type { StorableEvent } from '../../libs/outbox/src/store/event-log/event-store.js';
-import { PostgresEventStore } from '../../libs/outbox/src/store/event-log/postgres-event-store.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
-import type { TransactionTicket } from '../../libs/outbox/src/transaction/transaction-bound-query.js';
+import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import type { StorableEvent } from '../../libs/outbox/src/core/emit/store/event-store.js';
+import { PostgresEventStore } from '../../libs/outbox/src/core/emit/store/postgres-event-store.js';
+import type { TransactionTicket } from '../../libs/outbox/src/core/transaction/connection/transaction-bound-query.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, Order, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../support/outbox-app.js';
 import { mayLackPgBouncer, type PgBouncer, startPgBouncer } from '../support/pgbouncer.js';

@@ -7,7 +7,7 @@ import Database from 'libsql';
 import { Inbox, InboxModule, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { inboxDatabaseOf } from '../../libs/outbox/src/store/inbox/choose-inbox-database.js';
+import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-database.js';
 import { createTestDatabase } from '../support/database.js';
 
 @Controller()

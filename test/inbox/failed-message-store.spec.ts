@@ -5,12 +5,12 @@ import Database from 'libsql';
 import { inboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { inboxDatabaseOf } from '../../libs/outbox/src/store/inbox/choose-inbox-database.js';
 import type {
   FailedMessageStore,
   MessageFailure,
   RawMessage,
-} from '../../libs/outbox/src/store/inbox/failed-message-store.js';
+} from '../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-database.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 const FAILURE: MessageFailure = { consumer: 'shipping', messageId: 'e1', eventType: 'order.placed', error: 'no stock' };

@@ -268,8 +268,8 @@ describe('Deliveries of one event at the same time', () => {
 
   it('leave the lock_timeout of the transaction as it was', async () => {
     const [app] = await start();
-    const { PostgresInboxStore } = await import('../../libs/outbox/src/store/inbox/postgres-inbox-store.js');
-    const { resolveInboxNames } = await import('../../libs/outbox/src/store/migrations/inbox-schema.js');
+    const { PostgresInboxStore } = await import('../../libs/outbox/src/core/inbox/store/postgres-inbox-store.js');
+    const { resolveInboxNames } = await import('../../libs/outbox/src/core/schema/inbox-schema.js');
     const store = new PostgresInboxStore(resolveInboxNames(), { preparesStatements: true });
     const entry = { consumer: 'c', eventId: 'e', eventType: 't', contentDigest: Buffer.alloc(32) };
 

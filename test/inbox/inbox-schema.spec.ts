@@ -1,14 +1,10 @@
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { PostgresInboxStore } from '../../libs/outbox/src/store/inbox/postgres-inbox-store.js';
-import { inboxComponent } from '../../libs/outbox/src/store/migrations/inbox-component.js';
-import {
-  inboxMigrations,
-  inboxSchemaSql,
-  resolveInboxNames,
-} from '../../libs/outbox/src/store/migrations/inbox-schema.js';
-import { ensureSchema } from '../../libs/outbox/src/store/migrations/schema-guard.js';
-import { outboxMigrations } from '../../libs/outbox/src/store/migrations/typeorm-migrations.js';
+import { PostgresInboxStore } from '../../libs/outbox/src/core/inbox/store/postgres-inbox-store.js';
+import { inboxComponent } from '../../libs/outbox/src/core/schema/inbox-component.js';
+import { inboxMigrations, inboxSchemaSql, resolveInboxNames } from '../../libs/outbox/src/core/schema/inbox-schema.js';
+import { ensureSchema } from '../../libs/outbox/src/core/schema/schema-guard.js';
+import { outboxMigrations } from '../../libs/outbox/src/core/schema/typeorm-migrations.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 
 const NAMES = [

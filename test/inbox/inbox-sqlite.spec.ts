@@ -16,7 +16,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { Column, DataSource, Entity, PrimaryColumn, Repository } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { inboxDatabaseOf } from '../../libs/outbox/src/store/inbox/choose-inbox-database.js';
+import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-database.js';
 import { gate } from '../support/gate.js';
 
 @Entity()

@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { describeError } from '../../libs/outbox/src/errors/describe-error.js';
-import { logFailure } from '../../libs/outbox/src/inbox/core/failure.js';
+import { logFailure } from '../../libs/outbox/src/core/inbox/failure.js';
+import { describeError } from '../../libs/outbox/src/core/support/errors/describe-error.js';
 
 function logged(error: Error) {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);

@@ -5,8 +5,8 @@ import {
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { InboxShutdown } from '../../libs/outbox/src/inbox/core/inbox-shutdown.js';
-import { PostgresInboxStore } from '../../libs/outbox/src/store/inbox/postgres-inbox-store.js';
+import { InboxShutdown } from '../../libs/outbox/src/core/inbox/inbox-shutdown.js';
+import { PostgresInboxStore } from '../../libs/outbox/src/core/inbox/store/postgres-inbox-store.js';
 import { gate } from '../support/gate.js';
 import { type BackgroundApp, GITHUB, route, startBackgroundApp } from './background/background-app.js';
 import { closedAfterTest } from './brokers/server-harness.js';

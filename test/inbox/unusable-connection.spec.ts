@@ -1,6 +1,6 @@
 import { ConnectionError, InboxService } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ConnectionState } from '../../libs/outbox/src/transaction/connection-state.js';
+import { ConnectionState } from '../../libs/outbox/src/core/transaction/connection/connection-state.js';
 import { startInboxApp } from './inbox-app.js';
 
 it('the inbox is unavailable when every pooled connection has an abandoned transaction', async () => {

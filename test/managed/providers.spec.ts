@@ -6,7 +6,7 @@ import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-
 import { InboxModule, InboxService, OutboxHealthService, PartitionService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
+import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { noted } from '../support/outbox-app.js';
 import { mayLackPgBouncer, startPgBouncer } from '../support/pgbouncer.js';
 import { Telemetry } from '../support/telemetry.js';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { createPartitionService } from '../../libs/outbox/src/ops/operations.js';
+import { createPartitionService } from '../../libs/outbox/src/operations/operations.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { findProgram } from '../support/find-program.js';

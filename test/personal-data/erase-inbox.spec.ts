@@ -15,8 +15,8 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { FailedMessages } from '../../libs/outbox/src/inbox/core/parking/failed-messages.js';
-import { inboxDatabaseOf } from '../../libs/outbox/src/store/inbox/choose-inbox-database.js';
+import { FailedMessages } from '../../libs/outbox/src/brokers/shared/parking/failed-messages.js';
+import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-database.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { createTestDatabase } from '../support/database.js';
 import { CustomerChanged, columnsWith, customer } from './people.js';

@@ -1,9 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Completion } from '../../libs/outbox/src/config/module-options.js';
-import { InMemoryDeadLetterStore } from '../../libs/outbox/src/testing/in-memory/in-memory-dead-letter-store.js';
-import { InMemoryDeliveryStore } from '../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
-import { type InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
-import { InMemoryReceiverStore } from '../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
+import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
 import {
   DESTINATION,
   type DeliveryState,
@@ -12,6 +8,10 @@ import {
   START_MS,
   type StoreUnderTest,
 } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import { InMemoryDeadLetterStore } from '../support/in-memory/in-memory-dead-letter-store.js';
+import { InMemoryDeliveryStore } from '../support/in-memory/in-memory-delivery-store.js';
+import { type InMemoryDelivery, InMemoryQueue } from '../support/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../support/in-memory/in-memory-receiver-store.js';
 
 /** The in-memory stores under the hands of the contract suite. */
 export function openInMemoryStore(completion: Completion = 'delete'): StoreUnderTest {

@@ -1,24 +1,24 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
-import type { Completion } from '../../libs/outbox/src/config/module-options.js';
-import { resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { orderingKey } from '../../libs/outbox/src/event/ordering-key.js';
-import { runSteps } from '../../libs/outbox/src/store/db/run-steps.js';
-import type { SqlClient, SqlSteps } from '../../libs/outbox/src/store/db/sql-client.js';
-import { PostgresDeadLetterStore } from '../../libs/outbox/src/store/dead-letters/postgres-dead-letter-store.js';
-import { PostgresReceiverStore } from '../../libs/outbox/src/store/destinations/postgres-receiver-store.js';
-import { toEventRows } from '../../libs/outbox/src/store/event-log/event-rows.js';
-import type { StorableEvent } from '../../libs/outbox/src/store/event-log/event-store.js';
-import { insertOrderedEventsSql } from '../../libs/outbox/src/store/event-log/insert-events.sql.js';
-import { outboxSchemaSql } from '../../libs/outbox/src/store/migrations/schema-sql.js';
+import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
+import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { runSteps } from '../../libs/outbox/src/core/database/run-steps.js';
+import type { SqlClient, SqlSteps } from '../../libs/outbox/src/core/database/sql-client.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimRequest,
   Finalization,
-} from '../../libs/outbox/src/store/queue/delivery-store.js';
-import { PostgresDeliveryStore } from '../../libs/outbox/src/store/queue/postgres-delivery-store.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+} from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
+import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
+import { toEventRows } from '../../libs/outbox/src/core/emit/store/event-rows.js';
+import type { StorableEvent } from '../../libs/outbox/src/core/emit/store/event-store.js';
+import { insertOrderedEventsSql } from '../../libs/outbox/src/core/emit/store/insert-events.sql.js';
+import { orderingKey } from '../../libs/outbox/src/core/event/ordering-key.js';
+import { outboxSchemaSql } from '../../libs/outbox/src/core/schema/schema-sql.js';
+import { PostgresDeadLetterStore } from '../../libs/outbox/src/operations/dead-letters/postgres-dead-letter-store.js';
 import {
   DESTINATION,
   type DeliveryState,

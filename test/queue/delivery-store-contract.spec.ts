@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Completion } from '../../libs/outbox/src/config/module-options.js';
+import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
 import {
   DESTINATION,
   finalization,

@@ -1,9 +1,9 @@
 import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { SESSION_SETTINGS } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
-import { claimDeliveriesSql } from '../../libs/outbox/src/store/queue/claim-deliveries.sql.js';
-import { claimValues } from '../../libs/outbox/src/store/queue/claim-parameters.js';
-import { shareLanesSql } from '../../libs/outbox/src/store/queue/share-lanes.sql.js';
+import { SESSION_SETTINGS } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { claimDeliveriesSql } from '../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
+import { claimValues } from '../../libs/outbox/src/core/dispatch/claim/claim-parameters.js';
+import { shareLanesSql } from '../../libs/outbox/src/core/dispatch/claim/share-lanes.sql.js';
 import { claimRequest, type OutboxQueue, startOutboxQueue, tableNames, tryClaim } from '../support/outbox-queue.js';
 import { partitionOf } from '../support/partitioned-log.js';
 import { explain } from '../support/query-plan.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
+import { LowWater } from '../../libs/outbox/src/core/dispatch/claim/low-water.js';
 
 describe('how far the claims have come', () => {
   let low: LowWater;

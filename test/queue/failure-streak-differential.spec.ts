@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
-import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/receiver-store.js';
+import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import { destinationReceiver } from '../../libs/outbox/src/core/dispatch/retry/visit.js';
 import {
   claimRequest,
   DESTINATION,

@@ -12,14 +12,14 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { resolveSchema, resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { Turns } from '../../libs/outbox/src/store/db/turns.js';
-import { inboxComponent } from '../../libs/outbox/src/store/migrations/inbox-component.js';
-import { resolveInboxNames } from '../../libs/outbox/src/store/migrations/inbox-schema.js';
-import { outboxComponent } from '../../libs/outbox/src/store/migrations/outbox-component.js';
-import { stepUp } from '../../libs/outbox/src/store/migrations/schema-component.js';
-import { versionIn } from '../../libs/outbox/src/store/migrations/schema-version.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+import { resolveSchema, resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import { Turns } from '../../libs/outbox/src/core/database/turns.js';
+import { inboxComponent } from '../../libs/outbox/src/core/schema/inbox-component.js';
+import { resolveInboxNames } from '../../libs/outbox/src/core/schema/inbox-schema.js';
+import { outboxComponent } from '../../libs/outbox/src/core/schema/outbox-component.js';
+import { stepUp } from '../../libs/outbox/src/core/schema/schema-component.js';
+import { versionIn } from '../../libs/outbox/src/core/schema/schema-version.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { OrderPlaced, orderPlaced, startInboxApp } from '../inbox/inbox-app.js';
 import {

@@ -3,7 +3,7 @@ import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-
 import { RelayService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';

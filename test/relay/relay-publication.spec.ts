@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { WalStream } from '../../libs/outbox/src/store/relay/wal-stream.js';
+import { WalStream } from '../../libs/outbox/src/wal/reader/wal-stream.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { type RestartablePostgres, startRestartablePostgres } from '../chaos/outage-postgres.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';

@@ -1,7 +1,7 @@
 import { RelayNotChangedError, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
-import { PostgresRelayControl } from '../../libs/outbox/src/store/relay/postgres-relay-control.js';
+import { PostgresRelayControl } from '../../libs/outbox/src/wal/control/postgres-relay-control.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';

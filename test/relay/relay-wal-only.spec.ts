@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { RelayService, ReplayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { serverVersion } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { RetentionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Signal } from '../../libs/outbox/src/runtime/signal.js';
-import { PostgresReadingStore } from '../../libs/outbox/src/store/relay/postgres-reading-store.js';
+import { Signal } from '../../libs/outbox/src/core/support/runtime/signal.js';
+import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, step } from '../support/outbox-app.js';
 import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';

@@ -4,12 +4,12 @@ import { OnOutboxEvent, OutboxDispatcher, OutboxHealthService, OutboxService } f
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
-import { resolveOptions } from '../../libs/outbox/src/config/resolve-options.js';
-import { resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { orphansCheck } from '../../libs/outbox/src/ops/doctor/checks/orphans.js';
-import { examinedAt } from '../../libs/outbox/src/ops/doctor/examined-at.js';
-import { scheduledDestinationsSql } from '../../libs/outbox/src/store/scheduled/scheduled-destinations.sql.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+import { resolveOptions } from '../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import { scheduledDestinationsSql } from '../../libs/outbox/src/core/scheduled/scheduled-destinations.sql.js';
+import { orphansCheck } from '../../libs/outbox/src/operations/doctor/checks/orphans.js';
+import { examinedAt } from '../../libs/outbox/src/operations/doctor/examined-at.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { ItemSold, Mail, sell, useApplications } from '../inbox/listeners/listener-app.js';
 import { explain } from '../support/query-plan.js';

@@ -1,10 +1,10 @@
 import { EventLogService, OperationLogService, RetentionService } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { ERASE_OPERATIONS, eraseOperationsSql } from '../../libs/outbox/src/store/erasure/erase-traces.sql.js';
-import { searchEventsSql } from '../../libs/outbox/src/store/search/search-events.sql.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import { ERASE_OPERATIONS, eraseOperationsSql } from '../../libs/outbox/src/operations/erasure/erase-traces.sql.js';
+import { searchEventsSql } from '../../libs/outbox/src/operations/search/search-events.sql.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { explain } from '../support/query-plan.js';

@@ -7,7 +7,7 @@ import {
   OperationLogService,
 } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { classify, patternOf } from '../../libs/outbox/src/store/db/failure-cause.js';
+import { classify, patternOf } from '../../libs/outbox/src/core/database/failure-cause.js';
 import { emitSteps, startOutboxApp, step } from '../support/outbox-app.js';
 import { CHANGE, type Incident, startIncident } from './incident.js';
 

@@ -1,18 +1,18 @@
-import type { TripRequest } from '../../libs/outbox/src/store/destinations/breaker-store.js';
-import type {
-  FailureNote,
-  FailureStreak,
-  ReceiverState,
-  ReceiverStore,
-} from '../../libs/outbox/src/store/destinations/receiver-store.js';
-import type { Claim, ClaimAnswer, DeliveryStore } from '../../libs/outbox/src/store/queue/delivery-store.js';
+import type { Claim, ClaimAnswer, DeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   ClaimOutcomes,
   DispatchStore,
   Finalized,
   WindowRequest,
-} from '../../libs/outbox/src/store/queue/dispatch-store.js';
-import type { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+} from '../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type { TripRequest } from '../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
+import type {
+  FailureNote,
+  FailureStreak,
+  ReceiverState,
+  ReceiverStore,
+} from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { InMemoryQueue } from '../support/in-memory/in-memory-queue.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkOutageCharges } from './check-outage.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';

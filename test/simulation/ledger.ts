@@ -1,6 +1,6 @@
-import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
-import type { Claim } from '../../libs/outbox/src/store/queue/delivery-store.js';
-import type { InMemoryDelivery } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import type { Claim } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { EventEnvelope } from '../../libs/outbox/src/core/event/envelope.js';
+import type { InMemoryDelivery } from '../support/in-memory/in-memory-queue.js';
 
 /** What is known of a delivery from the calls alone, without believing the store. */
 export interface LedgerEntry {

@@ -1,12 +1,12 @@
-import { LeaseKeeper } from '../../libs/outbox/src/dispatch/lease-keeper.js';
-import { LowWater } from '../../libs/outbox/src/dispatch/low-water.js';
-import { OutcomeWriter } from '../../libs/outbox/src/dispatch/outcome-writer.js';
-import { PublishWindow } from '../../libs/outbox/src/dispatch/publish-window.js';
-import { Breakers } from '../../libs/outbox/src/dispatch/receivers/breakers.js';
-import { ReceiverMonitor } from '../../libs/outbox/src/dispatch/receivers/receiver-monitor.js';
-import { destinationReceiver } from '../../libs/outbox/src/dispatch/receivers/visit.js';
-import type { Finalization } from '../../libs/outbox/src/store/queue/delivery-store.js';
-import type { InMemoryDelivery, InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import { LeaseKeeper } from '../../libs/outbox/src/core/dispatch/claim/lease-keeper.js';
+import { LowWater } from '../../libs/outbox/src/core/dispatch/claim/low-water.js';
+import { OutcomeWriter } from '../../libs/outbox/src/core/dispatch/finalize/outcome-writer.js';
+import { PublishWindow } from '../../libs/outbox/src/core/dispatch/publish/publish-window.js';
+import type { Finalization } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import { Breakers } from '../../libs/outbox/src/core/dispatch/retry/breakers.js';
+import { ReceiverMonitor } from '../../libs/outbox/src/core/dispatch/retry/receiver-monitor.js';
+import { destinationReceiver } from '../../libs/outbox/src/core/dispatch/retry/visit.js';
+import type { InMemoryDelivery, InMemoryQueue } from '../support/in-memory/in-memory-queue.js';
 import type { Store } from './checked-store.js';
 
 /** A mistake that somebody might make, and what the checks must say about it. */

@@ -1,8 +1,4 @@
-import type {
-  InMemoryDelivery,
-  InMemoryLane,
-  InMemoryQueue,
-} from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
+import type { InMemoryDelivery, InMemoryLane, InMemoryQueue } from '../support/in-memory/in-memory-queue.js';
 
 /** The queue at one moment; what the store does later does not change it. */
 export interface QueueSnapshot {

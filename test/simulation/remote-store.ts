@@ -1,23 +1,23 @@
-import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
-import type { TripRequest } from '../../libs/outbox/src/store/destinations/breaker-store.js';
-import type {
-  FailureNote,
-  FailureStreak,
-  ReceiverState,
-  ReceiverStore,
-} from '../../libs/outbox/src/store/destinations/receiver-store.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   Finalization,
-} from '../../libs/outbox/src/store/queue/delivery-store.js';
+} from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   ClaimOutcomes,
   DispatchStore,
   Finalized,
   WindowRequest,
-} from '../../libs/outbox/src/store/queue/dispatch-store.js';
+} from '../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type { TripRequest } from '../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
+import type {
+  FailureNote,
+  FailureStreak,
+  ReceiverState,
+  ReceiverStore,
+} from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { EventEnvelope } from '../../libs/outbox/src/core/event/envelope.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
 import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';

@@ -1,5 +1,5 @@
-import type { Completion } from '../../libs/outbox/src/config/module-options.js';
-import type { TransportCapabilities } from '../../libs/outbox/src/transports/transport.js';
+import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
+import type { TransportCapabilities } from '../../libs/outbox/src/core/transport/transport.js';
 import type { SeededRandom } from './seeded-random.js';
 
 /** What can go wrong, each by itself; a run has some of them, so that none always hides another. */

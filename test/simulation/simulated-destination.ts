@@ -1,4 +1,4 @@
-import { delivered, type PublishOutcome } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { delivered, type PublishOutcome } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
 import { never } from './network.js';
 import type { Answer, Scenario } from './scenario.js';

@@ -1,14 +1,14 @@
 import { Logger } from '@nestjs/common';
-import type { ResolvedDestination } from '../../libs/outbox/src/config/resolved-options.js';
-import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
-import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
-import type { DispatchRun } from '../../libs/outbox/src/dispatch/dispatch-run.js';
-import { MemoryBudget } from '../../libs/outbox/src/dispatch/memory-budget.js';
-import type { OnDead } from '../../libs/outbox/src/event/event-definition.js';
-import type { Random } from '../../libs/outbox/src/runtime/random.js';
-import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/receiver-store.js';
-import type { DispatchStore } from '../../libs/outbox/src/store/queue/dispatch-store.js';
-import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/outbox-telemetry.js';
+import type { ResolvedDestination } from '../../libs/outbox/src/core/config/resolved-options.js';
+import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
+import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/destination-dispatch.js';
+import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-log.js';
+import type { DispatchRun } from '../../libs/outbox/src/core/dispatch/dispatch-run.js';
+import type { DispatchStore } from '../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { OnDead } from '../../libs/outbox/src/core/event/event-definition.js';
+import type { Random } from '../../libs/outbox/src/core/support/runtime/random.js';
+import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import type { Trace } from './trace.js';
 import type { Owner, VirtualTime } from './virtual-time.js';
 

@@ -1,5 +1,9 @@
-import { delivered, held, type PublishOutcome } from '../../libs/outbox/src/transports/publish-outcome.js';
-import type { OutgoingEvent, Transport, TransportCapabilities } from '../../libs/outbox/src/transports/transport.js';
+import { delivered, held, type PublishOutcome } from '../../libs/outbox/src/core/transport/publish-outcome.js';
+import type {
+  OutgoingEvent,
+  Transport,
+  TransportCapabilities,
+} from '../../libs/outbox/src/core/transport/transport.js';
 import { checkPublicationBegins } from './check-publish.js';
 import type { Ledger } from './ledger.js';
 import { never } from './network.js';

@@ -1,10 +1,10 @@
-import { resolveOptions } from '../../libs/outbox/src/config/resolve-options.js';
-import type { EventEnvelope } from '../../libs/outbox/src/event/envelope.js';
-import { orderingKey } from '../../libs/outbox/src/event/ordering-key.js';
-import { InMemoryDeadLetterStore } from '../../libs/outbox/src/testing/in-memory/in-memory-dead-letter-store.js';
-import { InMemoryDeliveryStore } from '../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
-import { InMemoryQueue } from '../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
-import { InMemoryReceiverStore } from '../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
+import { resolveOptions } from '../../libs/outbox/src/core/config/resolve-options.js';
+import type { EventEnvelope } from '../../libs/outbox/src/core/event/envelope.js';
+import { orderingKey } from '../../libs/outbox/src/core/event/ordering-key.js';
+import { InMemoryDeadLetterStore } from '../support/in-memory/in-memory-dead-letter-store.js';
+import { InMemoryDeliveryStore } from '../support/in-memory/in-memory-delivery-store.js';
+import { InMemoryQueue } from '../support/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../support/in-memory/in-memory-receiver-store.js';
 import { CheckedStore, type Store } from './checked-store.js';
 import { Ledger } from './ledger.js';
 import { Network } from './network.js';

@@ -1,13 +1,13 @@
 import { Logger } from '@nestjs/common';
 import type { DestinationOptions } from 'nestjs-transactional-outbox';
-import { resolveDestination } from '../../libs/outbox/src/config/resolve-destination.js';
-import { DestinationDispatch } from '../../libs/outbox/src/dispatch/destination-dispatch.js';
-import { DispatchLog } from '../../libs/outbox/src/dispatch/dispatch-log.js';
-import type { DispatchSummary } from '../../libs/outbox/src/dispatch/dispatch-summary.js';
-import { MemoryBudget } from '../../libs/outbox/src/dispatch/memory-budget.js';
-import type { OnDead } from '../../libs/outbox/src/event/event-definition.js';
-import { systemRandom } from '../../libs/outbox/src/runtime/random.js';
-import { OutboxTelemetry } from '../../libs/outbox/src/telemetry/outbox-telemetry.js';
+import { resolveDestination } from '../../libs/outbox/src/core/config/resolve-destination.js';
+import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
+import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/destination-dispatch.js';
+import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-log.js';
+import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
+import type { OnDead } from '../../libs/outbox/src/core/event/event-definition.js';
+import { systemRandom } from '../../libs/outbox/src/core/support/runtime/random.js';
+import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import { DESTINATION, type QueueStore } from './outbox-queue.js';
 
 /** Remembers what the dispatcher logged, a line each, and prints nothing. */

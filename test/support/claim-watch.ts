@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { vi } from 'vitest';
-import { gapMs } from '../../libs/outbox/src/dispatch/wake-up/gap.js';
-import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
-import type { StepResult } from '../../libs/outbox/src/store/db/sql-client.js';
-import { isDelivery } from '../../libs/outbox/src/store/queue/claimed-row.js';
+import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
+import type { StepResult } from '../../libs/outbox/src/core/database/sql-client.js';
+import { isDelivery } from '../../libs/outbox/src/core/dispatch/claim/claimed-row.js';
+import { gapMs } from '../../libs/outbox/src/core/dispatch/wake-up/gap.js';
 import { eventually } from './eventually.js';
 
 export interface ClaimWatch {

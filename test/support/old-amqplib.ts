@@ -6,7 +6,7 @@ import { build } from 'rolldown';
 export async function loadTransportWithOldAmqplib(): Promise<typeof RabbitmqTransport> {
   const file = fileURLToPath(new URL('.tmp/old-amqplib-transport.mjs', import.meta.url));
   await build({
-    input: fileURLToPath(new URL('../../libs/outbox/src/transports/rabbitmq/index.ts', import.meta.url)),
+    input: fileURLToPath(new URL('../../libs/outbox/src/brokers/rabbitmq/index.ts', import.meta.url)),
     platform: 'node',
     external: [/^@nestjs\//],
     resolve: { alias: { amqplib: 'amqplib-0.10' } },

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import type { Completion } from '../../libs/outbox/src/config/module-options.js';
-import { resolveTables } from '../../libs/outbox/src/config/resolve-tables.js';
-import { DispatcherPool } from '../../libs/outbox/src/store/db/dispatcher-pool.js';
-import { PostgresReceiverStore } from '../../libs/outbox/src/store/destinations/postgres-receiver-store.js';
-import type { ReceiverStore } from '../../libs/outbox/src/store/destinations/receiver-store.js';
-import type { Claim, DeliveryStore, Finalization } from '../../libs/outbox/src/store/queue/delivery-store.js';
-import type { DispatchStore, WindowRequest } from '../../libs/outbox/src/store/queue/dispatch-store.js';
-import { PostgresDeliveryStore } from '../../libs/outbox/src/store/queue/postgres-delivery-store.js';
-import { outboxNames } from '../../libs/outbox/src/store/table-names.js';
+import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
+import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
+import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
+import type { Claim, DeliveryStore, Finalization } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { DispatchStore, WindowRequest } from '../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
+import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
+import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
 
 export const DESTINATION = 'memory';

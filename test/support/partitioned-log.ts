@@ -1,6 +1,6 @@
-import { DataSourceClient } from '../../libs/outbox/src/store/db/data-source-client.js';
-import { Turns } from '../../libs/outbox/src/store/db/turns.js';
-import { PostgresPartitionStore } from '../../libs/outbox/src/store/partitions/postgres-partition-store.js';
+import { DataSourceClient } from '../../libs/outbox/src/core/database/data-source-client.js';
+import { Turns } from '../../libs/outbox/src/core/database/turns.js';
+import { PostgresPartitionStore } from '../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';
 

@@ -1,7 +1,7 @@
 import { Cluster } from 'ioredis';
 import { BullmqTransport, type BullmqTransportOptions } from 'nestjs-transactional-outbox/bullmq';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { PublishOutcome } from '../../libs/outbox/src/transports/publish-outcome.js';
+import type { PublishOutcome } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import type { BrokerServer } from '../support/broker-server.js';
 import { startRedisCluster } from '../support/redis-cluster.js';
 import { mayLackRedisServer } from '../support/redis-server.js';

@@ -5,7 +5,7 @@ import { connect as connectNats } from '@nats-io/transport-node';
 import { connect as connectAmqp } from 'amqplib';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Transport } from '../../libs/outbox/src/transports/transport.js';
+import type { Transport } from '../../libs/outbox/src/core/transport/transport.js';
 import { ACCOUNT, type BrokerChoice, transportOf } from '../processes/broker-choice.js';
 import { beforeTimer } from '../support/before-timer.js';
 import { nats, rabbitmq, redis } from '../support/brokers.js';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
+import type { Transport } from '../../libs/outbox/src/core/transport/transport.js';
 import {
   type HeldEvent,
   type TransportUnderTest,
   transportContract,
 } from '../../libs/outbox/src/testing/transport-contract/index.js';
-import type { Transport } from '../../libs/outbox/src/transports/transport.js';
 import { startTcpProxy } from '../support/tcp-proxy.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 

@@ -1,10 +1,10 @@
 import { headers } from '@nats-io/transport-node';
 import { NatsRecordBuilder, RmqRecordBuilder } from '@nestjs/microservices';
 import { expect, it, vi } from 'vitest';
-import { toCustomPacket } from '../../libs/outbox/src/transports/client-proxy/custom-packet.js';
-import { resolveEncoding } from '../../libs/outbox/src/transports/custom-encoding.js';
-import { toCustomMessage } from '../../libs/outbox/src/transports/custom-message.js';
-import { delivered } from '../../libs/outbox/src/transports/publish-outcome.js';
+import { toCustomPacket } from '../../libs/outbox/src/brokers/client-proxy/custom-packet.js';
+import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
+import { resolveEncoding } from '../../libs/outbox/src/formats/encoding/custom-encoding.js';
+import { toCustomMessage } from '../../libs/outbox/src/formats/encoding/custom-message.js';
 import { BINARY } from './encoded-events.js';
 import { outgoingEvent } from './transport-events.js';
 

@@ -1,5 +1,5 @@
-import { prefixedAttributes } from '../../libs/outbox/src/inbox/formats/prefixed-attributes.js';
-import { readCloudEvent } from '../../libs/outbox/src/inbox/formats/read-cloud-event.js';
+import { prefixedAttributes } from '../../libs/outbox/src/formats/prefixed-attributes.js';
+import { readCloudEvent } from '../../libs/outbox/src/formats/read-cloud-event.js';
 import type { HeldEvent } from '../../libs/outbox/src/testing/transport-contract/index.js';
 
 /** What stands in a broker, read by the inbox's own reader. */

@@ -3,8 +3,8 @@ import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP, type LookupFunction, Socket } from 'node:net';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ConfigurationError } from '../../libs/outbox/src/errors/startup-errors.js';
-import { AddressPolicy } from '../../libs/outbox/src/transports/http/address-policy.js';
+import { ConfigurationError } from '../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { AddressPolicy } from '../../libs/outbox/src/http/transport/address-policy.js';
 import { publishOne } from './transport-events.js';
 
 describe('HttpTransport with the SSRF guard', () => {

@@ -1,7 +1,7 @@
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { describeError } from '../../libs/outbox/src/errors/describe-error.js';
-import { ConfigurationError } from '../../libs/outbox/src/errors/startup-errors.js';
+import { describeError } from '../../libs/outbox/src/core/support/errors/describe-error.js';
+import { ConfigurationError } from '../../libs/outbox/src/core/support/errors/startup-errors.js';
 import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
 import { publishOne } from './transport-events.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Link } from '../../libs/outbox/src/transports/link.js';
+import { Link } from '../../libs/outbox/src/brokers/shared/sending/link.js';
 import { outgoingEvent } from './transport-events.js';
 
 const batch = [outgoingEvent(), outgoingEvent()];

@@ -1,6 +1,6 @@
 import { MemoryTransport, MemoryWaitTimedOutError } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
-import { OutboxError } from '../../libs/outbox/src/errors/outbox-error.js';
+import { OutboxError } from '../../libs/outbox/src/core/support/errors/outbox-error.js';
 import { eventually } from '../support/eventually.js';
 import { outgoingEvent, publishOne } from './transport-events.js';
 

@@ -3,8 +3,8 @@ import {
   DestinationUnavailableError,
   NonRetryableError,
   RetryLaterError,
-} from '../../libs/outbox/src/errors/retry-control.js';
-import { outcomeOfThrown } from '../../libs/outbox/src/transports/outcome-of-thrown.js';
+} from '../../libs/outbox/src/core/support/errors/retry-control.js';
+import { outcomeOfThrown } from '../../libs/outbox/src/core/transport/outcome-of-thrown.js';
 
 describe('the outcome of a thrown error', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ApplicationPool } from '../../libs/outbox/src/store/db/application-pool.js';
+import { ApplicationPool } from '../../libs/outbox/src/core/database/application-pool.js';
 import { startOutboxApp } from '../support/outbox-app.js';
 
 it('a dispatcher notifies the others before the DataSource can be closed', async () => {

@@ -1,9 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { DataSourceClient } from '../../libs/outbox/src/store/db/data-source-client.js';
-import type { SqlClient } from '../../libs/outbox/src/store/db/sql-client.js';
-import { WakeUpListener, type WakeUpListenerTimes } from '../../libs/outbox/src/store/wake-up/wake-up-listener.js';
+import { DataSourceClient } from '../../libs/outbox/src/core/database/data-source-client.js';
+import type { SqlClient } from '../../libs/outbox/src/core/database/sql-client.js';
+import {
+  WakeUpListener,
+  type WakeUpListenerTimes,
+} from '../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.js';

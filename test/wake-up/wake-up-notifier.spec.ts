@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LookPacer } from '../../libs/outbox/src/dispatch/wake-up/look-pacer.js';
-import { WakeUpNotifier } from '../../libs/outbox/src/dispatch/wake-up/wake-up-notifier.js';
+import { LookPacer } from '../../libs/outbox/src/core/dispatch/wake-up/look-pacer.js';
+import { WakeUpNotifier } from '../../libs/outbox/src/core/dispatch/wake-up/wake-up-notifier.js';
 import { RecordingLogger } from '../support/bare-dispatcher.js';
 
 describe('the notifications of a process', () => {

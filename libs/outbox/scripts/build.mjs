@@ -16,7 +16,7 @@ if (status !== 0) process.exit(status ?? 1);
 
 update(dist, await bundle(join(library, 'build'), dist), /\.(c?js|map)$/);
 
-const page = 'ops/dashboard/page';
+const page = 'dashboard/page';
 rmSync(join(dist, page), { recursive: true, force: true });
 cpSync(join(library, 'src', page), join(dist, page), { recursive: true });
 

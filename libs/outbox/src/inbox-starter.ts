@@ -1,22 +1,22 @@
 import type { OnModuleInit } from '@nestjs/common';
 import type { HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
-import type { EventQueue } from './event/event-queue.js';
-import { refuseUnsafeSubscribers } from './inbox/adapters/golevelup/refuse-unsafe-subscribers.js';
-import { RawBodyWatch } from './inbox/adapters/http/raw-body-watch.js';
-import { refuseUnverifiableRoutes } from './inbox/adapters/http/refuse-unverifiable-routes.js';
-import { warnAboutBodyParser } from './inbox/adapters/http/warn-about-body-parser.js';
-import type { ResolvedInboxOptions } from './inbox/core/resolve-inbox-options.js';
-import type { InboxHandlers } from './inbox/nest/discovery/inbox-handlers.js';
-import type { BrokerAdapter } from './inbox/nest/servers/broker-adapter.js';
-import { refuseUnsafeServers } from './inbox/nest/startup/refuse-unsafe-servers.js';
-import { warnAboutIdleListeners } from './inbox/nest/startup/warn-about-idle-listeners.js';
-import { checkInboxAtStart } from './ops/doctor/check-at-start.js';
-import { examinedAt } from './ops/doctor/examined-at.js';
-import { examinedInbox } from './ops/doctor/examined-inbox.js';
-import { repairAtStart } from './ops/recovery/repair-at-start.js';
-import type { InboxDatabase } from './store/inbox/choose-inbox-database.js';
-import { ensureSchema } from './store/migrations/schema-guard.js';
+import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/refuse-unsafe-subscribers.js';
+import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
+import { refuseUnsafeServers } from './brokers/shared/nest-servers/refuse-unsafe-servers.js';
+import type { EventQueue } from './core/event/event-queue.js';
+import type { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';
+import type { ResolvedInboxOptions } from './core/inbox/resolve-inbox-options.js';
+import { warnAboutIdleListeners } from './core/listeners/warn-about-idle-listeners.js';
+import { ensureSchema } from './core/schema/schema-guard.js';
+import { RawBodyWatch } from './http/routes/raw-body-watch.js';
+import { refuseUnverifiableRoutes } from './http/routes/refuse-unverifiable-routes.js';
+import { warnAboutBodyParser } from './http/routes/warn-about-body-parser.js';
+import type { InboxDatabase } from './operations/choose-inbox-database.js';
+import { checkInboxAtStart } from './operations/doctor/check-at-start.js';
+import { examinedAt } from './operations/doctor/examined-at.js';
+import { examinedInbox } from './operations/doctor/examined-inbox.js';
+import { repairAtStart } from './operations/recovery/repair-at-start.js';
 
 /** Checks the handlers, the servers and the schema at startup. */
 export class InboxStarter implements OnModuleInit {

@@ -1,19 +1,19 @@
 import type { InjectionToken, Provider } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from './config/resolved-options.js';
-import { outboxToken } from './config/tokens.js';
-import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './ops/operations.js';
-import { OutboxGauges } from './ops/outbox-gauges.js';
-import { PartitionService } from './ops/partition.service.js';
-import { RetentionService } from './ops/retention.service.js';
-import { RetentionLoop } from './ops/retention-loop.js';
-import { ShutdownOrder } from './runtime/shutdown-order.js';
-import type { Signal } from './runtime/signal.js';
-import { PostgresBacklogStore } from './store/backlog/postgres-backlog-store.js';
-import { DataSourceClient } from './store/db/data-source-client.js';
-import { PostgresRelayControl } from './store/relay/postgres-relay-control.js';
-import type { OutboxNames } from './store/table-names.js';
-import type { OutboxTelemetry } from './telemetry/outbox-telemetry.js';
+import type { ResolvedOptions } from './core/config/resolved-options.js';
+import { outboxToken } from './core/config/tokens.js';
+import { DataSourceClient } from './core/database/data-source-client.js';
+import type { OutboxNames } from './core/database/table-names.js';
+import { ShutdownOrder } from './core/support/runtime/shutdown-order.js';
+import type { Signal } from './core/support/runtime/signal.js';
+import type { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
+import { OutboxGauges } from './operations/health/outbox-gauges.js';
+import { PostgresBacklogStore } from './operations/health/postgres-backlog-store.js';
+import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './operations/operations.js';
+import { PartitionService } from './operations/partitions/partition.service.js';
+import { RetentionService } from './operations/retention/retention.service.js';
+import { RetentionLoop } from './operations/retention/retention-loop.js';
+import { PostgresRelayControl } from './wal/control/postgres-relay-control.js';
 
 const OPERATIONS = Symbol('OutboxModule:operations');
 

@@ -1,20 +1,20 @@
 import { Logger, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from './config/resolved-options.js';
-import { describeError } from './errors/describe-error.js';
-import { checkAtStart } from './ops/doctor/check-at-start.js';
-import { examinedAt } from './ops/doctor/examined-at.js';
-import { repairAtStart } from './ops/recovery/repair-at-start.js';
-import { warnOfWalOnly } from './relay/wal-only-deprecation.js';
-import { logLine } from './runtime/log-line.js';
-import { DataSourceClient } from './store/db/data-source-client.js';
-import { ownTables } from './store/db/table-ownership.js';
-import { markUnconfigured } from './store/destinations/unconfigured.js';
-import { outboxComponent } from './store/migrations/outbox-component.js';
-import { ensureSchema } from './store/migrations/schema-guard.js';
-import { TableRecovery } from './store/recovery/table-recovery.js';
-import { outboxTables } from './store/recovery/table-set.js';
-import type { OutboxNames } from './store/table-names.js';
+import type { ResolvedOptions } from './core/config/resolved-options.js';
+import { DataSourceClient } from './core/database/data-source-client.js';
+import type { OutboxNames } from './core/database/table-names.js';
+import { ownTables } from './core/database/table-ownership.js';
+import { markUnconfigured } from './core/dispatch/unconfigured.js';
+import { outboxComponent } from './core/schema/outbox-component.js';
+import { ensureSchema } from './core/schema/schema-guard.js';
+import { describeError } from './core/support/errors/describe-error.js';
+import { logLine } from './core/support/runtime/log-line.js';
+import { checkAtStart } from './operations/doctor/check-at-start.js';
+import { examinedAt } from './operations/doctor/examined-at.js';
+import { repairAtStart } from './operations/recovery/repair-at-start.js';
+import { TableRecovery } from './operations/recovery/table-recovery.js';
+import { outboxTables } from './operations/recovery/table-set.js';
+import { warnOfWalOnly } from './wal/wal-only-deprecation.js';
 
 /** Owns the tables for the life of the application and makes sure, at its start, that they fit this library. */
 export class OutboxStarter implements OnModuleInit, OnApplicationShutdown {

@@ -10,38 +10,43 @@ import {
 } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { refuseBareImport, withOptions } from './config/bare-import.js';
-import { dataSourceAlias } from './config/duplicate-peers.js';
-import { collectFeatureRoutes, FEATURE_ROUTES, type FeatureRoutes, featureModule } from './config/feature-routes.js';
-import { warnAboutAsyncOptions, warnAboutModuleOptions } from './config/module-option-check.js';
-import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './config/module-options.js';
-import { OUTBOX_OPTION_NAMES } from './config/option-names.js';
-import { resolveOptions } from './config/resolve-options.js';
-import type { ResolvedOptions } from './config/resolved-options.js';
-import { nameOfToken, outboxToken } from './config/tokens.js';
-import { OutboxDispatcher } from './dispatch/outbox-dispatcher.js';
-import { EmitsEventExplorer } from './emit/emits-event-explorer.js';
-import { OutboxService } from './emit/outbox.service.js';
-import { OutboxQueue } from './emit/outbox-queue.js';
-import { SilentChangeDetector } from './emit/silent-change-detector.js';
-import { describeError } from './errors/describe-error.js';
-import { EVENT_QUEUE } from './event/event-queue.js';
-import { ListenerExplorer } from './inbox/adapters/in-process/listener-explorer.js';
+import { refuseBareImport, withOptions } from './core/config/bare-import.js';
+import { dataSourceAlias } from './core/config/duplicate-peers.js';
+import {
+  collectFeatureRoutes,
+  FEATURE_ROUTES,
+  type FeatureRoutes,
+  featureModule,
+} from './core/config/feature-routes.js';
+import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/module-option-check.js';
+import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './core/config/module-options.js';
+import { OUTBOX_OPTION_NAMES } from './core/config/option-names.js';
+import { resolveOptions } from './core/config/resolve-options.js';
+import type { ResolvedOptions } from './core/config/resolved-options.js';
+import { nameOfToken, outboxToken } from './core/config/tokens.js';
+import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
+import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
+import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
+import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
+import { OutboxService } from './core/emit/outbox.service.js';
+import { OutboxQueue } from './core/emit/outbox-queue.js';
+import { SilentChangeDetector } from './core/emit/silent-change-detector.js';
+import type { EventRelay } from './core/emit/store/event-relay.js';
+import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
+import { EVENT_QUEUE } from './core/event/event-queue.js';
+import { ListenerExplorer } from './core/listeners/listener-explorer.js';
+import { describeError } from './core/support/errors/describe-error.js';
+import { logLine } from './core/support/runtime/log-line.js';
+import { SHUTDOWN_MODULES } from './core/support/runtime/shutdown.module.js';
+import { ShutdownOrder } from './core/support/runtime/shutdown-order.js';
+import { Signal } from './core/support/runtime/signal.js';
+import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
+import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
+import { TransactionContext } from './core/transaction/transaction-context.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
+import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
 import { OutboxStarter } from './outbox-starter.js';
-import { WalEventRelay } from './relay/wal-event-relay.js';
-import { logLine } from './runtime/log-line.js';
-import { ShutdownOrder } from './runtime/shutdown-order.js';
-import { Signal } from './runtime/signal.js';
-import { SHUTDOWN_MODULES } from './shutdown.module.js';
-import { ShutdownHooksCheck } from './shutdown-hooks-check.js';
-import { PostgresEventErasure } from './store/erasure/postgres-event-erasure.js';
-import type { EventRelay } from './store/event-log/event-relay.js';
-import { PostgresEventStore } from './store/event-log/postgres-event-store.js';
-import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './store/table-names.js';
-import { OutboxTelemetry } from './telemetry/outbox-telemetry.js';
-import { connectNestjsCls } from './transaction/libraries/nestjs-cls.js';
-import { TransactionContext } from './transaction/transaction-context.js';
+import { WalEventRelay } from './wal/wal-event-relay.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');

@@ -1,19 +1,19 @@
-import { resolveOptions } from '../../../libs/outbox/src/config/resolve-options.js';
-import { JetStreamServer } from '../../../libs/outbox/src/inbox/adapters/jetstream/index.js';
-import { RedisStreamsServer } from '../../../libs/outbox/src/inbox/adapters/redis-streams/index.js';
-import { SqsServer } from '../../../libs/outbox/src/inbox/adapters/sqs/index.js';
-import { resolveInboxOptions } from '../../../libs/outbox/src/inbox/core/resolve-inbox-options.js';
-import { resolveDashboardOptions } from '../../../libs/outbox/src/ops/dashboard/resolve-dashboard-options.js';
-import { databaseTimeoutMs } from '../../../libs/outbox/src/transaction/database-timeout.js';
-import { resolveBullmqOptions } from '../../../libs/outbox/src/transports/bullmq/bullmq-transport-options.js';
-import { ClientProxyTransport } from '../../../libs/outbox/src/transports/client-proxy/index.js';
-import { resolveHttpOptions } from '../../../libs/outbox/src/transports/http/http-transport-options.js';
-import { resolveKafkaOptions } from '../../../libs/outbox/src/transports/kafka/kafka-transport-options.js';
-import { MemoryTransport } from '../../../libs/outbox/src/transports/memory/index.js';
-import { resolveNatsOptions } from '../../../libs/outbox/src/transports/nats/nats-transport-options.js';
-import { resolveRabbitmqOptions } from '../../../libs/outbox/src/transports/rabbitmq/rabbitmq-transport-options.js';
-import { resolveRedisStreamsOptions } from '../../../libs/outbox/src/transports/redis-streams/redis-streams-transport-options.js';
-import { resolveSqsOptions } from '../../../libs/outbox/src/transports/sqs/sqs-transport-options.js';
+import { resolveBullmqOptions } from '../../../libs/outbox/src/brokers/bullmq/bullmq-transport-options.js';
+import { ClientProxyTransport } from '../../../libs/outbox/src/brokers/client-proxy/index.js';
+import { resolveKafkaOptions } from '../../../libs/outbox/src/brokers/kafka/kafka-transport-options.js';
+import { resolveNatsOptions } from '../../../libs/outbox/src/brokers/nats/nats-transport-options.js';
+import { JetStreamServer } from '../../../libs/outbox/src/brokers/nats/server/index.js';
+import { resolveRabbitmqOptions } from '../../../libs/outbox/src/brokers/rabbitmq/rabbitmq-transport-options.js';
+import { resolveRedisStreamsOptions } from '../../../libs/outbox/src/brokers/redis-streams/redis-streams-transport-options.js';
+import { RedisStreamsServer } from '../../../libs/outbox/src/brokers/redis-streams/server/index.js';
+import { SqsServer } from '../../../libs/outbox/src/brokers/sqs/server/index.js';
+import { resolveSqsOptions } from '../../../libs/outbox/src/brokers/sqs/sqs-transport-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/resolve-inbox-options.js';
+import { databaseTimeoutMs } from '../../../libs/outbox/src/core/transaction/connection/database-timeout.js';
+import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/resolve-dashboard-options.js';
+import { resolveHttpOptions } from '../../../libs/outbox/src/http/transport/http-transport-options.js';
+import { MemoryTransport } from '../../../libs/outbox/src/testing/memory/index.js';
 
 /** Options as a mistaken user may write them: what a page says of their bounds is what such a user is told. */
 export type Written = Readonly<Record<string, unknown>>;

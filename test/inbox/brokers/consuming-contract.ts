@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/message-server.js';
-import type { MessageServerOptions } from '../../../libs/outbox/src/inbox/nest/message-server/message-server-options.js';
-import type { Transport } from '../../../libs/outbox/src/transports/transport.js';
+import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
+import type { MessageServerOptions } from '../../../libs/outbox/src/brokers/shared/message-server/message-server-options.js';
+import type { Transport } from '../../../libs/outbox/src/core/transport/transport.js';
 import { gate } from '../../support/gate.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
 import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from './server-harness.js';

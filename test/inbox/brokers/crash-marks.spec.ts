@@ -12,8 +12,8 @@ import {
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { CrashGuard } from '../../../libs/outbox/src/inbox/core/crash-guard.js';
-import { SharedLock } from '../../../libs/outbox/src/inbox/core/shared-lock.js';
+import { CrashGuard } from '../../../libs/outbox/src/brokers/shared/crash-guard.js';
+import { SharedLock } from '../../../libs/outbox/src/brokers/shared/shared-lock.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';

@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert';
 import type { MicroserviceOptions } from '@nestjs/microservices';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { OutgoingEvent } from '../../../libs/outbox/src/transports/transport.js';
+import type { OutgoingEvent } from '../../../libs/outbox/src/core/transport/transport.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { outgoingEvent } from '../../transports/transport-events.js';
 import { EXPECTED, SAMPLES } from '../values/specimen.js';

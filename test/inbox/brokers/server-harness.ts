@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageContext } from '../../../libs/outbox/src/inbox/nest/message-server/message-context.js';
-import type { MessageServer } from '../../../libs/outbox/src/inbox/nest/message-server/message-server.js';
-import type { Transport } from '../../../libs/outbox/src/transports/transport.js';
+import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
+import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
+import type { Transport } from '../../../libs/outbox/src/core/transport/transport.js';
 import { outgoingEvent, publishOne } from '../../transports/transport-events.js';
 
 export const PATIENT = { timeout: 25_000 };

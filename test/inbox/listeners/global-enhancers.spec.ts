@@ -15,7 +15,7 @@ import { Inbox, InboxEvent, ParkedMessageService } from 'nestjs-transactional-ou
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { catchError, type Observable, of, tap } from 'rxjs';
 import { describe, expect, it } from 'vitest';
-import { FailedMessages } from '../../../libs/outbox/src/inbox/core/parking/failed-messages.js';
+import { FailedMessages } from '../../../libs/outbox/src/brokers/shared/parking/failed-messages.js';
 import { ItemSold, Mail, routedTo, type Setup, Stock, sell, useApplications } from './listener-app.js';
 
 const tokenOf = (context: ExecutionContext): string => context.switchToHttp().getRequest().headers.authorization;

@@ -3,7 +3,7 @@ import { APP_GUARD, ExternalContextCreator } from '@nestjs/core';
 import { Inbox, InboxGuard, OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { afterEach, expect, it, vi } from 'vitest';
-import { InboxInterceptor } from '../../../libs/outbox/src/inbox/nest/inbox.interceptor.js';
+import { InboxInterceptor } from '../../../libs/outbox/src/core/inbox/nest/inbox.interceptor.js';
 import { ItemSold, Mail, routedTo, sell, useApplications } from './listener-app.js';
 
 const { start } = useApplications();

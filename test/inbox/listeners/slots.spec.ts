@@ -4,7 +4,7 @@ import { InboxTransaction, OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource, type EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ListenerSlots } from '../../../libs/outbox/src/inbox/adapters/in-process/listener-slots.js';
+import { ListenerSlots } from '../../../libs/outbox/src/core/listeners/listener-slots.js';
 import { eventually } from '../../support/eventually.js';
 import { ItemSold, type Setup, sell, useApplications } from './listener-app.js';
 import { automatic, type RecordingListener, recordingListener } from './recording-listener.js';

@@ -14,10 +14,10 @@ import {
 } from 'nestjs-transactional-outbox';
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';
-import { readWithSource } from '../../../libs/outbox/src/inbox/sources/read-with-source.js';
-import { declaredTypeOf } from '../../../libs/outbox/src/inbox/sources/unreadable-message.js';
-import type { RawMessage } from '../../../libs/outbox/src/store/inbox/failed-message-store.js';
+import type { RawMessage } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import { declaredTypeOf } from '../../../libs/outbox/src/core/inbox/unreadable-message.js';
+import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
 import { startInboxMicroservice } from '../brokers/inbox-service.js';
 import { OTHER_SECRET, PLATFORMS, SECRET, signature } from '../inbox-app.js';
 import { useReceiver } from './receiver.js';

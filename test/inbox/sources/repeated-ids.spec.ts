@@ -3,10 +3,10 @@ import { type InboxSource, nestClientSource, standardWebhooksSource } from 'nest
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { request } from 'undici';
 import { describe, expect, it } from 'vitest';
-import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-record.js';
-import { toRawMessage } from '../../../libs/outbox/src/inbox/formats/amqp-message.js';
-import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';
-import { readWithSource } from '../../../libs/outbox/src/inbox/sources/read-with-source.js';
+import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-record.js';
+import { toRawMessage } from '../../../libs/outbox/src/formats/amqp-message.js';
+import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
 import { PLATFORMS, SECRET, signature } from '../inbox-app.js';
 import { useReceiver } from './receiver.js';
 

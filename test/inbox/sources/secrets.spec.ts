@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { ConfigurationError, standardWebhooksSource } from 'nestjs-transactional-outbox';
 import { Webhook as Svix } from 'svix';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { WebhookSigner } from '../../../libs/outbox/src/transports/http/webhook-signer.js';
+import { WebhookSigner } from '../../../libs/outbox/src/http/transport/webhook-signer.js';
 import { cloudEventHeaders, orderPlaced, SECRET, signature, structured } from '../inbox-app.js';
 import { useReceiver } from './receiver.js';
 

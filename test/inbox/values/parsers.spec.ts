@@ -4,19 +4,19 @@ import { IsDateString } from 'class-validator';
 import fc from 'fast-check';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
-import { declaredType } from '../../../libs/outbox/src/event/declared-type.js';
-import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/event/exact-json.js';
-import { instantiate } from '../../../libs/outbox/src/event/instantiate.js';
-import { findViolations } from '../../../libs/outbox/src/event/violations.js';
-import { contentOf } from '../../../libs/outbox/src/inbox/adapters/kafka/kafka-record.js';
-import { toProcessedEntry } from '../../../libs/outbox/src/inbox/core/processed-entry.js';
-import { readMessage } from '../../../libs/outbox/src/inbox/sources/read-message.js';
+import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-record.js';
+import { declaredType } from '../../../libs/outbox/src/core/event/declared-type.js';
+import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/exact-json.js';
+import { instantiate } from '../../../libs/outbox/src/core/event/instantiate.js';
+import { findViolations } from '../../../libs/outbox/src/core/event/violations.js';
+import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/processed-entry.js';
 import {
   isDead,
   toCloudEventMessage,
   toStructuredCloudEvent,
-} from '../../../libs/outbox/src/transports/cloud-event-message.js';
-import { percentEncode } from '../../../libs/outbox/src/transports/percent-encode.js';
+} from '../../../libs/outbox/src/formats/encoding/cloud-event-message.js';
+import { percentEncode } from '../../../libs/outbox/src/formats/encoding/percent-encode.js';
+import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
 import { outgoingEvent } from '../../transports/transport-events.js';
 import { headers, json, Line, SEED, Specimen, specimen, text } from './specimen.js';
 

@@ -1,8 +1,8 @@
-import { resolveOptions } from '../../../libs/outbox/src/config/resolve-options.js';
-import { InMemoryQueue } from '../../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
-import { classifyResponse } from '../../../libs/outbox/src/transports/http/response-outcome.js';
-import { delivered, type PublishOutcome } from '../../../libs/outbox/src/transports/publish-outcome.js';
-import type { Transport } from '../../../libs/outbox/src/transports/transport.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { delivered, type PublishOutcome } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
+import type { Transport } from '../../../libs/outbox/src/core/transport/transport.js';
+import { classifyResponse } from '../../../libs/outbox/src/http/transport/response-outcome.js';
+import { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import { SeededRandom } from '../seeded-random.js';
 import { SimulatedDispatcher } from '../simulated-dispatcher.js';
 import { Trace } from '../trace.js';

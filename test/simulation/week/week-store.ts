@@ -1,14 +1,14 @@
-import type { TripRequest } from '../../../libs/outbox/src/store/destinations/breaker-store.js';
-import type { FailureNote, ReceiverStore } from '../../../libs/outbox/src/store/destinations/receiver-store.js';
 import type {
   ClaimOutcomes,
   DispatchStore,
   EarlyRetries,
   WindowRequest,
-} from '../../../libs/outbox/src/store/queue/dispatch-store.js';
-import { InMemoryDeliveryStore } from '../../../libs/outbox/src/testing/in-memory/in-memory-delivery-store.js';
-import type { InMemoryQueue } from '../../../libs/outbox/src/testing/in-memory/in-memory-queue.js';
-import { InMemoryReceiverStore } from '../../../libs/outbox/src/testing/in-memory/in-memory-receiver-store.js';
+} from '../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
+import type { FailureNote, ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import { InMemoryDeliveryStore } from '../../support/in-memory/in-memory-delivery-store.js';
+import type { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../../support/in-memory/in-memory-receiver-store.js';
 
 export const DESTINATION = 'simulated';
 

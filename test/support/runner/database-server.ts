@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import pg from 'pg';
 import type { TestProject } from 'vitest/node';
-import { inboxSchemaSql } from '../../../libs/outbox/src/store/migrations/inbox-schema.js';
-import { outboxSchemaSql } from '../../../libs/outbox/src/store/migrations/schema-sql.js';
+import { inboxSchemaSql } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
+import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/schema-sql.js';
 
 declare module 'vitest' {
   interface ProvidedContext {

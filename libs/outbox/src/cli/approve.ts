@@ -1,5 +1,5 @@
 import { hostname, userInfo } from 'node:os';
-import type { ManualChange } from '../store/audit/manual-change.js';
+import type { ManualChange } from '../core/manual-changes/manual-change.js';
 import type { Answer } from './answer.js';
 import { Failure, UsageError } from './cli-error.js';
 import type { Terminal } from './terminal.js';

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
-import { parseCount } from '../ops/input/parse-count.js';
-import { parseDuration } from '../ops/input/parse-duration.js';
-import { parseTime } from '../ops/input/parse-time.js';
-import { InvalidInput } from '../ops/input/typed-text.js';
+import { parseCount } from '../operations/input/parse-count.js';
+import { parseDuration } from '../operations/input/parse-duration.js';
+import { parseTime } from '../operations/input/parse-time.js';
+import { InvalidInput } from '../operations/input/typed-text.js';
 
 export function wholeNumber(min: number, max: number): (text: string) => number {
   return optionParser((text) => parseCount(text, min, max));

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { dedupeWarning } from '../ops/dedupe-warning.js';
+import { dedupeWarning } from '../operations/dedupe-warning.js';
 import { durationMs } from './arguments.js';
 import type { Call } from './command.js';
 

@@ -1,8 +1,8 @@
 import { inspect } from 'node:util';
 import { CommanderError } from 'commander';
-import { describeError } from '../errors/describe-error.js';
-import { OutboxError } from '../errors/outbox-error.js';
-import { ConfigurationError } from '../errors/startup-errors.js';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { OutboxError } from '../core/support/errors/outbox-error.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { CliError } from './cli-error.js';
 
 export interface Explanation {

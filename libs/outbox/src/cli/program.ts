@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { addRelay } from '../wal/cli/relay.js';
 import type { Shelf } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addDoctor } from './commands/doctor.js';
@@ -12,7 +13,6 @@ import { addKeys } from './commands/keys.js';
 import { addMigrate } from './commands/migrate.js';
 import { addOperations } from './commands/operations.js';
 import { addPauseAndResume } from './commands/pause.js';
-import { addRelay } from './commands/relay.js';
 import { addRepair } from './commands/repair.js';
 import { addReplay } from './commands/replay.js';
 import { addRetention } from './commands/retention.js';

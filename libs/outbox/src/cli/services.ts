@@ -1,17 +1,17 @@
 import type { DataSource } from 'typeorm';
-import type { ResolvedOptions } from '../config/resolved-options.js';
-import { describeError } from '../errors/describe-error.js';
-import { createOutboxOperations, type OutboxOperations } from '../ops/operations.js';
-import { Signal } from '../runtime/signal.js';
-import { PostgresBacklogStore } from '../store/backlog/postgres-backlog-store.js';
-import type { VitalSignsStore } from '../store/backlog/vital-signs-store.js';
-import { DataSourceClient } from '../store/db/data-source-client.js';
-import { DatabaseInspection } from '../store/inspection/database-inspection.js';
-import { TableRecovery } from '../store/recovery/table-recovery.js';
-import { outboxTables } from '../store/recovery/table-set.js';
-import { RestoredEvents } from '../store/relay/restored-events.js';
-import type { OutboxNames } from '../store/table-names.js';
-import { notifyDestinations, wakeUpChannel } from '../store/wake-up/wake-up-channel.js';
+import type { ResolvedOptions } from '../core/config/resolved-options.js';
+import { DataSourceClient } from '../core/database/data-source-client.js';
+import type { OutboxNames } from '../core/database/table-names.js';
+import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { Signal } from '../core/support/runtime/signal.js';
+import { DatabaseInspection } from '../operations/doctor/inspection/database-inspection.js';
+import { PostgresBacklogStore } from '../operations/health/postgres-backlog-store.js';
+import type { VitalSignsStore } from '../operations/health/vital-signs-store.js';
+import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
+import { TableRecovery } from '../operations/recovery/table-recovery.js';
+import { outboxTables } from '../operations/recovery/table-set.js';
+import { RestoredEvents } from '../wal/reader/restored-events.js';
 
 /** The services of an outbox without its application. */
 export interface OutboxServices extends OutboxOperations {

@@ -1,5 +1,5 @@
-import { outboxComponent } from '../store/migrations/outbox-component.js';
-import { readVersion } from '../store/migrations/schema-guard.js';
+import { outboxComponent } from '../core/schema/outbox-component.js';
+import { readVersion } from '../core/schema/schema-guard.js';
 import type { Session } from './session.js';
 
 /** Without a configuration, the tables decide. If there are none, reading the outbox reports that. */

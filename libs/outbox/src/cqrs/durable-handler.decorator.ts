@@ -1,8 +1,8 @@
 import type { Type } from '@nestjs/common';
-import { ConfigurationError } from '../errors/startup-errors.js';
-import type { EventClass } from '../event/event-definition.js';
-import { Listener } from '../inbox/nest/on-outbox-event.decorator.js';
-import { InboxEventOf } from '../inbox/nest/parameter.decorators.js';
+import type { EventClass } from '../core/event/event-definition.js';
+import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
+import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { handledEvents, namedEvents } from './handled-events.js';
 
 const LISTENER = 'handleOutboxEvent';

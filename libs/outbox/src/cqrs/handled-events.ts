@@ -5,7 +5,7 @@ import {
   type EventClass,
   eventSubclassesOf,
   findEventDefinition,
-} from '../event/event-definition.js';
+} from '../core/event/event-definition.js';
 
 /** Set by `@EventsHandler` on the handler and on each event class; `@nestjs/cqrs` does not export the keys. */
 const EVENTS_HANDLER_METADATA = '__eventsHandler__';

@@ -1,11 +1,11 @@
 import { Inject, Injectable, Logger, type OnModuleInit, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import type { EntityManager } from 'typeorm';
-import type { EmitOptions } from '../emit/emit-options.js';
-import { OutboxService } from '../emit/outbox.service.js';
-import { InvalidEventError } from '../errors/event-errors.js';
-import { ConfigurationError } from '../errors/startup-errors.js';
-import { findEventDefinition } from '../event/event-definition.js';
+import type { EmitOptions } from '../core/emit/emit-options.js';
+import { OutboxService } from '../core/emit/outbox.service.js';
+import { findEventDefinition } from '../core/event/event-definition.js';
+import { InvalidEventError } from '../core/support/errors/event-errors.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { isDurable } from './durable-handler.decorator.js';
 import { busIdOf, namedEvents } from './handled-events.js';
 

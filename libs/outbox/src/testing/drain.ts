@@ -1,11 +1,11 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
-import type { DispatchSummary } from '../dispatch/dispatch-summary.js';
-import type { OptionNames } from '../errors/option-names.js';
-import { ConfigurationError } from '../errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../errors/unknown-options.js';
-import { waitFor } from '../runtime/wait.js';
-import type { UnfinishedDelivery } from '../store/testing/postgres-test-store.js';
+import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
+import type { OptionNames } from '../core/support/errors/option-names.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
+import { waitFor } from '../core/support/runtime/wait.js';
+import type { UnfinishedDelivery } from './store/postgres-test-store.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 
 /** Between two rounds of which the first could not do anything, in ms: a dispatcher leaves an unreachable destination alone. */

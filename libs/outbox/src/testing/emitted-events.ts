@@ -1,9 +1,9 @@
 import type { EntityManager } from 'typeorm';
-import type { OutboxTableOptions } from '../config/module-options.js';
-import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
-import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
-import { outboxNames } from '../store/table-names.js';
-import { type EmittedEvent, PostgresTestStore } from '../store/testing/postgres-test-store.js';
+import type { OutboxTableOptions } from '../core/config/module-options.js';
+import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
+import { outboxNames } from '../core/database/table-names.js';
+import { type EventClass, requireEventDefinition } from '../core/event/event-definition.js';
+import { type EmittedEvent, PostgresTestStore } from './store/postgres-test-store.js';
 import { RecordingOutbox } from './unit/recording-outbox.js';
 
 /** The location of the event log, as configured in OutboxModule. */

@@ -1,8 +1,8 @@
 import { AssertionError } from 'node:assert';
-import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
-import type { EmittedEvent } from '../store/testing/postgres-test-store.js';
+import { type EventClass, requireEventDefinition } from '../core/event/event-definition.js';
 import { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
 import { matchesPayload, type PayloadMatch } from './payload-match.js';
+import type { EmittedEvent } from './store/postgres-test-store.js';
 import type { RecordingOutbox } from './unit/recording-outbox.js';
 
 /** Longest text of a payload in a message, in characters. */

@@ -1,5 +1,5 @@
-import { OutOfRangeError } from '../errors/runtime-errors.js';
-import { orderingKey } from '../event/ordering-key.js';
+import { orderingKey } from '../core/event/ordering-key.js';
+import { OutOfRangeError } from '../core/support/errors/runtime-errors.js';
 import {
   type Dead,
   type Defer,
@@ -7,8 +7,8 @@ import {
   type PublishOutcome,
   type Retry,
   type Unreachable,
-} from '../transports/publish-outcome.js';
-import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../transports/transport.js';
+} from '../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../core/transport/transport.js';
 
 /** An outcome that FaultyTransport can return instead of delivering an event. */
 export type FaultOutcome = Retry | Defer | Dead | Unreachable;

@@ -1,4 +1,3 @@
-export type { EmittedEvent, UnfinishedDelivery } from '../store/testing/postgres-test-store.js';
 export { advanceSchedule } from './advance-schedule.js';
 export { clearOutbox } from './clear-outbox.js';
 export { type Drained, type DrainOptions, drain } from './drain.js';
@@ -8,6 +7,7 @@ export { type FaultOutcome, FaultyTransport, type Hang } from './faulty-transpor
 export { makeRetriesDue } from './make-retries-due.js';
 export type { PayloadMatch } from './payload-match.js';
 export { rollBackAfter } from './roll-back-after.js';
+export type { EmittedEvent, UnfinishedDelivery } from './store/postgres-test-store.js';
 export type { OutboxChoice } from './test-outbox.js';
 export { OutboxTestingModule, type OutboxTestingOptions } from './unit/outbox-testing.module.js';
 export { RecordingOutbox, type RecordingOutboxOptions } from './unit/recording-outbox.js';

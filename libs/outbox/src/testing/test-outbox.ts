@@ -1,12 +1,12 @@
 import type { INestApplicationContext, InjectionToken } from '@nestjs/common';
 import { DataSource } from 'typeorm';
-import { outboxToken } from '../config/tokens.js';
-import { OutboxDispatcher } from '../dispatch/outbox-dispatcher.js';
-import { OutboxService } from '../emit/outbox.service.js';
-import { ConfigurationError } from '../errors/startup-errors.js';
-import { DataSourceClient } from '../store/db/data-source-client.js';
-import { OUTBOX_NAMES, type OutboxNames } from '../store/table-names.js';
-import { PostgresTestStore } from '../store/testing/postgres-test-store.js';
+import { outboxToken } from '../core/config/tokens.js';
+import { DataSourceClient } from '../core/database/data-source-client.js';
+import { OUTBOX_NAMES, type OutboxNames } from '../core/database/table-names.js';
+import { OutboxDispatcher } from '../core/dispatch/outbox-dispatcher.js';
+import { OutboxService } from '../core/emit/outbox.service.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { PostgresTestStore } from './store/postgres-test-store.js';
 
 /** Selects one of the application's outboxes. */
 export interface OutboxChoice {

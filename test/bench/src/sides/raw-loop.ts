@@ -25,7 +25,7 @@ async function librarySql(): Promise<LibrarySql> {
   const { SESSION_SETTINGS } = await import(store('db/dispatcher-pool.js'));
   const { outboxNames } = await import(store('table-names.js'));
   const { resolveTables } = await import(
-    new URL('../../../../libs/outbox/build/config/resolve-tables.js', import.meta.url).href
+    new URL('../../../../libs/outbox/build/core/config/resolve-tables.js', import.meta.url).href
   );
   const names = outboxNames('public', resolveTables(undefined));
   return {

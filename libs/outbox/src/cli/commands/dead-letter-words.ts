@@ -1,4 +1,4 @@
-import type { DeadLetter, DeadLetterDetails } from '../../store/dead-letters/dead-letter-store.js';
+import type { DeadLetter, DeadLetterDetails } from '../../operations/dead-letters/dead-letter-store.js';
 import { counted } from '../print/counted.js';
 import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { parseId, parseIds } from '../../ops/input/parse-ids.js';
-import type { DeadLetterFilter } from '../../store/dead-letters/dead-letter-store.js';
+import type { DeadLetterFilter } from '../../operations/dead-letters/dead-letter-store.js';
+import { parseId, parseIds } from '../../operations/input/parse-ids.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { wholeNumber } from '../arguments.js';

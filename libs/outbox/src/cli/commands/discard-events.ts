@@ -1,5 +1,5 @@
-import { parseIds } from '../../ops/input/parse-ids.js';
-import type { PendingFilter } from '../../store/search/event-views.js';
+import { parseIds } from '../../operations/input/parse-ids.js';
+import type { PendingFilter } from '../../operations/search/event-views.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { Failure, UsageError } from '../cli-error.js';

@@ -1,4 +1,4 @@
-import type { FailingEndpoint } from '../../store/destinations/failing-endpoint.js';
+import type { FailingEndpoint } from '../../operations/destinations/failing-endpoint.js';
 import type { Answer } from '../answer.js';
 import { addCommand, type Call, type Shelf, withLimit } from '../command.js';
 import { table } from '../print/table.js';

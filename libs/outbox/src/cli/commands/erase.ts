@@ -1,7 +1,7 @@
-import { type InboxErasureResult, inboxErasure } from '../../inbox/core/inbox-erasure.js';
-import { type CheckedErasure, checkErasure } from '../../store/erasure/erasure-request.js';
-import type { ErasedEvents } from '../../store/erasure/event-erasure.js';
-import { PostgresEventErasure } from '../../store/erasure/postgres-event-erasure.js';
+import { type CheckedErasure, checkErasure } from '../../core/manual-changes/erasure-request.js';
+import type { ErasedEvents } from '../../core/manual-changes/event-erasure.js';
+import { type InboxErasureResult, inboxErasure } from '../../operations/erasure/inbox-erasure.js';
+import { PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { addCommand, type Call, type Shelf, withRecordedChange } from '../command.js';

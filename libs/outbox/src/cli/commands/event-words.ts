@@ -1,4 +1,3 @@
-import { worstFirst } from '../../ops/events/timeline-steps.js';
 import type {
   ConsumerOutcome,
   EventDelivery,
@@ -6,7 +5,8 @@ import type {
   EventTimeline,
   FoundEvent,
   TimelineStep,
-} from '../../store/search/event-views.js';
+} from '../../operations/search/event-views.js';
+import { worstFirst } from '../../operations/search/timeline-steps.js';
 import { facts, table, unlessEmpty, visible } from '../print/table.js';
 import { when } from '../print/when.js';
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { EVENT_NOT_FOUND, PENDING_STATES } from '../../ops/events/event-log.service.js';
-import { parseId } from '../../ops/input/parse-ids.js';
-import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../store/search/event-views.js';
+import { parseId } from '../../operations/input/parse-ids.js';
+import { EVENT_NOT_FOUND, PENDING_STATES } from '../../operations/search/event-log.service.js';
+import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../operations/search/event-views.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { durationMs } from '../arguments.js';

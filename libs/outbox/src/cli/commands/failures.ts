@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { parseCause } from '../../ops/input/parse-cause.js';
-import type { ParkedGroup } from '../../store/inbox/failed-message-store.js';
-import type { FailureGroup } from '../../store/search/event-views.js';
+import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js';
+import { parseCause } from '../../operations/input/parse-cause.js';
+import type { FailureGroup } from '../../operations/search/event-views.js';
 import type { Answer } from '../answer.js';
 import { addCommand, type Call, type Shelf, withEndpoint, withLimit } from '../command.js';
 import { visible } from '../print/table.js';

@@ -1,11 +1,11 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import type { Command } from 'commander';
-import { outboxToken } from '../../config/tokens.js';
-import { describeError } from '../../errors/describe-error.js';
-import { ParkedMessageService } from '../../inbox/adapters/redrive/parked-message.service.js';
-import { parseIds } from '../../ops/input/parse-ids.js';
-import type { ManualChange } from '../../store/audit/manual-change.js';
-import type { ParkedMessage, ParkedMessageFilter } from '../../store/inbox/failed-message-store.js';
+import type { ParkedMessage, ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
+import { outboxToken } from '../../core/config/tokens.js';
+import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { parseIds } from '../../operations/input/parse-ids.js';
+import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';

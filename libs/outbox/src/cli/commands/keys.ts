@@ -1,4 +1,4 @@
-import type { BlockedKey, BlockedKeyFilter } from '../../store/dead-letters/blocked-key-store.js';
+import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key-store.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { Failure } from '../cli-error.js';

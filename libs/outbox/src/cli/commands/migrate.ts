@@ -1,5 +1,5 @@
-import { latestVersion, type SchemaComponent } from '../../store/migrations/schema-component.js';
-import { migrate, pendingSteps, readVersion } from '../../store/migrations/schema-guard.js';
+import { latestVersion, type SchemaComponent } from '../../core/schema/schema-component.js';
+import { migrate, pendingSteps, readVersion } from '../../core/schema/schema-guard.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { addCommand, type Call, type Shelf, withChange } from '../command.js';

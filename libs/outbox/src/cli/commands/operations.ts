@@ -1,4 +1,4 @@
-import { mergeOperations } from '../../ops/merge-operations.js';
+import { mergeOperations } from '../../operations/audit/merge-operations.js';
 import type { Answer } from '../answer.js';
 import { addCommand, type Call, type Shelf, withLimit } from '../command.js';
 import { table } from '../print/table.js';

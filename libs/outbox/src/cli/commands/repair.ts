@@ -1,4 +1,4 @@
-import type { Repaired, TableRecovery } from '../../store/recovery/table-recovery.js';
+import type { Repaired, TableRecovery } from '../../operations/recovery/table-recovery.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { Failure } from '../cli-error.js';

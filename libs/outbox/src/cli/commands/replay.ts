@@ -1,5 +1,5 @@
-import { parseIds } from '../../ops/input/parse-ids.js';
-import type { ReplayFilter, ReplayPreview } from '../../store/replay/replay-store.js';
+import { parseIds } from '../../operations/input/parse-ids.js';
+import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay-store.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
 import { wholeNumber } from '../arguments.js';

@@ -1,4 +1,4 @@
-import { durationInWords } from '../../ops/doctor/in-words.js';
+import { durationInWords } from '../../operations/doctor/in-words.js';
 import type { Answer } from '../answer.js';
 import { approved, type ChangeOptions } from '../approve.js';
 import { durationMs, wholeNumber } from '../arguments.js';

@@ -1,5 +1,5 @@
-import { inboxSchemaSql } from '../../store/migrations/inbox-schema.js';
-import { outboxSchemaSql } from '../../store/migrations/schema-sql.js';
+import { inboxSchemaSql } from '../../core/schema/inbox-schema.js';
+import { outboxSchemaSql } from '../../core/schema/schema-sql.js';
 import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

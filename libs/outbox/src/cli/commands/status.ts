@@ -1,16 +1,16 @@
-import { bytesInWords, durationInWords } from '../../ops/doctor/in-words.js';
+import type { DestinationState } from '../../operations/destinations/destination-store.js';
+import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
+import type { DestinationBacklog } from '../../operations/health/backlog-store.js';
 import {
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
   judgeDestination,
   type Verdict,
   worstOf,
-} from '../../ops/health-verdict.js';
-import { describeObstacle, obstaclesOf } from '../../ops/recovery/obstacles.js';
-import { type RelayHealth, relayHealthOf } from '../../relay/relay-health.js';
-import type { DestinationBacklog } from '../../store/backlog/backlog-store.js';
-import type { DestinationState } from '../../store/destinations/destination-store.js';
-import type { RelayState } from '../../store/relay/relay-state.js';
+} from '../../operations/health/health-verdict.js';
+import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
+import { type RelayHealth, relayHealthOf } from '../../wal/relay-health.js';
+import type { RelayState } from '../../wal/relay-state.js';
 import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

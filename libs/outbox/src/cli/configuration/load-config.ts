@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { DataSourceOptions } from 'typeorm';
-import { describeError } from '../../errors/describe-error.js';
-import { UnexpectedStateError } from '../../errors/runtime-errors.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
 import { UsageError } from '../cli-error.js';
 import { readEnvFile } from './env-file.js';
 import { importFile, importFileAgain } from './import-file.js';

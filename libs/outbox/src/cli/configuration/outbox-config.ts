@@ -1,7 +1,7 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DataSource, DataSourceOptions } from 'typeorm';
-import type { OutboxModuleOptions } from '../../config/module-options.js';
-import type { InboxModuleOptions } from '../../inbox/core/inbox-options.js';
+import type { OutboxModuleOptions } from '../../core/config/module-options.js';
+import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
 
 /** The application's settings for the CLI: the default export of `outbox.config.js`. */
 export interface OutboxConfig {

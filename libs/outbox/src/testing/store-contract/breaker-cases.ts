@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { TripRequest } from '../../store/destinations/breaker-store.js';
+import type { TripRequest } from '../../core/dispatch/retry/breaker-store.js';
 import type { ContractCase } from '../transport-contract/index.js';
 import { assertHas, assertSame } from './assertions.js';
 import { CaseList } from './case-list.js';

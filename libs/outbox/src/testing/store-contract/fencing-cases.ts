@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Claim, Finalization } from '../../store/queue/delivery-store.js';
+import type { Claim, Finalization } from '../../core/dispatch/queue/delivery-store.js';
 import type { ContractCase } from '../transport-contract/index.js';
 import { assertHas, assertSame } from './assertions.js';
 import { CaseList } from './case-list.js';

@@ -3,14 +3,6 @@
  * @module
  */
 
-export type { ChangedDeliveries, ManualChange } from '../../store/audit/manual-change.js';
-export type {
-  DeadLetter,
-  DeadLetterFilter,
-  DeadLetterStore,
-  RedriveRequest,
-} from '../../store/dead-letters/dead-letter-store.js';
-export type { BreakerStore, TripRequest } from '../../store/destinations/breaker-store.js';
 export type {
   Claim,
   ClaimAnswer,
@@ -21,7 +13,15 @@ export type {
   Finalization,
   ReapedDelivery,
   Rescheduled,
-} from '../../store/queue/delivery-store.js';
+} from '../../core/dispatch/queue/delivery-store.js';
+export type { BreakerStore, TripRequest } from '../../core/dispatch/retry/breaker-store.js';
+export type { ChangedDeliveries, ManualChange } from '../../core/manual-changes/manual-change.js';
+export type {
+  DeadLetter,
+  DeadLetterFilter,
+  DeadLetterStore,
+  RedriveRequest,
+} from '../../operations/dead-letters/dead-letter-store.js';
 export type { ContractCase } from '../transport-contract/index.js';
 export { storeContract } from './store-contract.js';
 export type { DeliveryState, Emitted, LaneState, QueueState, StoreUnderTest } from './store-under-test.js';

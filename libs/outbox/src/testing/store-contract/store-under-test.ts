@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import type { ManualChange } from '../../store/audit/manual-change.js';
-import type { DeadLetterStore } from '../../store/dead-letters/dead-letter-store.js';
-import type { BreakerStore } from '../../store/destinations/breaker-store.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimRequest,
   DeliveryStore,
   Finalization,
-} from '../../store/queue/delivery-store.js';
+} from '../../core/dispatch/queue/delivery-store.js';
+import type { BreakerStore } from '../../core/dispatch/retry/breaker-store.js';
+import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter-store.js';
 
 /** A delivery to be written: ordered within `aggregate` when that is given. */
 export interface Emitted {

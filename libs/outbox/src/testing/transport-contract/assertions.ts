@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { OutgoingEvent, Transport } from '../../transports/transport.js';
+import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
 import { sampleEvent } from './sample-events.js';
 import type { HeldEvent, Outcomes, TransportUnderTest } from './transport-under-test.js';
 

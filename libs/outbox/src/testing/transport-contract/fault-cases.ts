@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { OutgoingEvent, Transport } from '../../transports/transport.js';
+import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
 import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
 import { sampleEvent } from './sample-events.js';
 import type { ContractCase, TransportUnderTest } from './transport-under-test.js';

@@ -1,5 +1,5 @@
-import { newEventId } from '../../event/event-id.js';
-import type { OutgoingEvent } from '../../transports/transport.js';
+import { newEventId } from '../../core/event/event-id.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
 
 /** An event like those that the dispatcher hands over; unordered unless a `sequence` is given. */
 export function sampleEvent(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { DeliveryError } from '../../errors/runtime-errors.js';
-import type { OutgoingEvent, Transport } from '../../transports/transport.js';
+import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
+import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
 import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
 import { faultCases } from './fault-cases.js';
 import { sampleEvent, sampleSteps } from './sample-events.js';

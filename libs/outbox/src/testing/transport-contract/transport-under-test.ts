@@ -1,5 +1,5 @@
-import type { PublishOutcome } from '../../transports/publish-outcome.js';
-import type { OutgoingEvent, Transport } from '../../transports/transport.js';
+import type { PublishOutcome } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
 
 /** An event as a consumer reads it from the destination. */
 export interface HeldEvent {

@@ -1,8 +1,8 @@
-import { InboxConflictError, InboxRefusedError } from '../../errors/inbox-errors.js';
-import { newEventId } from '../../event/event-id.js';
-import type { EventQueue, QueuedEvent } from '../../event/event-queue.js';
-import type { ReceivedEvent } from '../../event/received-event.js';
-import { fromStoredEvent } from '../../inbox/core/stored-event.js';
+import { newEventId } from '../../core/event/event-id.js';
+import type { EventQueue, QueuedEvent } from '../../core/event/event-queue.js';
+import type { ReceivedEvent } from '../../core/event/received-event.js';
+import { fromStoredEvent } from '../../core/inbox/stored-event.js';
+import { InboxConflictError, InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 interface Delivery {

@@ -1,10 +1,10 @@
-import { splitMarks } from '../../event/sensitive/stored-marks.js';
-import { wallClockMs } from '../../runtime/clock.js';
-import type { CheckedErasure } from '../../store/erasure/erasure-request.js';
-import type { ErasedEvents, EventErasure } from '../../store/erasure/event-erasure.js';
-import { withCaused } from '../../store/erasure/with-caused.js';
-import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../store/event-log/event-store.js';
-import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
+import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../core/emit/store/event-store.js';
+import { splitMarks } from '../../core/event/sensitive/stored-marks.js';
+import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
+import type { ErasedEvents, EventErasure } from '../../core/manual-changes/event-erasure.js';
+import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { withCaused } from '../../operations/erasure/with-caused.js';
+import type { EmittedEvent } from '../store/postgres-test-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 interface ScheduledEntry {

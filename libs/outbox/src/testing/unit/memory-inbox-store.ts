@@ -1,5 +1,5 @@
-import type { AppliedPosition, PositionKey } from '../../store/inbox/applied-position.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../store/inbox/inbox-store.js';
+import type { AppliedPosition, PositionKey } from '../../core/inbox/store/applied-position.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../core/inbox/store/inbox-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 /** The processed events of a unit test. */

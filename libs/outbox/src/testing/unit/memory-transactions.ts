@@ -1,11 +1,11 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import { EntityManager, type QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../../errors/startup-errors.js';
-import { TransactionEndedError } from '../../errors/transaction-errors.js';
-import { TransactionLocal } from '../../transaction/ambient-context.js';
-import type { BoundTicket } from '../../transaction/transaction-context.js';
-import { rolledBackError } from '../../transaction/transaction-errors.js';
-import { logUnawaited, onUnhandled } from '../../transaction/unhandled-rejections.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { TransactionEndedError } from '../../core/support/errors/transaction-errors.js';
+import { TransactionLocal } from '../../core/transaction/ambient-context.js';
+import { logUnawaited, onUnhandled } from '../../core/transaction/scope/unhandled-rejections.js';
+import type { BoundTicket } from '../../core/transaction/transaction-context.js';
+import { rolledBackError } from '../../core/transaction/transaction-errors.js';
 
 interface Frame {
   readonly effects: (() => void)[];

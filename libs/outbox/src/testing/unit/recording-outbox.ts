@@ -1,14 +1,14 @@
 import type { EntityManager } from 'typeorm';
-import type { OutboxModuleOptions } from '../../config/module-options.js';
-import { resolveOptions } from '../../config/resolve-options.js';
-import type { EmitOptions } from '../../emit/emit-options.js';
-import { attachOutbox } from '../../emit/emits-event.decorator.js';
-import { isEvents, OutboxService } from '../../emit/outbox.service.js';
-import type { OptionNames } from '../../errors/option-names.js';
-import { warnAboutUnknownOptions } from '../../errors/unknown-options.js';
-import { Signal } from '../../runtime/signal.js';
-import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
-import { OutboxTelemetry } from '../../telemetry/outbox-telemetry.js';
+import type { OutboxModuleOptions } from '../../core/config/module-options.js';
+import { resolveOptions } from '../../core/config/resolve-options.js';
+import type { EmitOptions } from '../../core/emit/emit-options.js';
+import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
+import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { Signal } from '../../core/support/runtime/signal.js';
+import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
+import type { EmittedEvent } from '../store/postgres-test-store.js';
 import { MemoryEventStore } from './memory-event-store.js';
 import { MemoryTransactions } from './memory-transactions.js';
 

@@ -1,9 +1,9 @@
-import type { EmitOptions } from '../../emit/emit-options.js';
-import { ConfigurationError } from '../../errors/startup-errors.js';
-import type { ReceivedEvent } from '../../event/received-event.js';
-import type { InProcessHandlers } from '../../inbox/adapters/in-process/in-process-handlers.js';
-import { runDetached } from '../../runtime/detached.js';
-import type { EmittedEvent } from '../../store/testing/postgres-test-store.js';
+import type { EmitOptions } from '../../core/emit/emit-options.js';
+import type { ReceivedEvent } from '../../core/event/received-event.js';
+import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { runDetached } from '../../core/support/runtime/detached.js';
+import type { EmittedEvent } from '../store/postgres-test-store.js';
 import type { MemoryEventQueue } from './memory-event-queue.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 

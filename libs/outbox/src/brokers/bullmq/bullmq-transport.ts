@@ -1,0 +1,131 @@
+import { type JobsOptions, Queue } from 'bullmq';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { withDeadline } from '../../core/support/runtime/with-deadline.js';
+import { type Dead, delivered, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import { isDead, toCloudEventJson } from '../../formats/encoding/cloud-event-message.js';
+import type { CustomValue, PreparedEvent } from '../../formats/encoding/custom-message.js';
+import { encodeBatch } from '../../formats/encoding/encode-batch.js';
+import { closeClient, openClient } from '../redis-streams/open-client.js';
+import { errorOutcome, needsNewConnection } from '../redis-streams/redis-outcome.js';
+import { computedName } from '../shared/sending/computed-name.js';
+import { dedupeId } from '../shared/sending/dedupe-id.js';
+import { Link } from '../shared/sending/link.js';
+import { unanswered } from '../shared/sending/unanswered.js';
+import {
+  type BullmqTransportOptions,
+  type ResolvedBullmqOptions,
+  resolveBullmqOptions,
+} from './bullmq-transport-options.js';
+import { missingHashTag } from './hash-tag.js';
+
+const READY_TIMEOUT_MS = 10_000;
+const REPLICATION_TIMEOUT_MS = 2000;
+
+interface Connection {
+  readonly client: ReturnType<ResolvedBullmqOptions['createClient']>;
+  readonly queue: Queue;
+}
+
+interface NewJob {
+  readonly name: string;
+  readonly data: unknown;
+  readonly options: JobsOptions;
+}
+
+/** Adds a BullMQ job for each event. A retry uses the same job id, so BullMQ ignores it while the first job exists. */
+export class BullmqTransport implements Transport {
+  readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: true };
+  readonly #options: ResolvedBullmqOptions;
+  readonly #link: Link<Connection>;
+
+  /** @throws ConfigurationError if an option is missing or invalid. */
+  constructor(options: BullmqTransportOptions) {
+    this.#options = resolveBullmqOptions(options);
+    this.#link = new Link({
+      open: () => this.#open(),
+      close: ({ client, queue }) => closeClient(client).then(() => queue.close()),
+    });
+  }
+
+  async connect(): Promise<void> {
+    await this.#link.get();
+  }
+
+  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) =>
+      this.#link.publish(events, signal, async (connection) => {
+        const outcomes = await untilAborted(this.#addAll(connection, events), signal, () => undefined);
+        if (outcomes === undefined || outcomes.some(needsNewConnection)) this.#link.discard(connection);
+        return outcomes ?? events.map(() => unanswered);
+      }),
+    );
+  }
+
+  close(): Promise<void> {
+    return this.#link.close();
+  }
+
+  async #open(): Promise<Connection> {
+    const { createClient, queue: name, prefix } = this.#options;
+    const client = await openClient(createClient());
+    try {
+      // The queue's settings belong to the application's own Queue.
+      const queue = new Queue(name, { connection: client, prefix, skipMetasUpdate: true });
+      queue.on('error', () => undefined); // the affected commands reject as well
+      const connection: Connection = { client, queue };
+      client.on('close', () => this.#link.discard(connection));
+      await withDeadline('Redis', READY_TIMEOUT_MS, queue.waitUntilReady());
+      return connection;
+    } catch (error) {
+      await closeClient(client);
+      throw error;
+    }
+  }
+
+  /** Avoids `addBulk()`, which rejects as a whole if one job is invalid. */
+  async #addAll(connection: Connection, events: readonly OutgoingEvent[]): Promise<PublishOutcome[]> {
+    const { encoded, outcomes } = encodeBatch(events, (event) => this.#jobOf(event));
+    await Promise.all(
+      encoded.map(({ event, message: { name, data, options } }) =>
+        connection.queue.add(name, data, options).catch((error: unknown) => {
+          outcomes.set(event, missingHashTag(error, this.#options) ?? failureOf(error, connection));
+        }),
+      ),
+    );
+    const added = outcomes.size < events.length ? await this.#replicate(connection) : unanswered;
+    return events.map((event) => outcomes.get(event) ?? added);
+  }
+
+  #jobOf(event: PreparedEvent<CustomValue>): NewJob | Dead {
+    const { jobName, jobOptions, source } = this.#options;
+    const name = computedName('jobName', jobName(event));
+    if (isDead(name)) return name;
+    const options = { ...jobOptions(event), jobId: dedupeId(event) };
+    if (event.custom !== undefined) return { name, data: event.custom.value, options };
+    const data = toCloudEventJson(event, source);
+    return isDead(data) ? data : { name, data, options };
+  }
+
+  async #replicate(connection: Connection): Promise<PublishOutcome> {
+    const { minReplicas } = this.#options;
+    if (minReplicas === 0) return delivered;
+    // In a cluster, the key sends the pipeline to the node that has the queue.
+    const pipeline = connection.client.pipeline().exists(connection.queue.toKey('id'));
+    const replies = await pipeline
+      .wait(minReplicas, REPLICATION_TIMEOUT_MS)
+      .exec()
+      .catch(() => null);
+    if (Number(replies?.[1]?.[1]) >= minReplicas) return delivered;
+    this.#link.discard(connection); // the replicas may be following a new primary
+    return { kind: 'unreachable', error: `Redis did not confirm the job on ${minReplicas} replica(s).` };
+  }
+}
+
+function failureOf(error: unknown, { client }: Connection): PublishOutcome {
+  const outcome = errorOutcome(error);
+  if (outcome.kind === 'unreachable') return outcome;
+  const kind = client.status === 'ready' ? 'retry' : 'unreachable';
+  return withCause({ kind, error: `BullMQ did not confirm the job: ${describeError(error)}` }, error);
+}

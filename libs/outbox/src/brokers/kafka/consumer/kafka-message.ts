@@ -1,0 +1,86 @@
+import type { BrokerMessage } from '../../shared/broker-message.js';
+import type { RawMessage } from '../../shared/parking/failed-message-store.js';
+import { commitOffset } from './kafka-commit.js';
+import { contentOf, type KafkaRecord } from './kafka-record.js';
+import type { KafkaConsumer, KafkaPosition } from './kafka-server.js';
+
+/** The members of Nest's `KafkaContext` that are used here. */
+export interface KafkaContext {
+  getMessage(): KafkaRecord & { readonly offset: string };
+  getTopic(): string;
+  getPartition(): number;
+  getConsumer(): KafkaConsumer;
+}
+
+/** By consumer: the partitions from which it has received a record since it last joined its group. */
+const STARTED_PARTITIONS = new WeakMap<KafkaConsumer, Set<string>>();
+
+/** A record of Nest's Kafka server with `run: { autoCommit: false }`. Its partition keeps the order, so it never waits here. */
+export class KafkaMessage implements BrokerMessage {
+  readonly broker = 'Kafka';
+  readonly redelivers = true;
+  readonly canWait = false;
+  /** Kafka counts no deliveries. Offsets are committed one by one, so only the first record after a join can have run. */
+  readonly mayHaveRunBefore: boolean;
+  private readonly position: KafkaPosition;
+
+  constructor(private readonly context: KafkaContext) {
+    this.position = {
+      topic: context.getTopic(),
+      partition: context.getPartition(),
+      offset: context.getMessage().offset,
+    };
+    this.mayHaveRunBefore = startsPartition(context.getConsumer(), this.position);
+  }
+
+  raw(): RawMessage {
+    const { topic, partition, offset } = this.position;
+    const { headers, body } = contentOf(this.context.getMessage());
+    return {
+      source: `Kafka topic "${topic}", partition ${partition}, offset ${offset}`,
+      contentType: headers['content-type'] ?? '',
+      headers,
+      body,
+    };
+  }
+
+  accept(): Promise<void> {
+    const next = String(BigInt(this.position.offset) + 1n);
+    return commitOffset(this.context.getConsumer(), { ...this.position, offset: next });
+  }
+
+  /**
+   * Rewinds the partition to this record and pauses it; the other partitions continue. An error would instead make KafkaJS
+   * retry on its own and then stop the consumer.
+   *
+   * It is called after all handlers and interceptors have returned. KafkaJS then advances past the record, and an earlier
+   * seek could already have been used up by the fetcher of a new leader.
+   */
+  deliverAgain(delayMs: number): void {
+    const consumer = this.context.getConsumer();
+    const partitions = [{ topic: this.position.topic, partitions: [this.position.partition] }];
+    consumer.seek(this.position);
+    consumer.pause(partitions);
+    setTimeout(() => {
+      try {
+        consumer.resume(partitions);
+      } catch {
+        // The consumer has ended or left the group. The partition's next owner starts at the committed offset.
+      }
+    }, delayMs).unref();
+  }
+}
+
+function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPosition): boolean {
+  let started = STARTED_PARTITIONS.get(consumer);
+  if (started === undefined) {
+    started = new Set();
+    STARTED_PARTITIONS.set(consumer, started);
+    // A custom server may pass the consumer of another client, which has no such event.
+    if ('events' in consumer) consumer.on('consumer.group_join', () => STARTED_PARTITIONS.get(consumer)?.clear());
+  }
+  const name = `${topic} ${partition}`;
+  const isFirst = !started.has(name);
+  started.add(name);
+  return isFirst;
+}

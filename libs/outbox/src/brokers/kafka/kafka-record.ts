@@ -1,0 +1,53 @@
+import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { groupBy } from '../../core/support/runtime/group-by.js';
+import type { Dead } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { isDead, prefixedHeaders, toCloudEventMessage } from '../../formats/encoding/cloud-event-message.js';
+import type { KafkaBatch, KafkaMessage } from './kafka-producer.js';
+import { rejectInvalidTopic } from './kafka-topic.js';
+import type { ResolvedKafkaOptions } from './kafka-transport-options.js';
+
+/** Upper bounds for the framing of a record, including a batch header, and for the length of each field. */
+const RECORD_OVERHEAD_BYTES = 82;
+const FIELD_OVERHEAD_BYTES = 5;
+
+export interface KafkaRecord extends Omit<KafkaMessage, 'timestamp'> {
+  readonly topic: string;
+}
+
+/** Encodes an event in the binary mode of the CloudEvents Kafka binding. */
+export function toKafkaRecord(event: OutgoingEvent, options: ResolvedKafkaOptions): KafkaRecord | Dead {
+  const message = toCloudEventMessage(event, options.source);
+  if (isDead(message)) return message;
+  const { contentType, body } = message;
+  if (body.length > options.maxMessageBytes) {
+    return {
+      kind: 'dead',
+      error: `its payload has ${body.length} bytes, but the limit is ${options.maxMessageBytes}.`,
+    };
+  }
+  const topic = options.topic(event);
+  const headers = { 'content-type': contentType, ...prefixedHeaders(message, 'ce_') };
+  return rejectInvalidTopic(topic) ?? { topic, key: event.envelope.aggregateId, value: body, headers };
+}
+
+/** An upper bound of the record's size on the wire. */
+export function bytesOf({ key, value, headers }: KafkaRecord): number {
+  const fields = [key, value, ...Object.entries(headers).flat()];
+  return fields.reduce((sum, field) => sum + Buffer.byteLength(field) + FIELD_OVERHEAD_BYTES, RECORD_OVERHEAD_BYTES);
+}
+
+/** Each group belongs to a single partition. */
+export function groupByKey(records: readonly KafkaRecord[]): (readonly KafkaRecord[])[] {
+  return [...groupBy(records, ({ topic, key }) => `${topic} ${key}`).values()];
+}
+
+/** Returns new objects on each call, because Confluent's client modifies the messages that it is given. */
+export function toTopicMessages(records: readonly KafkaRecord[]): KafkaBatch['topicMessages'] {
+  // Retention counts from this timestamp. With the event's own time, Kafka could delete a replayed event at once.
+  const timestamp = String(Math.floor(wallClockMs()));
+  return [...groupBy(records, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
+    topic,
+    messages: ofTopic.map(({ key, value, headers }) => ({ key, value, headers, timestamp })),
+  }));
+}

@@ -1,0 +1,116 @@
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import { encodeBatch } from '../../formats/encoding/encode-batch.js';
+import { orderedKey } from '../../formats/encoding/ordered-key.js';
+import { Link } from '../shared/sending/link.js';
+import { unanswered } from '../shared/sending/unanswered.js';
+import { kafkaFailure } from './kafka-failure.js';
+import { toKafkaRecord } from './kafka-record.js';
+import {
+  type KafkaTransportOptions,
+  type ResolvedKafkaOptions,
+  resolveKafkaOptions,
+} from './kafka-transport-options.js';
+import { ProducerSession } from './producer-session.js';
+import { type KafkaRequest, splitAfterError, splitBySize } from './split-request.js';
+
+/**
+ * Publishes to Kafka with the aggregate's id as key, so that a partition holds each aggregate in order. `delivered`
+ * means that all in-sync replicas have the record.
+ *
+ * The payload is the value; the CloudEvents attributes are headers with the prefix `ce_`.
+ */
+export class KafkaTransport implements Transport {
+  readonly capabilities: TransportCapabilities;
+  readonly #options: ResolvedKafkaOptions;
+  readonly #link: Link<ProducerSession>;
+  #discarded: ProducerSession | undefined;
+
+  /** @throws ConfigurationError if an option is missing or invalid. */
+  constructor(options: KafkaTransportOptions) {
+    this.#options = resolveKafkaOptions(options);
+    // Within a topic a batch is taken or refused for each partition as a whole; only the default brings an aggregate there.
+    this.capabilities = { batch: true, keepsOrderPerKey: options.topic === undefined, deduplicates: false };
+    this.#link = new Link({ open: () => this.#open(), close: (session) => session.end() });
+  }
+
+  async connect(): Promise<void> {
+    await this.#link.get();
+  }
+
+  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#link.publish(batch, signal, async () => {
+      const { encoded, outcomes } = encodeBatch(batch, (event) => toKafkaRecord(event, this.#options));
+      const sending = this.#sendInOrder(splitBySize(encoded, this.#options.maxMessageBytes), outcomes, signal);
+      await untilAborted(sending, signal, () => undefined);
+      return batch.map((event) => outcomes.get(event) ?? unanswered);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#link.close();
+  }
+
+  async #open(): Promise<ProducerSession> {
+    const session = new ProducerSession(await this.#options.createProducer());
+    // A user's function may return the same producer again, which has to finish disconnecting first.
+    if (session.producer === this.#discarded?.producer) await this.#discarded.end();
+    await session.connect();
+    return session;
+  }
+
+  /** Records an outcome for each event. After a failed event, the later ones of its aggregate are held. */
+  async #sendInOrder(
+    requests: KafkaRequest[],
+    outcomes: Map<OutgoingEvent, PublishOutcome>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const stopped = new Set<string | undefined>();
+    for (let next = requests.shift(); next !== undefined && !signal.aborted; next = requests.shift()) {
+      for (const { event } of next) if (stopped.has(orderedKey(event))) outcomes.set(event, held);
+      const request = next.filter(({ event }) => !outcomes.has(event));
+      const result = request.length === 0 ? [] : await this.#send(request, signal);
+      if (Array.isArray(result)) {
+        requests.unshift(...result);
+        continue;
+      }
+      for (const { event } of request) {
+        outcomes.set(event, result);
+        if (result !== delivered && orderedKey(event) !== undefined) stopped.add(orderedKey(event));
+      }
+    }
+  }
+
+  /** Resolves with the outcome of the whole request, or with the requests to send in its place. */
+  async #send(request: KafkaRequest, signal: AbortSignal): Promise<PublishOutcome | KafkaRequest[]> {
+    let session: ProducerSession;
+    try {
+      session = await this.#link.get();
+    } catch (error) {
+      return withCause({ kind: 'unreachable', error: `Kafka cannot be reached: ${describeError(error)}` }, error);
+    }
+    if (signal.aborted) return [request];
+    try {
+      const records = request.map(({ message }) => message);
+      const sending = session.send(records, this.#options.ackTimeoutMs);
+      return (await untilAborted(sending, signal, () => this.#discard(session))) === 'stored' ? delivered : [request];
+    } catch (error) {
+      this.#discard(session);
+      const parts = splitAfterError(request, error);
+      return parts.length > 0 ? parts : kafkaFailure(error);
+    }
+  }
+
+  /** After an error or a timeout, the producer's connections, metadata and sequence numbers are all in doubt. */
+  #discard(session: ProducerSession): void {
+    this.#link.drop(session);
+    this.#discarded = session;
+    void session.end();
+  }
+}

@@ -1,0 +1,80 @@
+import {
+  murmur2,
+  Producer,
+  type ProducerOptions,
+  ProtocolError,
+  stringSerializer,
+  UserError,
+} from '@platformatic/kafka';
+import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { followLeaders } from '../follow-leaders.js';
+import { isStaleMetadata } from '../kafka-failure.js';
+import type { KafkaBatch, KafkaProducer } from '../kafka-producer.js';
+import { rotateBrokers } from '../rotate-brokers.js';
+
+type Client = Producer<string, Buffer, string, string>;
+
+/** Producer options of `@platformatic/kafka`, without those that the delivery guarantee depends on. */
+export type PlatformaticProducerOptions = Omit<
+  ProducerOptions<string, Buffer, string, string>,
+  | 'acks'
+  | 'idempotent'
+  | 'retries'
+  | 'repeatOnStaleMetadata'
+  | 'serializers'
+  | 'registry'
+  | 'transactionalId'
+  | 'producerId'
+  | 'producerEpoch'
+>;
+
+/**
+ * Returns a value for the `kafka` option of KafkaTransport that publishes with `@platformatic/kafka`.
+ *
+ * @throws ConfigurationError when `clientId` or `bootstrapBrokers` is missing.
+ */
+export function platformaticProducer(options: PlatformaticProducerOptions): () => KafkaProducer {
+  if (!options?.clientId || !Array.isArray(options.bootstrapBrokers) || options.bootstrapBrokers.length === 0) {
+    throw new ConfigurationError('platformaticProducer() needs a "clientId" and a non-empty array "bootstrapBrokers".');
+  }
+  let created = 0;
+  return () => {
+    const client: Client = new Producer({
+      autocreateTopics: true,
+      ...options,
+      // The Java client's partitioning, as in KafkaJS. This client's default would move aggregates to other partitions.
+      partitioner: options.partitioner ?? (({ key = '' }) => murmur2(Buffer.from(key)) & 0x7fff_ffff),
+      // Rotation keeps the type of the elements.
+      bootstrapBrokers: rotateBrokers<unknown>(options.bootstrapBrokers, created++) as typeof options.bootstrapBrokers,
+      serializers: { key: stringSerializer, headerKey: stringSerializer, headerValue: stringSerializer },
+      idempotent: false,
+      // Its own retry sends a whole request to the new leader of the first record.
+      retries: 0,
+      repeatOnStaleMetadata: false,
+    });
+    return {
+      acknowledgesEveryRecord: true,
+      connect: async () => void (await client.metadata({ topics: [] })),
+      disconnect: () => client.close(),
+      sendBatch: (batch) => followLeaders(() => sendBatch(client, batch)),
+    };
+  };
+}
+
+async function sendBatch(client: Client, { topicMessages, acks }: KafkaBatch): Promise<void> {
+  const messages = topicMessages.flatMap(({ topic, messages: ofTopic }) =>
+    ofTopic.map((message) => ({ ...message, topic, timestamp: BigInt(message.timestamp) })),
+  );
+  const topics = topicMessages.map(({ topic }) => topic);
+  await client.metadata({ topics }).catch((cause: unknown) => {
+    // The client reports an unknown topic without the protocol's error code.
+    throw cause instanceof UserError ? new ProtocolError('UNKNOWN_TOPIC_OR_PARTITION', null, { cause }) : cause;
+  });
+  try {
+    await client.send({ messages, acks });
+  } catch (error) {
+    // Not clearMetadata(): concurrent sends rely on the cached entries of their topics.
+    if (isStaleMetadata(error)) await client.metadata({ topics, forceUpdate: true });
+    throw error;
+  }
+}

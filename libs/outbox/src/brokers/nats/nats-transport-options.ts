@@ -1,0 +1,67 @@
+import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { requireSource } from '../../core/transport/source.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+
+/** The connection and subjects of NatsTransport. */
+export interface NatsTransportOptions {
+  /**
+   * One or more server addresses, the options of `connect()` of `@nats-io/transport-node`, or a function that connects.
+   * The transport closes the connection, so it must not be shared.
+   */
+  readonly nats: string | readonly string[] | NodeConnectionOptions | (() => Promise<NatsConnection>);
+  /** The subject, which a stream must capture. Default: `outbox.event.` and the aggregate type. */
+  readonly subject?: (event: OutgoingEvent) => string;
+  /** Milliseconds to wait for the acknowledgement of the stream; default 5,000. */
+  readonly ackTimeoutMs?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+}
+
+const OPTION_NAMES: OptionNames<NatsTransportOptions> = {
+  nats: 'opaque',
+  subject: true,
+  ackTimeoutMs: true,
+  encode: true,
+  source: true,
+};
+
+export interface ResolvedNatsOptions {
+  readonly connect: () => Promise<NatsConnection>;
+  readonly subject: (event: OutgoingEvent) => string;
+  readonly ackTimeoutMs: number;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly source: string;
+}
+
+/** @throws ConfigurationError */
+export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsOptions {
+  warnAboutUnknownOptions('NatsTransport', options, OPTION_NAMES);
+  return {
+    connect: connector('NatsTransport', options.nats),
+    subject: options.subject ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
+    ackTimeoutMs: requireWhole('NatsTransport', 'ackTimeoutMs', options.ackTimeoutMs ?? 5000),
+    encoding: resolveEncoding('NatsTransport', options.encode, toCustomMessage),
+    source: requireSource('NatsTransport', options.source),
+  };
+}
+
+/** @throws ConfigurationError */
+export function connector(user: string, nats: NatsTransportOptions['nats']): () => Promise<NatsConnection> {
+  if (typeof nats === 'function') return nats;
+  // What waits for a reconnect would be sent after its time was over; the dispatcher decides when to try again.
+  if (typeof nats === 'string' || Array.isArray(nats))
+    return () => connect({ servers: nats as string[], reconnect: false });
+  if (typeof nats === 'object' && nats !== null)
+    return () => connect({ ...(nats as NodeConnectionOptions), reconnect: false });
+  throw new ConfigurationError(
+    `${user}: "nats" must be an address such as "127.0.0.1:4222", a list of addresses, connect() options, or a function that connects.`,
+  );
+}

@@ -1,0 +1,226 @@
+import { unescape as percentDecode } from 'node:querystring';
+import {
+  type Consumer,
+  type ConsumerMessages,
+  type JetStreamManager,
+  type JsMsg,
+  jetstreamManager,
+} from '@nats-io/jetstream';
+import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
+import { DeliveryError } from '../../../core/support/errors/runtime-errors.js';
+import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
+import { waitFor } from '../../../core/support/runtime/wait.js';
+import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
+import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
+import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
+import { MessageServer } from '../../shared/message-server/message-server.js';
+import { resolveLimits } from '../../shared/message-server/message-server-options.js';
+import { readParts } from '../../shared/message-server/read-parts.js';
+import type { Activity } from '../../shared/message-server/server-activities.js';
+import { Link } from '../../shared/sending/link.js';
+import { connector } from '../nats-transport-options.js';
+import { DeliveryGaps } from './delivery-gaps.js';
+import { DurableConsumer } from './durable-consumer.js';
+import { JetStreamLease } from './jetstream-lease.js';
+import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
+
+/** The shortest that the client allows. A gap is closed only between pulls. */
+const ACTIVE_PULL_MS = 1000;
+const PULLS_PER_ACK_WAIT = 10;
+
+interface Session {
+  readonly manager: JetStreamManager;
+  readonly connection: NatsConnection;
+  readonly consumer: Consumer;
+}
+
+/**
+ * A NestJS microservice server that consumes a JetStream stream through a durable consumer. A message is acknowledged after
+ * its handlers, and the messages of a dead process are redelivered after `ackWaitMs`.
+ *
+ * A handler is selected by the event type or the subject.
+ */
+export class JetStreamServer extends MessageServer {
+  private readonly durable: DurableConsumer;
+  private readonly link: Link<Session>;
+  /** The stream sequences of the messages in this process, by reply subject. */
+  private readonly unsettled = new Map<string, number>();
+  private readonly lease: JetStreamLease | undefined;
+  private readonly election: ActiveConsumer | undefined;
+  private readonly gaps = new DeliveryGaps();
+  private lastMissing = 0;
+
+  /** @throws ConfigurationError if an option is missing or invalid. */
+  constructor(options: JetStreamServerOptions) {
+    super(resolveLimits('JetStreamServer', options, options.concurrency ?? 1));
+    warnAboutUnknownOptions('JetStreamServer', options, OPTION_NAMES);
+    this.durable = new DurableConsumer(options, this.logger);
+    const connect = connector('JetStreamServer', options.nats);
+    this.link = new Link({
+      open: async () => this.openSession(await connect()),
+      close: ({ connection }) => connection.close(),
+    });
+    if (!wantsActiveConsumer('JetStreamServer', options.activeConsumer)) return;
+    this.lease = new JetStreamLease(
+      options,
+      (send) => this.request(({ manager }) => send(manager)),
+      () => this.durable.ackWaitMs,
+    );
+    this.election = new ActiveConsumer(this.durable.name, this.lease, this.logger);
+  }
+
+  unwrap<T>(): T {
+    return this.link.current?.connection as T;
+  }
+
+  protected async open(): Promise<readonly Activity[]> {
+    await this.link.get(this.closing);
+    return [{ name: `receiving from JetStream consumer ${this.durable.name}`, step: () => this.receive() }];
+  }
+
+  protected async renew(): Promise<void> {
+    await Promise.all([this.renewMessages(), this.election?.renew()]);
+  }
+
+  private async renewMessages(): Promise<void> {
+    if (this.unsettled.size === 0) return;
+    // Connect first: renewing a message that was settled meanwhile would replace its redelivery delay.
+    const session = await this.link.get();
+    await Promise.all([...this.unsettled.keys()].map((reply) => this.respond(session, reply, '+WPI')));
+  }
+
+  protected redeliveryTimeoutMs(): number {
+    return this.durable.ackWaitMs;
+  }
+
+  protected async disconnect(): Promise<void> {
+    await this.releaseWithheld();
+    await this.election?.resign();
+    await this.link.close();
+  }
+
+  private async openSession(connection: NatsConnection): Promise<Session> {
+    try {
+      const manager = await jetstreamManager(connection, { timeout: this.limits.requestTimeoutMs });
+      const session = { connection, manager, consumer: await this.durable.bind(manager) };
+      await this.lease?.prepare(manager);
+      void connection.closed().then(() => this.link.drop(session));
+      return session;
+    } catch (error) {
+      await connection.close();
+      throw error;
+    }
+  }
+
+  private async receive(): Promise<void> {
+    const capacity = await this.capacity();
+    if (this.election === undefined) return this.pull(capacity);
+    if (!(await this.election.elect(this.closing))) return this.releaseWithheld();
+    return this.gaps.isOpen ? this.closeGap() : this.pull(capacity, ACTIVE_PULL_MS);
+  }
+
+  private async closeGap(): Promise<void> {
+    const info = await this.request(
+      ({ consumer }) => withDeadline('NATS', this.limits.requestTimeoutMs, consumer.info(), this.closing),
+      this.closing,
+    );
+    const missing = info.num_ack_pending - new Set(this.unsettled.values()).size;
+    if (missing <= 0) {
+      for (const message of this.gaps.close(info)) this.takeMessage(message);
+    } else {
+      // Until the missing messages are due, each pull only adds new ones to those that are withheld.
+      if (missing === this.lastMissing) await waitFor(this.durable.ackWaitMs / PULLS_PER_ACK_WAIT, this.closing);
+      await this.pull(missing, ACTIVE_PULL_MS);
+    }
+    this.lastMissing = missing;
+    if (missing > 0 && this.gaps.waitedMs() > this.limits.stalledAfterMs) {
+      throw new DeliveryError(
+        `Waiting for ${missing} earlier messages that another process has. Set "activeConsumer" in all processes.`,
+      );
+    }
+  }
+
+  private async releaseWithheld(): Promise<void> {
+    await Promise.allSettled(this.gaps.reset().map((message) => this.settle(message, '-NAK')));
+  }
+
+  /** Uses `fetch()`, because `consume()` buffers messages where they cannot be renewed, and retries failures silently. */
+  private pull(count: number, waitMs?: number): Promise<void> {
+    this.closing.throwIfAborted();
+    return this.request(async ({ consumer }) => {
+      const request = this.durable.pullRequest(count, waitMs);
+      const messages = await consumer.fetch(request);
+      try {
+        await withDeadline(
+          'NATS',
+          request.expires + this.limits.requestTimeoutMs,
+          this.takeAll(messages),
+          this.closing,
+        );
+      } catch (error) {
+        messages.stop();
+        throw error;
+      }
+    }, this.closing);
+  }
+
+  /** A failure replaces the connection, which also recreates whatever was deleted. */
+  private async request<T>(send: (session: Session) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const session = await this.link.get(signal);
+    try {
+      return await send(session);
+    } catch (error) {
+      if (!this.closing.aborted) this.link.discard(session);
+      throw error;
+    }
+  }
+
+  private async takeAll(messages: ConsumerMessages): Promise<void> {
+    for await (const message of messages) {
+      this.unsettled.set(replyOf(message), message.seq);
+      if (this.election === undefined || this.gaps.admit(message)) this.takeMessage(message);
+    }
+  }
+
+  private takeMessage(message: JsMsg): void {
+    const consumed = toConsumedMessage(message);
+    void this.take(consumed, readParts(consumed, percentDecode(consumed.headers['ce-type'] ?? ''), message.subject), {
+      isRedelivered: message.redelivered,
+      isNearDeliveryLimit: this.durable.isNearDeliveryLimit(message.info.deliveryCount),
+      accept: () => this.settle(message, '+ACK'),
+      deliverAgain: (delayMs) =>
+        this.settle(message, delayMs > 0 ? `-NAK {"delay":${nanos(Math.ceil(delayMs))}}` : '-NAK'),
+    });
+  }
+
+  private async settle(message: JsMsg, response: string): Promise<void> {
+    this.unsettled.delete(replyOf(message));
+    await this.respond(await this.link.get(), replyOf(message), response);
+  }
+
+  /** The message's own `ack()` and `working()` are unconfirmed, and tied to a connection that may have been replaced. */
+  private async respond(session: Session, reply: string, response: string): Promise<void> {
+    try {
+      await session.connection.request(reply, response, { timeout: this.limits.requestTimeoutMs });
+    } catch (error) {
+      if (error instanceof errors.TimeoutError) this.link.discard(session);
+      throw error;
+    }
+  }
+}
+
+function replyOf(message: JsMsg): string {
+  return (message as JsMsg & { readonly reply: string }).reply; // the class has it; the interface omits it
+}
+
+function toConsumedMessage({ headers, data, subject, seq, info }: JsMsg): ConsumedMessage {
+  const texts = Object.fromEntries(
+    [...(headers?.keys() ?? [])].map((name) => [name.toLowerCase(), headers?.get(name) ?? '']),
+  );
+  return {
+    source: `JetStream "${info.stream}", subject "${subject}", sequence ${seq}`,
+    contentType: texts['content-type'] ?? '',
+    headers: texts,
+    body: Buffer.from(data),
+  };
+}

@@ -1,0 +1,105 @@
+import type { Channel, Options, SocketOptions } from 'amqplib';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { requireSource } from '../../core/transport/source.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+
+/** The connection, exchange and routing of RabbitmqTransport. */
+export interface RabbitmqTransportOptions {
+  /** An `amqp://` or `amqps://` URL, or amqplib connection options. */
+  readonly url: string | Options.Connect;
+  /** Socket options for amqplib, such as TLS settings. */
+  readonly socketOptions?: SocketOptions;
+  /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must declare it. */
+  readonly exchange?: string;
+  /** The routing key. Default: the event's type. */
+  readonly routingKey?: (event: OutgoingEvent) => string;
+  /** Declares exchanges, queues and bindings; called on each new connection, before the first publish. */
+  readonly topology?: (channel: Channel) => Promise<unknown>;
+  /**
+   * The outcome if no queue is bound to the routing key: `retry` (default) until the attempts are spent, or `dead`
+   * immediately.
+   */
+  readonly unroutable?: 'retry' | 'dead';
+  /**
+   * The broker's payload limit; default 16 MiB. A larger event becomes a dead letter without being sent, because
+   * RabbitMQ would close the channel.
+   */
+  readonly maxMessageBytes?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+}
+
+const OPTION_NAMES: OptionNames<RabbitmqTransportOptions> = {
+  url: 'opaque',
+  socketOptions: 'opaque',
+  exchange: true,
+  routingKey: true,
+  topology: true,
+  unroutable: true,
+  maxMessageBytes: true,
+  encode: true,
+  source: true,
+};
+
+export interface ResolvedRabbitmqOptions {
+  readonly url: string | Options.Connect;
+  readonly socketOptions: SocketOptions;
+  readonly exchange: string;
+  readonly routingKey: (event: OutgoingEvent) => string;
+  readonly topology: (channel: Channel) => Promise<unknown>;
+  readonly unroutable: 'retry' | 'dead';
+  readonly maxMessageBytes: number;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly source: string;
+}
+
+/** Longest name of an exchange or routing key: a short string of AMQP 0-9-1. */
+export const MAX_SHORT_STRING_BYTES = 255;
+export const CONNECT_TIMEOUT_MS = 10_000;
+
+/** RabbitMQ's own default. Older versions of amqplib ask for 4,096 bytes, which RabbitMQ 4.1 and later reject. */
+const FRAME_MAX = 131_072;
+
+/** @throws ConfigurationError */
+export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): ResolvedRabbitmqOptions {
+  warnAboutUnknownOptions('RabbitmqTransport', options, OPTION_NAMES);
+  const { url, exchange = 'outbox', unroutable = 'retry' } = options;
+  if (typeof url === 'string' ? !/^amqps?:\/\//.test(url) : typeof url !== 'object' || url === null) {
+    throw new ConfigurationError(
+      'RabbitmqTransport: "url" must be a URL (amqp:// or amqps://), or amqplib connection options.',
+    );
+  }
+  if (typeof exchange !== 'string' || exchange === '' || Buffer.byteLength(exchange) > MAX_SHORT_STRING_BYTES) {
+    throw new ConfigurationError(
+      `RabbitmqTransport: "exchange" is ${JSON.stringify(exchange)}; a name must have 1 to ${MAX_SHORT_STRING_BYTES} bytes.`,
+    );
+  }
+  if (unroutable !== 'retry' && unroutable !== 'dead') {
+    throw new ConfigurationError(
+      `RabbitmqTransport: "unroutable" is ${JSON.stringify(unroutable)}; use 'retry' or 'dead'.`,
+    );
+  }
+  return {
+    url: withFrameMax(url),
+    socketOptions: { timeout: CONNECT_TIMEOUT_MS, ...options.socketOptions },
+    exchange,
+    routingKey: options.routingKey ?? (({ envelope }) => envelope.type),
+    topology: options.topology ?? (async () => undefined),
+    unroutable,
+    maxMessageBytes: requireWhole('RabbitmqTransport', 'maxMessageBytes', options.maxMessageBytes ?? 16_777_216),
+    encoding: resolveEncoding('RabbitmqTransport', options.encode, toCustomMessage),
+    source: requireSource('RabbitmqTransport', options.source),
+  };
+}
+
+function withFrameMax(url: string | Options.Connect): string | Options.Connect {
+  if (typeof url !== 'string') return { ...url, frameMax: url.frameMax ?? FRAME_MAX };
+  return /[?&]frameMax=/.test(url) ? url : `${url}${url.includes('?') ? '&' : '?'}frameMax=${FRAME_MAX}`;
+}

@@ -1,0 +1,82 @@
+import { Cluster, Redis, type RedisOptions } from 'ioredis';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { requireSource } from '../../core/transport/source.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+
+/** The connection and streams of RedisStreamsTransport. */
+export interface RedisStreamsTransportOptions {
+  /**
+   * A `redis://` or `rediss://` URL, ioredis options (Sentinel and TLS included), or a function that creates a client,
+   * such as a cluster. The transport connects, reconnects and disconnects it, so it must not be shared.
+   */
+  readonly redis: string | RedisOptions | (() => Redis | Cluster);
+  /**
+   * Name of the stream; default `outbox.event.` and the aggregate type. All events of an aggregate must use the same
+   * stream.
+   */
+  readonly stream?: (event: OutgoingEvent) => string;
+  /** Approximate maximum stream length (`MAXLEN ~`). Older entries are trimmed even if unread. Default: no limit. */
+  readonly maxLength?: number;
+  /** Replicas that must confirm an entry (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
+  readonly minReplicas?: number;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+}
+
+const OPTION_NAMES: OptionNames<RedisStreamsTransportOptions> = {
+  redis: 'opaque',
+  stream: true,
+  maxLength: true,
+  minReplicas: true,
+  encode: true,
+  source: true,
+};
+
+export interface ResolvedRedisStreamsOptions {
+  readonly createClient: () => Redis | Cluster;
+  readonly stream: (event: OutgoingEvent) => string;
+  /** 0: streams are not trimmed. */
+  readonly maxLength: number;
+  readonly minReplicas: number;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly source: string;
+}
+
+/** @throws ConfigurationError */
+export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions): ResolvedRedisStreamsOptions {
+  warnAboutUnknownOptions('RedisStreamsTransport', options, OPTION_NAMES);
+  return {
+    createClient: clientFactory('RedisStreamsTransport', options.redis),
+    stream: options.stream ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
+    maxLength:
+      options.maxLength === undefined ? 0 : requireWhole('RedisStreamsTransport', 'maxLength', options.maxLength),
+    minReplicas: requireWhole('RedisStreamsTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
+    encoding: resolveEncoding('RedisStreamsTransport', options.encode, toCustomMessage),
+    source: requireSource('RedisStreamsTransport', options.source),
+  };
+}
+
+/** @throws ConfigurationError */
+export function clientFactory(user: string, redis: RedisStreamsTransportOptions['redis']): () => Redis | Cluster {
+  if (typeof redis === 'function') return redis;
+  if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...OURS });
+  if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, OURS);
+  throw new ConfigurationError(
+    `${user}: "redis" must be a URL (redis:// or rediss://), ioredis options, or a function that creates a client.`,
+  );
+}
+
+/** The dispatcher decides when to try again, and what waits in a queue here would be sent after its time was over. */
+const OURS: RedisOptions = {
+  lazyConnect: true,
+  enableOfflineQueue: false,
+  retryStrategy: () => null,
+  maxRetriesPerRequest: 0,
+};

@@ -1,0 +1,154 @@
+import type { Cluster, Redis } from 'ioredis';
+import { groupBy } from '../../core/support/runtime/group-by.js';
+import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import {
+  type CloudEventMessage,
+  isDead,
+  prefixedHeaders,
+  toCloudEventMessage,
+} from '../../formats/encoding/cloud-event-message.js';
+import { invalidEncoding } from '../../formats/encoding/custom-message.js';
+import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
+import { orderedKey } from '../../formats/encoding/ordered-key.js';
+import { computedName } from '../shared/sending/computed-name.js';
+import { Link } from '../shared/sending/link.js';
+import { unanswered } from '../shared/sending/unanswered.js';
+import { APPEND_EVENTS_LUA } from './append-events.lua.js';
+import { closeClient, openClient } from './open-client.js';
+import { errorOutcome, needsNewConnection, replyOutcome } from './redis-outcome.js';
+import {
+  type RedisStreamsTransportOptions,
+  type ResolvedRedisStreamsOptions,
+  resolveRedisStreamsOptions,
+} from './redis-streams-transport-options.js';
+import { warnAboutLoss } from './warn-about-loss.js';
+
+const REPLICATION_TIMEOUT_MS = 2000;
+
+interface StreamMessage extends CloudEventMessage {
+  readonly stream: string;
+}
+
+type ScriptArgument = string | number | Buffer;
+
+/** A client that knows the script by its name. */
+type StreamClient = (Redis | Cluster) & {
+  appendEvents(stream: string, ...values: ScriptArgument[]): Promise<string[]>;
+};
+
+/**
+ * Appends events to Redis Streams, in one round trip for each stream of a batch. `delivered` means that Redis returned
+ * the id of the entry; durability depends on the server's `appendfsync` and replication.
+ *
+ * An entry has a field for each CloudEvents attribute (`ce_id`, `ce_type`, …), `content-type`, and the payload in
+ * `data`.
+ */
+export class RedisStreamsTransport implements Transport {
+  readonly capabilities: TransportCapabilities;
+  readonly #options: ResolvedRedisStreamsOptions;
+  readonly #link: Link<StreamClient>;
+  /** Why a connection was discarded. The calls that this interrupts share the outcome, and so spend no attempt. */
+  readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
+  #warned: Promise<void> | undefined;
+
+  /** @throws ConfigurationError if an option is missing or invalid. */
+  constructor(options: RedisStreamsTransportOptions) {
+    this.#options = resolveRedisStreamsOptions(options);
+    // Only the default is known to bring an aggregate into one stream.
+    this.capabilities = { batch: true, keepsOrderPerKey: options.stream === undefined, deduplicates: false };
+    this.#link = new Link<StreamClient>({ open: () => this.#open(), close: closeClient });
+  }
+
+  async connect(): Promise<void> {
+    await this.#link.get();
+  }
+
+  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) => this.#publish(events, signal));
+  }
+
+  #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#link.publish(batch, signal, async (client) => {
+      const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
+      const appending = [...groupBy(encoded, ({ message }) => message.stream)].map(([name, entries]) =>
+        this.#append(client, name, entries, outcomes),
+      );
+      // What is still under way would be sent after the time is over, so the connection is given up.
+      await untilAborted(Promise.all(appending), signal, () => this.#link.discard(client));
+      return batch.map((event) => outcomes.get(event) ?? unanswered);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#link.close();
+  }
+
+  async #open(): Promise<StreamClient> {
+    const client = this.#options.createClient() as StreamClient; // knows the script by the next line
+    client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
+    client.on('close', () => this.#link.discard(client));
+    await openClient(client);
+    this.#warned ??= warnAboutLoss(client, this.#options);
+    return client;
+  }
+
+  #messageOf(event: OutgoingEvent): StreamMessage | Dead {
+    const stream = computedName('stream', this.#options.stream(event));
+    if (isDead(stream)) return stream;
+    if (stream === '') return { kind: 'dead', error: 'the "stream" function returned an empty name.' };
+    const message = toCloudEventMessage(event, this.#options.source);
+    if (isDead(message)) return message;
+    return 'data' in message.headers
+      ? invalidEncoding('no header named "data", which holds the body')
+      : { ...message, stream };
+  }
+
+  /** Notes an outcome for each entry of one stream. Never rejects. */
+  async #append(
+    client: StreamClient,
+    stream: string,
+    entries: readonly EncodedEvent<CloudEventMessage>[],
+    outcomes: Map<OutgoingEvent, PublishOutcome>,
+  ): Promise<void> {
+    const values = entries.flatMap(({ event, message }) => {
+      const fields = fieldsOf(message);
+      return [orderedKey(event) ?? '', fields.length, ...fields];
+    });
+    const results = await this.#runScript(client, stream, [this.#options.maxLength, ...values]).catch(
+      (error: unknown) => entries.map(() => this.#outages.get(client) ?? errorOutcome(error)),
+    );
+    for (const [index, { event }] of entries.entries()) outcomes.set(event, results[index] ?? unanswered);
+    const stale = results.find(needsNewConnection);
+    if (stale !== undefined) this.#discard(client, stale);
+  }
+
+  async #runScript(client: StreamClient, stream: string, args: readonly ScriptArgument[]): Promise<PublishOutcome[]> {
+    const { minReplicas } = this.#options;
+    if (minReplicas === 0) return (await client.appendEvents(stream, ...args)).map(replyOutcome);
+    // WAIT covers the writes of its own connection. In a cluster, only a pipeline sends both commands to the same node.
+    const pipeline = client.pipeline().eval(APPEND_EVENTS_LUA, 1, stream, ...args);
+    const [[error, replies] = [], [waitError, replicas] = []] =
+      (await pipeline.wait(minReplicas, REPLICATION_TIMEOUT_MS).exec()) ?? [];
+    if (!Array.isArray(replies)) throw error;
+    const results = replies.map(replyOutcome);
+    if (Number(replicas) >= minReplicas) return results;
+    const unconfirmed: PublishOutcome = {
+      kind: 'unreachable',
+      error: `Redis did not confirm the entry on ${minReplicas} replica(s): ${waitError?.message ?? `${replicas} responded`}.`,
+    };
+    this.#discard(client, unconfirmed); // the replicas may be following a new primary
+    return results.map((result) => (result.kind === 'delivered' ? unconfirmed : result));
+  }
+
+  #discard(client: StreamClient, outage: PublishOutcome): void {
+    this.#outages.set(client, outage);
+    this.#link.discard(client);
+  }
+}
+
+function fieldsOf(message: CloudEventMessage): (string | Buffer)[] {
+  const prefixed = Object.entries(prefixedHeaders(message, 'ce_')).flat();
+  return ['content-type', message.contentType, ...prefixed, 'data', message.body];
+}

@@ -1,0 +1,142 @@
+import { Logger } from '@nestjs/common';
+import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { NonRetryableError } from '../../core/support/errors/retry-control.js';
+import { logLine } from '../../core/support/runtime/log-line.js';
+import { peekMessage } from '../../formats/sources/read-message.js';
+import type { BrokerMessage } from './broker-message.js';
+import type { CrashGuard } from './crash-guard.js';
+import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
+import { contentId } from './parking/parked-identity.js';
+
+/** Marks that a message may leave behind. The first can be a neighbour's fault; the second is its own. */
+const MAX_MARKS = 2;
+const MARK_TEXT = 'The handler has started. If this row stays, the process ended before the handler did.';
+
+/**
+ * Finds a broker message that kills the process, before the broker's delivery limit drops it together with its neighbours.
+ * A dying process records nothing, so the evidence is a mark that is written before the handlers run and removed after them.
+ *
+ * First delivery: the message runs without a mark, which costs no statement.
+ * Redelivered:    it runs with a mark, beside other messages.
+ * One mark left:  it runs with a second mark, and alone. The first mark stays until the message is accepted.
+ * Two marks left: it is parked.
+ *
+ * Each culprit uses up deliveries of the messages behind it. So shortly after a crash, a message that is near the delivery
+ * limit is parked without running. While the database is unavailable a message runs unmarked, and fails by itself.
+ */
+export class CrashWatch {
+  private readonly guard: CrashGuard;
+  private readonly store: FailedMessageStore;
+  /** Undefined for a first delivery. */
+  private readonly key: FailedMessageKey | undefined;
+  /** The marks that earlier processes left behind. Undefined until they have been read. */
+  private crashes: number | undefined;
+  /** Set from the attempt to write this round's mark until its removal begins. */
+  private marking: Promise<unknown> | undefined;
+  private leave: (() => void) | undefined;
+
+  constructor(
+    private readonly broker: BrokerMessage,
+    { inbox, consumer }: GuardedHandler,
+  ) {
+    this.guard = inbox.crashGuard;
+    this.store = inbox.crashMarks;
+    this.key = broker.mayHaveRunBefore ? { consumer, messageId: `running:${contentId(broker.raw())}` } : undefined;
+  }
+
+  /**
+   * Resolves when the handlers may run, or with the error with which to park the message instead. Call `end()` either way.
+   *
+   * @param isInOutage whether the last round found the database unavailable, so that a mark would only cost time.
+   */
+  async begin(isInOutage = false): Promise<NonRetryableError | undefined> {
+    const { guard } = this;
+    const key = isInOutage ? undefined : this.claimKey();
+    await guard.inOrder(key && this.readCrashes(key));
+    const unlock = await guard.lock.acquire(key && this.crashes ? 'exclusive' : 'shared');
+    this.leave = () => {
+      if (key !== undefined) guard.marked.delete(nameOf(key));
+      unlock();
+    };
+    this.marking = key && !guard.isStopping ? this.addMark(key) : undefined;
+    await guard.inOrder(this.marking);
+    return key && this.judge();
+  }
+
+  async end(): Promise<void> {
+    await this.removeMark();
+    this.leave?.();
+    this.leave = undefined;
+  }
+
+  /** Takes the message out of the watch while it waits for others between `begin()` and `end()`. */
+  async suspendDuring(wait: () => Promise<void>): Promise<void> {
+    await this.end();
+    await wait();
+    await this.begin();
+  }
+
+  /** Call it before the message is accepted. */
+  async forgetCrashes(): Promise<void> {
+    if (this.key !== undefined && this.crashes) await ignoringOutage(this.store.forget(this.key));
+  }
+
+  /** Undefined if the message needs no mark, or a duplicate of it has one in this process. */
+  private claimKey(): FailedMessageKey | undefined {
+    const { key, guard } = this;
+    if (key === undefined || guard.marked.has(nameOf(key))) return undefined;
+    guard.marked.set(nameOf(key), () => this.removeMark());
+    return key;
+  }
+
+  private async readCrashes(key: FailedMessageKey): Promise<void> {
+    if (this.crashes !== undefined) return;
+    this.crashes = await ignoringOutage(this.store.attemptsOf(key));
+    if (!this.crashes) return;
+    this.guard.noteCrash();
+    const raw = this.broker.raw();
+    const fields = { source: raw.source, message: peekMessage(raw)?.id, times: this.crashes };
+    new Logger('Inbox').error(logLine('a process seems to have ended while it handled this message', fields));
+  }
+
+  private addMark(key: FailedMessageKey): Promise<unknown> {
+    return ignoringOutage(this.store.count({ ...key, eventType: undefined, error: MARK_TEXT }));
+  }
+
+  private async removeMark(): Promise<void> {
+    const { key, marking } = this;
+    if (key === undefined || marking === undefined) return;
+    this.marking = undefined;
+    await marking;
+    const removed = await ignoringOutage(this.store.forget(key));
+    if (removed && this.crashes) await this.addMark(key);
+  }
+
+  private judge(): NonRetryableError | undefined {
+    if ((this.crashes ?? 0) >= MAX_MARKS) {
+      return new NonRetryableError(
+        'The process ended repeatedly while it handled this message. Fix the cause before you redrive it.',
+      );
+    }
+    if (this.guard.hasSeenCrash && this.broker.isNearDeliveryLimit) {
+      return new NonRetryableError(
+        "The process has been crashing, and this message is near the broker's delivery limit. It may be sound. Redrive it when the crashes are fixed.",
+      );
+    }
+    return undefined;
+  }
+}
+
+function nameOf({ consumer, messageId }: FailedMessageKey): string {
+  return `${messageId} ${consumer}`;
+}
+
+async function ignoringOutage(query: Promise<number>): Promise<number | undefined> {
+  try {
+    return await query;
+  } catch (error) {
+    new Logger('Inbox').debug(logLine('could not mark a redelivered message', { error: describeError(error) }));
+    return undefined;
+  }
+}

@@ -1,0 +1,58 @@
+import type { LoggerService } from '@nestjs/common';
+import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { logLine } from '../../../core/support/runtime/log-line.js';
+import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
+import { waitFor } from '../../../core/support/runtime/wait.js';
+
+const STANDBY_POLL_MS = 500;
+
+/** A lease in the broker that expires unless it is renewed. */
+export interface ConsumerLease {
+  /** Acquires or renews it. False if another process has it. */
+  hold(): Promise<boolean>;
+  release(): Promise<void>;
+}
+
+/**
+ * Elects the one process that receives. A paused process can outlive its lease, so order must not depend on it: each
+ * server also makes sure that it has every earlier unacknowledged message before it starts a later one.
+ */
+export class ActiveConsumer {
+  private isActive: boolean | undefined;
+
+  constructor(
+    private readonly source: string,
+    private readonly lease: ConsumerLease,
+    private readonly logger: LoggerService,
+  ) {}
+
+  /** Whether this process may receive. In standby it resolves with false after a pause. */
+  async elect(signal: AbortSignal): Promise<boolean> {
+    if (this.isActive || (await untilAborted(this.hold(), signal, () => false))) return true;
+    await waitFor(STANDBY_POLL_MS, signal);
+    return false;
+  }
+
+  async renew(): Promise<void> {
+    if (this.isActive) await this.hold();
+  }
+
+  async resign(): Promise<void> {
+    if (this.isActive) await this.lease.release().catch(() => undefined); // It expires instead.
+  }
+
+  private async hold(): Promise<boolean> {
+    const isActive = await this.lease.hold();
+    if (isActive !== this.isActive) {
+      this.logger.log(logLine(isActive ? 'consumer is active' : 'consumer is on standby', { source: this.source }));
+    }
+    this.isActive = isActive;
+    return isActive;
+  }
+}
+
+/** @throws ConfigurationError */
+export function wantsActiveConsumer(server: string, option: unknown = false): boolean {
+  if (typeof option === 'boolean') return option;
+  throw new ConfigurationError(`${server}: "activeConsumer" is ${JSON.stringify(option)}; use true or false.`);
+}

@@ -1,0 +1,201 @@
+import { setMaxListeners } from 'node:events';
+import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
+import { lastValueFrom } from 'rxjs';
+import { describeError } from '../../../core/support/errors/describe-error.js';
+import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { runDetached } from '../../../core/support/runtime/detached.js';
+import { logLine } from '../../../core/support/runtime/log-line.js';
+import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
+import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
+import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
+import type { MessageServerLimits } from './message-server-options.js';
+import { type Activity, ServerActivities } from './server-activities.js';
+import { Workload } from './workload.js';
+
+/** The redelivery delay after a handler failed without specifying one. */
+const REDELIVERY_MS = 5000;
+/** Longer, because only a deployment or an operator can resolve it. */
+const UNREADABLE_REDELIVERY_MS = 60_000;
+/** How long `close()` waits for running handlers. */
+const CLOSE_TIMEOUT_MS = 30_000;
+/** Leaves time to repeat a renewal that failed. */
+const RENEWALS_PER_TIMEOUT = 3;
+const PROCESSING = 'processing messages';
+
+/** The parts of a message that select its handler and are passed to it. */
+export interface ReadMessage {
+  /** Whether it has a non-empty event type. */
+  readonly isEvent: boolean;
+  /** The first pattern that has a handler is used. */
+  readonly patterns: readonly string[];
+  /** What the handler gets by `@Payload()`. */
+  readonly data: unknown;
+}
+
+/** Whether a server is consuming. */
+export interface MessageServerHealth {
+  /** `down` when the server is not listening, its requests to the broker fail or time out, or its handlers have stalled. */
+  readonly state: 'up' | 'down';
+  /** Why it is down. */
+  readonly reason?: string;
+  /** Messages acknowledged since startup because no handler subscribes to their event type. */
+  readonly ignored: number;
+}
+
+/**
+ * A NestJS microservice server for a broker with acknowledgements. A message is acknowledged only when its handlers
+ * succeeded, or when it has an event type that no handler subscribes to. While it runs or waits for its turn it is renewed,
+ * so the broker does not redeliver it.
+ */
+export abstract class MessageServer extends Server implements CustomTransportStrategy {
+  /** Nest would report an error of a handler and swallow it. */
+  override readonly propagatesEventHandlerErrors: boolean = true;
+  private readonly stopping = new AbortController();
+  private readonly stopped = new AbortController();
+  private readonly activities = new ServerActivities(this.logger);
+  private readonly workload: Workload;
+  private receiving: Promise<unknown> | undefined;
+  private stallTimer: NodeJS.Timeout | undefined;
+  private ignored = 0;
+
+  protected constructor(protected readonly limits: MessageServerLimits) {
+    super();
+    this.workload = new Workload(limits.concurrency);
+    setMaxListeners(0, this.closing); // every message may listen
+    this.initializeSerializer({});
+    this.initializeDeserializer({});
+  }
+
+  /** Calls back when the broker is ready for consuming, or with the error that prevents it. */
+  async listen(callback: (error?: unknown) => void): Promise<void> {
+    try {
+      await runDetached(() => this.startReceiving());
+    } catch (error) {
+      callback(error);
+      return;
+    }
+    callback();
+  }
+
+  /** Stops receiving and aborts the `signal` of every message. InboxModule calls it before other modules close. */
+  stopReceiving(): void {
+    this.stopping.abort();
+    clearTimeout(this.stallTimer);
+  }
+
+  /** Stops receiving, waits up to 30 seconds for running handlers, and disconnects. */
+  async close(): Promise<void> {
+    this.stopReceiving();
+    await this.receiving;
+    await withDeadline('A handler', CLOSE_TIMEOUT_MS, this.workload.untilEmpty(), this.stopped.signal).catch(() => {
+      if (!this.workload.isEmpty) this.logger.warn('closing with unfinished messages; the broker will redeliver them');
+    });
+    this.stopped.abort();
+    await this.disconnect();
+  }
+
+  /** The current state. Sends no request to the broker. */
+  health(): MessageServerHealth {
+    const isListening = this.receiving !== undefined && !this.closing.aborted;
+    const reason = isListening ? this.activities.problem : 'the server is not listening';
+    const { ignored } = this;
+    return reason === undefined ? { state: 'up', ignored } : { state: 'down', reason, ignored };
+  }
+
+  on(): never {
+    throw new ConfigurationError(`${this.constructor.name} has no events to listen to.`);
+  }
+
+  /** Connects and returns the activities that receive messages. Their steps must end promptly when `closing` aborts. */
+  protected abstract open(): Promise<readonly Activity[]>;
+
+  /** Restarts the broker's redelivery timeout for every unsettled message. */
+  protected abstract renew(): Promise<void>;
+
+  /** How long the broker waits before it redelivers a message that is neither settled nor renewed. */
+  protected abstract redeliveryTimeoutMs(): number;
+
+  protected abstract disconnect(): Promise<void>;
+
+  /** Aborts when the server starts closing. */
+  protected get closing(): AbortSignal {
+    return this.stopping.signal;
+  }
+
+  /** Waits until more messages may be received, and returns how many. Rejects when the server starts closing. */
+  protected async capacity(): Promise<number> {
+    const capacity = await untilAborted(this.workload.capacity(), this.closing, () => 0);
+    this.closing.throwIfAborted();
+    return capacity;
+  }
+
+  /**
+   * Processes and settles a message in its turn. Resolves with whether it was acknowledged; never rejects.
+   *
+   * @param predecessor the result for a message that must be acknowledged first. If it is not, this one is released.
+   */
+  protected take(
+    message: ConsumedMessage,
+    read: ReadMessage,
+    settlement: Settlement,
+    predecessor?: Promise<boolean>,
+  ): Promise<boolean> {
+    return this.workload.add(async (idle) => {
+      const context = new MessageContext(message, settlement, this.closing, (wait) =>
+        idle(wait).then(() => this.noteProgress()),
+      );
+      this.noteProgress();
+      try {
+        if ((await predecessor) === false || this.closing.aborted) await context.deliverAgain(0);
+        else await runDetached(() => this.callHandlers(read, context));
+      } catch (error) {
+        const phrase = context.isSettled ? 'message failed during or after settlement' : 'message not processed';
+        this.logger.error(logLine(phrase, { source: message.source, error: describeError(error) }));
+        await context.deliverAgain(REDELIVERY_MS).catch(() => undefined); // the broker's timeout redelivers it
+      }
+      this.noteProgress();
+      return context.wasAcknowledged();
+    }, predecessor);
+  }
+
+  private async startReceiving(): Promise<void> {
+    const receivers = await this.open();
+    this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
+    const renewal: Activity = {
+      name: 'renewing received messages',
+      step: () => this.renew(),
+      intervalMs: () => this.redeliveryTimeoutMs() / RENEWALS_PER_TIMEOUT,
+    };
+    void this.activities.repeat(renewal, this.stopped.signal);
+  }
+
+  /** Nest calls the other handlers of a pattern along with the first. */
+  private async callHandlers({ patterns, data, isEvent }: ReadMessage, context: MessageContext): Promise<void> {
+    const handler = patterns.map((pattern) => this.messageHandlers.get(pattern)).find((one) => one !== undefined);
+    if (handler !== undefined) {
+      await lastValueFrom(this.transformToObservable(await handler(data, context)), { defaultValue: undefined });
+      await context.accept();
+    } else if (isEvent) {
+      await context.accept();
+      this.ignored += 1;
+    } else {
+      this.logger.error(
+        logLine('message has no event type and stays in the broker; add the pattern "unreadable" to an inbox handler', {
+          source: context.getMessage().source,
+        }),
+      );
+      await context.deliverAgain(UNREADABLE_REDELIVERY_MS);
+    }
+  }
+
+  private noteProgress(): void {
+    if (this.closing.aborted) return;
+    const { stalledAfterMs } = this.limits;
+    this.activities.succeeded(PROCESSING);
+    clearTimeout(this.stallTimer);
+    this.stallTimer = setTimeout(() => {
+      if (this.workload.isRunning)
+        this.activities.failed(PROCESSING, `no handler has finished for ${stalledAfterMs} ms`);
+    }, stalledAfterMs).unref();
+  }
+}

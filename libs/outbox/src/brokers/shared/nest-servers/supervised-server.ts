@@ -1,0 +1,136 @@
+import type { ModulesContainer } from '@nestjs/core';
+import type { ServerState } from '../../../core/inbox/consumer-health.js';
+import { type HandlerMethod, isRegisteredAs } from '../../../core/inbox/discovery/handler-method.js';
+import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
+import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
+import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { runDetached, runIsolated } from '../../../core/support/runtime/detached.js';
+import { AggregateQueues } from '../aggregate-queues.js';
+import type { BrokerMessage } from '../broker-message.js';
+import type { BrokerAdapter, GuardedServer } from './broker-adapter.js';
+import { microserviceServers } from './microservice-servers.js';
+import { type NestHandler, Route } from './route.js';
+
+/** The members of Nest's `Server` that are used here, and the optional one of the library's servers. */
+interface MicroserviceServer {
+  addHandler(pattern: unknown, handler: NestHandler, isEventHandler?: boolean, extras?: unknown): void;
+  listen(...args: unknown[]): unknown;
+  stopReceiving?(): void;
+}
+
+/** The handlers that Nest has registered for one pattern. The server calls the first one. */
+interface Registration {
+  readonly isEvent: boolean;
+  readonly members: { readonly call: NestHandler; readonly methods: readonly HandlerMethod[] }[];
+  /** Built for the first message, because a hybrid application delivers messages before `onModuleInit`. */
+  route?: Route;
+}
+
+/** Several inboxes can share a server, which is wrapped once for all of them. */
+const SUPERVISED = new WeakSet<object>();
+
+/** Supervises each microservice server of the application. Call it before any lifecycle hook, which servers can precede. */
+export async function superviseServers(
+  modules: ModulesContainer,
+  handlers: InboxHandlers,
+  adapters: readonly BrokerAdapter[],
+): Promise<void> {
+  const servers = await microserviceServers<MicroserviceServer>(modules);
+  const hasBrokerHandlers = handlers.guardedMethods.some(
+    ({ subscription, isRoute, isInProcess }) => subscription !== undefined || !(isRoute || isInProcess),
+  );
+  servers.subscribe((server) => {
+    handlers.inbox.shutdown.signal.addEventListener('abort', () => server.stopReceiving?.());
+    if (!hasBrokerHandlers || SUPERVISED.has(server)) return;
+    SUPERVISED.add(server);
+    new SupervisedServer(server, handlers, adapters).wrapHandlers();
+  });
+}
+
+/**
+ * Stands between a server and its complete handlers, so that the inbox sees each message before the application's guards
+ * and after its interceptors. Events go through a RetryLoop, and requests through a BrokerRequest.
+ */
+class SupervisedServer {
+  private readonly eventPatterns = new Set<unknown>();
+  private readonly inboxes = new Set<InboxServices>();
+  private readonly registrations: Registration[] = [];
+  private readonly queues = new AggregateQueues();
+  private readonly healthChecks = new Map<string, () => ServerState>();
+
+  constructor(
+    private readonly server: MicroserviceServer,
+    private readonly handlers: InboxHandlers,
+    private readonly adapters: readonly BrokerAdapter[],
+  ) {}
+
+  wrapHandlers(): void {
+    wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, isEventHandler, extras) => {
+      const own: Registration = { isEvent: isEventHandler === true, members: [] };
+      // A proxy, because the handler reads the `next` property that Nest sets on its replacement.
+      const proxy = new Proxy(handler, { apply: (_, __, args) => this.receive(own, handler, args) });
+      addHandler(pattern, proxy, isEventHandler, extras);
+      const registration = this.registrations.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
+      if (registration === own) this.registrations.push(own);
+      const methods = this.handlers.guardedMethods.filter((method) => isRegisteredAs(method, pattern, extras));
+      registration.members.push({ call: handler, methods });
+      if (methods.length > 0 && registration.isEvent) this.eventPatterns.add(pattern);
+      for (const method of methods) this.guard(method);
+    });
+  }
+
+  private guard(method: HandlerMethod): void {
+    if (this.inboxes.size === 0) this.attachAdapter(method);
+    const { inbox } = this.handlers.inboxOf(method);
+    if (this.inboxes.has(inbox)) return;
+    this.inboxes.add(inbox);
+    for (const [name, read] of this.healthChecks) inbox.health.watch(name, read);
+  }
+
+  private attachAdapter(first: HandlerMethod): void {
+    // Keeps the async context of the startup from the connection, and so from its messages.
+    wrapMethod(
+      this.server,
+      'listen',
+      (listen) =>
+        (...args) =>
+          runDetached(() => listen(...args)),
+    );
+    const guarded: GuardedServer = {
+      eventPatterns: this.eventPatterns,
+      inboxes: this.inboxes,
+      firstHandler: () => this.handlers.require(first),
+      reportHealth: (name, read) => this.healthChecks.set(name, read),
+    };
+    for (const adapter of this.adapters) adapter.attach(this.server, guarded);
+  }
+
+  /** A message keeps the async context in which its client delivers it, because tracing libraries put its span there. */
+  private receive(registration: Registration, handler: NestHandler, args: unknown[]): Promise<unknown> {
+    const [data, context] = args;
+    const isGuarded = registration.members.some(({ methods }) => methods.length > 0);
+    const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
+    // If the server is not supported, InboxGuard reports that.
+    if (broker === undefined) return runIsolated(() => handler(...args));
+
+    registration.route ??= this.routeOf(registration);
+    const { route, isEvent } = registration;
+    return isEvent ? Promise.resolve(route.receiveEvent(broker, args)) : route.reply(broker, handler, args);
+  }
+
+  private routeOf({ members }: Registration): Route {
+    const resolved = members.map(({ call, methods }) => ({
+      call,
+      guarded: methods.map((method) => this.handlers.require(method)),
+    }));
+    return new Route(resolved, this.queues);
+  }
+
+  private brokerMessageOf(context: unknown, data: unknown): BrokerMessage | undefined {
+    for (const adapter of this.adapters) {
+      const message = adapter.messageOf(Object(context), data);
+      if (message !== undefined) return message;
+    }
+    return undefined;
+  }
+}

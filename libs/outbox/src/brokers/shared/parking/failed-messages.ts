@@ -1,0 +1,161 @@
+import { Logger } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
+import type { Failure, Retry } from '../../../core/inbox/failure.js';
+import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
+import { maskReceived } from '../../../core/inbox/sensitive-fields.js';
+import { aggregateDigest } from '../../../core/inbox/store/aggregate-digest.js';
+import { describeError } from '../../../core/support/errors/describe-error.js';
+import {
+  InboxConflictError,
+  InboxRefusedError,
+  InboxUnavailableError,
+} from '../../../core/support/errors/inbox-errors.js';
+import { RetryLaterError } from '../../../core/support/errors/retry-control.js';
+import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { monotonicMs } from '../../../core/support/runtime/clock.js';
+import { fullJitterMs } from '../../../core/support/runtime/full-jitter.js';
+import { detachHooks } from '../../../core/support/runtime/hooks.js';
+import { logLine } from '../../../core/support/runtime/log-line.js';
+import type { Random } from '../../../core/support/runtime/random.js';
+import type { UnfinishedWork } from '../../../core/support/runtime/unfinished-work.js';
+import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
+import { canBeHeld } from '../../../formats/amqp-message.js';
+import type { FailedMessageStore, MessageFailure, RawMessage } from './failed-message-store.js';
+import { contentId, storableMessage, storableName } from './parked-identity.js';
+
+export interface RedeliveryLimits {
+  /** Failures of the handler until a message is parked. */
+  readonly parkAfter: number;
+  readonly redeliveryBaseMs: number;
+  readonly redeliveryCapMs: number;
+  readonly maxDeferAgeMs: number;
+  readonly retryAfterSeconds: number;
+}
+
+/**
+ * Decides whether a broker message that failed is retried or parked with its reason. It is never dropped. A message that can
+ * never be processed is parked at once.
+ */
+export class FailedMessages {
+  private readonly logger = new Logger('Inbox');
+  private readonly hooks: InboxHooks;
+
+  constructor(
+    private readonly store: FailedMessageStore,
+    private readonly limits: RedeliveryLimits & { readonly hooks?: InboxHooks },
+    private readonly random: Random,
+    private readonly telemetry: InboxTelemetry,
+    private readonly health: ConsumerHealth,
+    unfinished: UnfinishedWork,
+  ) {
+    this.hooks = detachHooks(limits.hooks ?? {}, unfinished, (line) => this.logger.warn(line));
+  }
+
+  /**
+   * @param redelivers false if the message cannot be delivered again. It is then parked whatever the reason.
+   * @returns the retry, or undefined if the message was parked.
+   * @throws the database's error if the message can be neither parked nor delivered again.
+   */
+  async decide(failure: Failure, message: RawMessage, redelivers: boolean): Promise<Retry | undefined> {
+    const { error, isFromHandler } = failure;
+    const row = toRow(failure, message);
+    const deferral = redelivers && error instanceof RetryLaterError ? error : undefined;
+    if (redelivers && deferral === undefined && isTemporary(error)) {
+      return error instanceof InboxUnavailableError && !isFromHandler
+        ? this.outage(row.consumer, error.cause ?? error)
+        : retryIn(this.limits.retryAfterSeconds * 1000, 'failure');
+    }
+    try {
+      const retry = await (deferral ? this.defer(row, deferral) : this.count(row, error));
+      if (redelivers && retry !== undefined && canBeHeld(message)) return retry;
+      await this.park(row, message);
+      this.health.databaseResponded(row.consumer);
+      this.telemetry.parked(row.consumer);
+      this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
+      this.hooks.onParked?.({ consumer: row.consumer, messageId: row.messageId, eventType: row.eventType, error });
+      return undefined;
+    } catch (databaseError) {
+      const fields = { ...fieldsOf(row), source: message.source, reason: row.error };
+      if (!redelivers) {
+        this.logger.error(logLine('message lost: it failed, could not be parked and will not be redelivered', fields));
+        throw databaseError;
+      }
+      this.logger.error(
+        logLine('could not record a failed attempt', { ...fields, cause: describeError(databaseError) }),
+      );
+      return this.outage(row.consumer, databaseError);
+    }
+  }
+
+  async attemptNumber(manager: EntityManager, consumer: string, messageId: string): Promise<number> {
+    return (await this.store.countOf(manager, { consumer, messageId })) + 1;
+  }
+
+  /** Undefined when the message has no attempt left. */
+  private async count(row: MessageFailure, error: unknown): Promise<Retry | undefined> {
+    if (isFinal(error)) return undefined;
+    const { parkAfter, redeliveryBaseMs, redeliveryCapMs } = this.limits;
+    const attempts = await this.store.count(row);
+    this.health.databaseResponded(row.consumer);
+    if (!(error instanceof ConfigurationError)) {
+      this.logger.error(logLine('handler failed', { ...fieldsOf(row), attempts, error: row.error }));
+    }
+    if (attempts >= parkAfter) return undefined;
+    return retryIn(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random), 'failure');
+  }
+
+  /** Undefined when the message has waited too long. */
+  private async defer(row: MessageFailure, { delayMs }: RetryLaterError): Promise<Retry | undefined> {
+    const remainingMs = this.limits.maxDeferAgeMs - (await this.store.defer(row));
+    this.health.databaseResponded(row.consumer);
+    if (remainingMs <= 0) return undefined;
+    return retryIn(Math.min(delayMs, remainingMs), 'deferral');
+  }
+
+  /** When another body is already parked under this id, both are kept. */
+  private async park(row: MessageFailure, message: RawMessage): Promise<void> {
+    const storable = storableMessage(message);
+    if (await this.store.park(row, storable)) return;
+    if (await this.store.park({ ...row, messageId: contentId(message) }, storable)) return;
+    throw new InboxConflictError(row.consumer, row.messageId);
+  }
+
+  private outage(consumer: string, cause: unknown): Retry {
+    const retry = retryIn(this.limits.retryAfterSeconds * 1000, 'outage');
+    this.health.databaseFailed(consumer, describeError(cause), retry.delayMs);
+    return retry;
+  }
+}
+
+function retryIn(exactMs: number, reason: Retry['reason']): Retry {
+  const delayMs = Math.max(1, Math.round(exactMs));
+  return { delayMs, dueAtMs: monotonicMs() + delayMs, reason };
+}
+
+/** Not the message's fault: another delivery is running, the database is unavailable, or the application is misconfigured. */
+function isTemporary(error: unknown): boolean {
+  return error instanceof InboxUnavailableError || error instanceof ConfigurationError;
+}
+
+/** No retry can help. */
+function isFinal(error: unknown): boolean {
+  return error instanceof InboxRefusedError || error instanceof InboxConflictError;
+}
+
+/** A redriven message keeps the id of its row. */
+function toRow({ error, handler, event }: Failure, message: RawMessage & { messageId?: string }): MessageFailure {
+  const parkedId = 'parkedAt' in message ? message.messageId : undefined;
+  const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
+  return {
+    consumer: handler.consumer,
+    messageId,
+    eventType: storableName(event?.type),
+    error: maskReceived(describeError(error), handler, event),
+    aggregateDigest: aggregateDigest(event),
+  };
+}
+
+function fieldsOf({ consumer, messageId, eventType }: MessageFailure): Record<string, string | undefined> {
+  return { consumer, message: messageId, type: eventType };
+}

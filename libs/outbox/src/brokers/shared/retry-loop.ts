@@ -1,0 +1,250 @@
+import type { EntityManager } from 'typeorm';
+import type { HandlerAttempt } from '../../core/event/event-handlers.js';
+import type { ReceivedEvent } from '../../core/event/received-event.js';
+import { copyInput } from '../../core/inbox/copy-input.js';
+import type { Failure, Retry } from '../../core/inbox/failure.js';
+import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
+import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
+import type { InboxSource } from '../../core/inbox/inbox-source.js';
+import { positionOf } from '../../core/inbox/order/position.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
+import { monotonicMs } from '../../core/support/runtime/clock.js';
+import { runIsolated } from '../../core/support/runtime/detached.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { withExactNumbers } from '../../formats/exact-numbers.js';
+import { peekMessage } from '../../formats/sources/read-message.js';
+import type { AggregateQueues, Place } from './aggregate-queues.js';
+import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
+import { CrashWatch } from './crash-watch.js';
+import type { RawMessage } from './parking/failed-message-store.js';
+
+/** Part of `sequence` and of Debezium's `aggregateSequence`. */
+const SEQUENCE_HINT = 'equence';
+
+/** Calls the handlers that are due with their guards, interceptors and pipes, as the broker's server would. */
+type CallHandlers<T> = (data: unknown) => Promise<T>;
+
+/**
+ * Takes one broker message through all of its handlers, and then settles it with the broker. Each round has three steps:
+ *
+ * 1. Wait until a retry is due and, for an ordered event, until the earlier events of its aggregate have finished.
+ * 2. Call the handlers under a CrashWatch. A handler that a guard or interceptor kept from running counts as failed.
+ * 3. Accept the message if every handler has settled it. Otherwise return it to the broker, or go back to step 1.
+ *
+ * It goes back to step 1 when a redelivery would do harm: it would reorder an aggregate, or count toward the broker's
+ * delivery limit although the message is not at fault. A waiting message stays unacknowledged, so a crash does not lose it.
+ * Once the application closes or the broker has taken the message back, no round begins and the message is handed over.
+ */
+export class RetryLoop implements Sender {
+  /** One for each handler. */
+  readonly messages: readonly InboundMessage[];
+  /** All inboxes of an application shut down together, so that of the first handler stands for the others. */
+  private readonly inbox: InboxServices;
+  /** Aborts when this process should stop working on the message. */
+  private readonly stopping: AbortSignal;
+  private readonly crashWatch: CrashWatch;
+  private place: Place | undefined;
+  private isInOutage = false;
+  /** Resolves with whether the current round may run. */
+  private turn: Promise<boolean> | undefined;
+
+  constructor(
+    private readonly broker: BrokerMessage,
+    handlers: readonly [GuardedHandler, ...GuardedHandler[]],
+    private readonly queues: AggregateQueues,
+  ) {
+    this.messages = handlers.map((handler) => new InboundMessage(handler, this));
+    this.inbox = handlers[0].inbox;
+    this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
+    this.crashWatch = new CrashWatch(broker, handlers[0]);
+  }
+
+  /**
+   * @param data what a handler gets as `@Payload()`.
+   * @returns what the last call returned, after the message is settled. Undefined if there was no call.
+   * @throws what the last call threw. That is never an error of a guarded handler.
+   */
+  async run<T>(data: unknown, callHandlers: CallHandlers<T>): Promise<T | undefined> {
+    const { broker } = this;
+    const endWork = this.inbox.shutdown.unfinished.begin();
+    let lastCall: PromiseSettledResult<T> | undefined;
+    let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
+    try {
+      // The place is taken on arrival, because an asynchronous guard could reorder messages before the inbox sees them.
+      if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
+      const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
+      const exactData = hasSource ? withExactNumbers(data, broker.raw().body) : data;
+      while (decision === 'wait' && (await this.waitForRound())) {
+        const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
+        lastCall = await this.runRound(() => callHandlers(input));
+        decision = this.decide();
+      }
+      if (decision === 'accept') await this.accept();
+    } catch (error) {
+      // A fault of the inbox itself must not leave the message unsettled.
+      await tellBroker(broker, () => broker.deliverAgain?.(HANDOVER_MS));
+      throw error;
+    } finally {
+      this.place?.leave();
+      endWork();
+    }
+    if (decision === 'deliver-again') await tellBroker(broker, () => broker.deliverAgain?.(this.longestDelayMs()));
+    if (decision === 'wait') await tellBroker(broker, () => this.handOver());
+    if (lastCall?.status === 'rejected') throw lastCall.reason;
+    return lastCall?.value;
+  }
+
+  /** Whether the current round is meant for this handler. */
+  isDue(handler: GuardedHandler): boolean {
+    return this.messages.some((message) => message.handler === handler && !message.hasReachedInbox);
+  }
+
+  read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
+    return readBrokerMessage(this.broker.raw(), source);
+  }
+
+  /** The position of an event that needs a source is not known before now. */
+  async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
+    if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
+      this.turn = this.takeTurn((turn) => this.crashWatch.suspendDuring(() => this.idle(turn)));
+    }
+    const hasTurn = (await this.turn) ?? true;
+    const isClosing = this.broker.redelivers && this.inbox.shutdown.signal.aborted;
+    if (hasTurn && !isClosing) return undefined;
+    return { delayMs: HANDOVER_MS, dueAtMs: monotonicMs(), reason: 'deferral' };
+  }
+
+  async attemptOf(
+    handler: GuardedHandler,
+    event: ReceivedEvent,
+    manager: () => EntityManager,
+  ): Promise<HandlerAttempt> {
+    const number = await handler.inbox.failures.attemptNumber(manager(), handler.consumer, event.id);
+    return { number, signal: this.stopping };
+  }
+
+  async fail(failure: Failure, { failures, shutdown }: InboxServices): Promise<Retry | undefined> {
+    const { broker } = this;
+    if (broker.takesRejection?.(failure)) return undefined;
+    if (broker.redelivers) return failures.decide(shutdown.excuse(failure, broker.closing), broker.raw(), true);
+    // A message that can be neither parked nor redelivered is lost, which decide() logs.
+    return failures.decide(failure, broker.raw(), false).catch(() => undefined);
+  }
+
+  private get retries(): readonly Retry[] {
+    return this.messages.flatMap(({ retry }) => retry ?? []);
+  }
+
+  private joinQueue(event: ReceivedEvent | undefined): boolean {
+    const position = positionOf(event);
+    this.place = position && this.queues.join(position);
+    return this.place !== undefined;
+  }
+
+  /** Step 1. Resolves with false if no round may begin. Handlers whose retry is not due yet sit the round out. */
+  private async waitForRound(): Promise<boolean> {
+    const [next] = this.retries.toSorted((one, other) => one.dueAtMs - other.dueAtMs);
+    this.isInOutage = next?.reason === 'outage';
+    this.turn = next === undefined ? this.takeTurn() : this.waitForRetry(next);
+    if (!(await this.turn)) return false;
+    const nowMs = Math.max(monotonicMs(), next?.dueAtMs ?? 0);
+    for (const message of this.messages) {
+      if (message.retry !== undefined && message.retry.dueAtMs <= nowMs) message.arriveAgain();
+    }
+    return true;
+  }
+
+  private async waitForRetry({ dueAtMs, reason }: Retry): Promise<boolean> {
+    const delayMs = Math.max(0, Math.ceil(dueAtMs - monotonicMs()));
+    if (reason === 'outage') {
+      // It keeps its turn and its slot, because other messages would fail too. It goes on even if the broker has taken it
+      // back, because its attempts show when the database is available again.
+      const closing = this.inbox.shutdown.signalWith(this.broker.closing);
+      await waitFor(delayMs, closing);
+      return !closing.aborted;
+    }
+    this.place?.pause();
+    await this.idle(waitFor(delayMs, this.stopping));
+    return this.takeTurn();
+  }
+
+  /** Later events see the same signal, so none of them runs after this one has gone back to the broker. */
+  private async takeTurn(wait = (turn: Promise<void>): Promise<void> => this.idle(turn)): Promise<boolean> {
+    const turn = this.place?.takeTurn();
+    if (turn !== undefined) await wait(turn);
+    return !(this.broker.redelivers && this.stopping.aborted);
+  }
+
+  private idle(wait: Promise<void>): Promise<void> {
+    return this.broker.idle?.(wait) ?? wait;
+  }
+
+  /**
+   * Step 2. The call can end before its handlers, as under a timeout interceptor, or without reaching them. `process()` joins
+   * the first kind and fails the second, so that duplicates and events of other types are still acknowledged.
+   */
+  private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
+    const culpritError = await this.crashWatch.begin(this.isInOutage);
+    try {
+      if (culpritError !== undefined) {
+        await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
+        return undefined;
+      }
+      const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
+      const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
+      await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
+      await Promise.all(this.messages.map((message) => message.confirmCommit()));
+      return call;
+    } finally {
+      await this.crashWatch.end();
+    }
+  }
+
+  /** Step 3. */
+  private decide(): 'accept' | 'deliver-again' | 'wait' {
+    const { retries, broker } = this;
+    if (retries.length === 0) return 'accept';
+    const isAtFault = retries.every(({ reason }) => reason === 'failure');
+    const wouldHarm = this.place !== undefined || !isAtFault || broker.isNearDeliveryLimit;
+    return broker.canWait && wouldHarm ? 'wait' : 'deliver-again';
+  }
+
+  private async accept(): Promise<void> {
+    await this.crashWatch.forgetCrashes();
+    if (this.messages.every(({ outcome }) => outcome === 'ignored')) this.inbox.health.countIgnored();
+    await tellBroker(this.broker, () => this.broker.accept?.());
+  }
+
+  private handOver(): void | Promise<void> {
+    const { broker } = this;
+    const delayMs = this.handoverDelayMs();
+    return broker.handOver === undefined ? broker.deliverAgain?.(delayMs) : broker.handOver(delayMs);
+  }
+
+  /** The events of an aggregate get the same delay, which keeps their order. A server that still receives needs one. */
+  private handoverDelayMs(): number {
+    if (this.place !== undefined) return this.broker.closing?.aborted ? 0 : HANDOVER_MS;
+    return Math.min(HANDOVER_MS, this.longestDelayMs() || HANDOVER_MS);
+  }
+
+  private longestDelayMs(): number {
+    return Math.max(0, ...this.retries.map(({ delayMs }) => delayMs));
+  }
+}
+
+/** The event, if it may be ordered and has a default format. */
+function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
+  // Spares unordered messages a second parse.
+  const mayBeOrdered =
+    Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT)) || raw.body.includes(SEQUENCE_HINT);
+  return mayBeOrdered ? peekMessage(raw) : undefined;
+}
+
+function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknown): never {
+  const cause = stoppedBy ?? otherCause;
+  throw new DeliveryError(
+    `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
+    cause,
+  );
+}

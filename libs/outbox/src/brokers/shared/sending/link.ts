@@ -1,0 +1,111 @@
+import { describeError } from '../../../core/support/errors/describe-error.js';
+import { ConnectionError } from '../../../core/support/errors/runtime-errors.js';
+import { runDetached } from '../../../core/support/runtime/detached.js';
+import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
+import { waitFor } from '../../../core/support/runtime/wait.js';
+import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
+import { held, type PublishOutcome, withCause } from '../../../core/transport/publish-outcome.js';
+import type { OutgoingEvent } from '../../../core/transport/transport.js';
+
+/** Upper bounds for clients that have no timeout, or retry indefinitely. */
+const OPEN_TIMEOUT_MS = 30_000;
+const CLOSE_TIMEOUT_MS = 5000;
+
+/** Opens and closes what a transport speaks through: a connection, a channel. */
+export interface LinkActions<T> {
+  open(): Promise<T>;
+  close(opened: T): Promise<void>;
+}
+
+/**
+ * What a transport speaks through. It is opened when it is needed and again after it was lost; the dispatcher, which
+ * leaves an unreachable destination alone for a while, decides how often. One attempt at a time, whoever asks.
+ */
+export class Link<T> {
+  private opening: Promise<T> | undefined;
+  private opened: T | undefined;
+  private isClosed = false;
+
+  constructor(private readonly actions: LinkActions<T>) {}
+
+  /** Undefined while it is not open. */
+  get current(): T | undefined {
+    return this.opened;
+  }
+
+  /** Rejects when it cannot be opened in time, or when `signal` aborts first. */
+  async get(signal?: AbortSignal): Promise<T> {
+    if (this.opened !== undefined) return this.opened;
+    this.opening ??= this.open().finally(() => {
+      this.opening = undefined;
+    });
+    if (signal === undefined) return this.opening;
+    return untilAborted(this.opening, signal, () => Promise.reject<T>(signal.reason));
+  }
+
+  /** Drops the current connection and closes it in the background. Does nothing if it has been replaced. */
+  discard(broken: T): void {
+    if (this.opened !== broken) return;
+    this.opened = undefined;
+    this.actions.close(broken).catch(() => undefined); // it is already unusable
+  }
+
+  /** Forgets what was lost or is not to be used any more; somebody's newer one stays. */
+  drop(lost: T): void {
+    if (this.opened === lost) this.opened = undefined;
+  }
+
+  /**
+   * Runs `publish` with the open link. Where there is none, nothing is sent: the destination is unreachable, also when it
+   * does not answer in time; when the call is interrupted meanwhile, the events are held.
+   */
+  async publish(
+    batch: readonly OutgoingEvent[],
+    signal: AbortSignal,
+    publish: (opened: T) => Promise<readonly PublishOutcome[]>,
+  ): Promise<readonly PublishOutcome[]> {
+    const attempt = this.get().then(
+      (opened) => ({ opened }),
+      (error: unknown) => ({ error }),
+    );
+    const answer = await untilAborted(attempt, signal, () => ({ error: signal.reason as unknown }));
+    if (signal.aborted && !isTimeout(signal.reason)) return batch.map(() => held);
+    if ('error' in answer)
+      return batch.map(() => withCause({ kind: 'unreachable', error: describeError(answer.error) }, answer.error));
+    return signal.aborted ? batch.map(() => held) : publish(answer.opened);
+  }
+
+  /** Also closes what is still being opened. Nothing is opened any more. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    const finished = new AbortController();
+    await Promise.race([this.closeWhenOpen(), waitFor(CLOSE_TIMEOUT_MS, finished.signal)]).finally(() =>
+      finished.abort(),
+    );
+  }
+
+  private async closeWhenOpen(): Promise<void> {
+    await this.opening?.catch(() => undefined); // nobody waits for it any more
+    const { opened } = this;
+    this.opened = undefined;
+    if (opened !== undefined) await this.actions.close(opened);
+  }
+
+  private async open(): Promise<T> {
+    if (this.isClosed) throw new ConnectionError('the transport was closed.');
+    // The connection outlives the call that needed it first.
+    const attempt = runDetached(() => this.actions.open());
+    try {
+      this.opened = await withDeadline('The broker', OPEN_TIMEOUT_MS, attempt);
+      return this.opened;
+    } catch (error) {
+      attempt.then((late) => this.actions.close(late)).catch(() => undefined); // the caller gets the first error
+      throw error;
+    }
+  }
+}
+
+/** As the dispatcher aborts a call whose time is over. */
+function isTimeout(reason: unknown): boolean {
+  return reason instanceof Error && reason.name === 'TimeoutError';
+}

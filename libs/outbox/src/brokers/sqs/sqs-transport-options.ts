@@ -1,0 +1,67 @@
+import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { requireSource } from '../../core/transport/source.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+
+/** The queue and client of SqsTransport. */
+export interface SqsTransportOptions {
+  /** URL of the queue. One that ends in `.fifo` is a FIFO queue: it keeps the order of each group and drops duplicates. */
+  readonly queueUrl: string;
+  /** `SQSClient` options, or an existing client, which the transport does not close. Default: from the environment. */
+  readonly sqs?: SQSClientConfig | SQSClient;
+  /**
+   * The message group of a FIFO queue. A value that is not a valid group id of 1 to 128 characters is hashed. Default:
+   * the aggregate.
+   */
+  readonly groupId?: (event: OutgoingEvent) => string;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+}
+
+export const OPTION_NAMES: OptionNames<SqsTransportOptions> = {
+  queueUrl: true,
+  sqs: 'opaque',
+  groupId: true,
+  encode: true,
+  source: true,
+};
+
+export interface ResolvedSqsOptions {
+  readonly queueUrl: string;
+  readonly isFifo: boolean;
+  readonly createClient: () => SQSClient;
+  readonly closesClient: boolean;
+  readonly groupId: (event: OutgoingEvent) => string;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly source: string;
+}
+
+/** @throws ConfigurationError */
+export function resolveSqsOptions(user: string, options: SqsTransportOptions): ResolvedSqsOptions {
+  const { queueUrl, sqs = {} } = options;
+  if (typeof queueUrl !== 'string' || !URL.canParse(queueUrl)) {
+    throw new ConfigurationError(
+      `${user}: "queueUrl" must be the URL of a queue, for example "https://sqs.eu-central-1.amazonaws.com/123456789012/orders.fifo".`,
+    );
+  }
+  const isOwn = !isClient(sqs);
+  return {
+    queueUrl,
+    isFifo: queueUrl.endsWith('.fifo'),
+    // The dispatcher tries again by itself, with a delay that is written down.
+    createClient: () => (isOwn ? new SQSClient({ maxAttempts: 1, ...sqs }) : sqs),
+    closesClient: isOwn,
+    groupId: options.groupId ?? (({ envelope }) => `${envelope.aggregateType}:${envelope.aggregateId}`),
+    encoding: resolveEncoding('SqsTransport', options.encode, toCustomMessage),
+    source: requireSource(user, options.source),
+  };
+}
+
+function isClient(sqs: SQSClientConfig | SQSClient): sqs is SQSClient {
+  return 'send' in sqs && typeof sqs.send === 'function';
+}

@@ -1,0 +1,271 @@
+import type { InjectionToken, Type } from '@nestjs/common';
+import type { EntityTarget, ObjectLiteral } from 'typeorm';
+import type { EventClass } from '../event/event-definition.js';
+import type { CurrentManager } from '../transaction/transaction-context.js';
+import type { Transport } from '../transport/transport.js';
+import type { FailureReport, OutboxHooks } from './hooks.js';
+
+/** What happens to a delivery row after delivery. The event stays in the event log until retention removes it. */
+export type Completion = 'delete' | 'keep' | 'archive';
+
+/** Schema handling at startup: `verify` fails on an incompatible version, `auto` migrates, and `off` skips the check. */
+export type MigrateMode = 'verify' | 'auto' | 'off';
+
+/** Database checks at startup: `warn` logs findings, `refuse` fails startup on a problem, and `off` skips the checks. */
+export type StartUpChecks = 'warn' | 'refuse' | 'off';
+
+/**
+ * How events enter the delivery queue. `poll`: emit writes the event log and the queue. `wal`: emit writes the event
+ * log, and a WAL reader fills the queue. `wal-only`: emit writes only a WAL message, and the reader writes both tables;
+ * it is deprecated, because unread events are lost if the server loses that WAL.
+ */
+export type Relay = 'poll' | 'wal' | 'wal-only';
+
+/** Options for `relay: 'wal'` and `'wal-only'`. */
+export interface WalOptions {
+  /**
+   * URL of a direct PostgreSQL connection, because replication cannot use a pooler. Default: the DataSource's
+   * connection. The DataSource supplies the password and the TLS settings that the URL omits.
+   */
+  readonly connection?: string;
+  /**
+   * Time until a stalled reader is replaced; 3,000 to 600,000, default 30,000 ms. A crashed reader is replaced after 5
+   * s.
+   */
+  readonly leaseMs?: number;
+  /** Bytes of retained WAL at which a warning is logged; default 1 GiB. */
+  readonly warnRetainedBytes?: number;
+  /**
+   * Bytes of retained WAL at which the relay falls back to polling to protect the server. Unread events are queued from
+   * the event log. Not allowed with `relay: 'wal-only'`. Default: no limit.
+   */
+  readonly giveUpRetainedBytes?: number;
+}
+
+/** Unquoted table names. Each must be a PostgreSQL identifier of at most 63 bytes. */
+export interface OutboxTableOptions {
+  /** The event log; default `outbox_event`. */
+  readonly event?: string;
+  /** The delivery queue; default `outbox_delivery`. */
+  readonly delivery?: string;
+  /** The table of lanes for ordered delivery; default `outbox_lane`. */
+  readonly lane?: string;
+  /** The table of per-aggregate sequence numbers; default `outbox_aggregate`. */
+  readonly aggregate?: string;
+  /** The table of circuit breaker and pause states; default `outbox_destination`. */
+  readonly destination?: string;
+}
+
+/** A rate limit. Events are spread evenly over the interval, and retries count. */
+export interface RateLimitOptions {
+  /** Events per interval; 1 to 1,000,000. */
+  readonly limit: number;
+  /** The length of the interval; 1 ms to one day, default 1,000 ms. */
+  readonly intervalMs?: number;
+}
+
+/** A named delivery target with independent delivery state, retries and limits. */
+export interface DestinationOptions {
+  /** The transport that publishes the events, for example `new HttpTransport({ url })`. */
+  readonly transport: Transport;
+  /** Maximum events per claim, counted separately for ordered and unordered events; 1 to 1,000, default 100. */
+  readonly batchSize?: number;
+  /**
+   * Maximum payload bytes per claim, counted like `batchSize`; default 16 MiB. The first event is always claimed. Claims are
+   * smaller while all destinations of the process together hold `batchBytes` × `batchesInFlight`.
+   */
+  readonly batchBytes?: number;
+  /**
+   * Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16, default 2. A batch listener gets
+   * concurrent calls only if this is set.
+   */
+  readonly batchesInFlight?: number;
+  /**
+   * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256, default
+   * 16. With several endpoints, the default is 256.
+   */
+  readonly concurrency?: number;
+  /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
+  readonly rateLimit?: RateLimitOptions;
+  /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
+  readonly leaseMs?: number;
+  /**
+   * When the signal of a transport call aborts; default 10,000 ms, and shorter than `leaseMs`. A call that continues is
+   * awaited until six times as long has passed.
+   */
+  readonly publishTimeoutMs?: number;
+  /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */
+  readonly maxAttempts?: number;
+  /**
+   * Setting this or `retryCapMs` replaces the default schedule of two days: the delay before attempt n+1 is then uniform in
+   * 0 to min(cap, base × 2^n). Default 1,000 ms.
+   */
+  readonly retryBaseMs?: number;
+  /** Maximum delay of that exponential backoff; default 300,000 ms. */
+  readonly retryCapMs?: number;
+  /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the built-in backoff. */
+  readonly backoff?: (failure: FailureReport) => number | undefined;
+  /**
+   * An event that is deferred on its own becomes a dead letter this long after it was queued or redriven; default 7 days.
+   */
+  readonly maxDeferAgeMs?: number;
+  /**
+   * How long a receiver or an event can fail before even a call that did nothing spends an attempt; 0 to ten years,
+   * default 7 days. With several endpoints, the default is `maxDeferAgeMs`.
+   */
+  readonly maxOutageMs?: number;
+  /**
+   * How long the circuit breaker first stays open, for all dispatchers; default 1,000 ms. The time doubles up to
+   * `pauseCapMs`, with jitter.
+   */
+  readonly pauseBaseMs?: number;
+  /** Maximum time that the circuit breaker stays open before a probe; default 30,000 ms. */
+  readonly pauseCapMs?: number;
+}
+
+/** Maps event types to destinations. A type that is in several routes goes to all of their destinations. */
+export interface RouteOptions {
+  /** Event classes or type names. */
+  readonly events: readonly (EventClass | string)[];
+  /** Names of destinations. An empty list keeps the event in the event log only, for CDC or replay. */
+  readonly to: readonly string[];
+  /** Applies the route only if it returns true. Called during emit; an event that matches no route stays in the event log. */
+  when?(event: object, headers: Readonly<Record<string, string>>): boolean;
+}
+
+/** Settings of the destinations that `@OnOutboxEvent` listeners get automatically. The transport is an InProcessTransport. */
+export interface ListenerOptions extends DestinationOptions {
+  /**
+   * The listener classes of all processes. Events are also queued for those that this process does not provide. `provided`
+   * declares that it provides all of them. Default `provided`; required when the dispatcher is disabled.
+   */
+  readonly classes?: readonly Type[] | 'provided';
+}
+
+/** What a feature module adds to an outbox. */
+export interface OutboxFeatureOptions {
+  /** Routes to destinations of `forRoot`. They are merged with all other routes. */
+  readonly routes: readonly RouteOptions[];
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
+  readonly dataSource?: InjectionToken;
+}
+
+/** Settings of the dispatcher in this process. */
+export interface DispatcherOptions {
+  /** False in processes that only emit; default true. */
+  readonly enabled?: boolean;
+  /**
+   * `loop` (default): drains while there is work, then waits for a wake-up or the poll interval. A cron expression:
+   * drains at those times (needs `@nestjs/schedule`). False: only `dispatchOnce()` and `drain()`.
+   */
+  readonly schedule?: 'loop' | false | (string & {});
+  /**
+   * Wakes dispatchers in other processes with LISTEN and NOTIFY; default true. A process that runs the loop listens on
+   * one extra connection; other processes notify after they commit. Disable it behind PgBouncer in transaction mode,
+   * where LISTEN does not work. Polling continues either way.
+   */
+  readonly wakeUp?: boolean;
+  /**
+   * Maximum time between polls; 10 to 3,600,000, default 5,000 ms. Jitter shortens each wait by up to 25%. If unset, it
+   * is 1,000 ms with `wakeUp: false` and while the listening connection is down.
+   */
+  readonly pollIntervalMs?: number;
+  /** Size of the dispatcher's dedicated pool, which is in addition to the application's pool; default 3. */
+  readonly poolSize?: number;
+  /** Time that running publishes have to finish at shutdown; default 10,000 ms. */
+  readonly shutdownGraceMs?: number;
+  /** Identifies this process in `lease_owner`. Default: host name and process id. */
+  readonly instanceName?: string;
+}
+
+/** Automatic pruning of the outbox tables. It runs in one dispatcher process at a time. */
+export interface OutboxRetentionOptions {
+  /**
+   * Age in ms, by the database's clock, at which fully delivered events are pruned; 1,000 to ten years. It limits how
+   * far back you can search and replay. Undelivered events and dead letters are never pruned.
+   */
+  readonly deliveredForMs: number;
+  /** Maximum time between runs; 100 to 7 days, default 3,600,000 ms. Jitter shortens each wait by up to 25%. */
+  readonly everyMs?: number;
+  /** Rows removed by one transaction; 1 to 100,000, default 1,000. */
+  readonly batchSize?: number;
+  /**
+   * Lock timeout, which also limits how long other statements queue behind the lock request; 1 to 60,000, default 200
+   * ms.
+   */
+  readonly lockTimeoutMs?: number;
+  /** Daily partitions to create in advance, if the event log is partitioned; 1 to 60, default 7. */
+  readonly aheadDays?: number;
+}
+
+/** Producer settings: destinations, routes, storage and dispatching. */
+export interface OutboxModuleOptions {
+  /** Destinations by name. A name has 1 to 100 characters and is stored with each delivery. */
+  readonly destinations: Readonly<Record<string, DestinationOptions>>;
+  /** Maps event types to destinations. */
+  readonly routes: readonly RouteOptions[];
+  /**
+   * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. Settings
+   * beside a listener override these, and an entry in `destinations` with the consumer's name replaces them. If
+   * unset, listeners are routed manually.
+   */
+  readonly listeners?: ListenerOptions;
+  /** Schema of the tables; default `public`. */
+  readonly schema?: string;
+  /** Overrides the table names. */
+  readonly tables?: OutboxTableOptions;
+  /** Whether the schema is verified or migrated at startup; default `verify`. */
+  readonly migrate?: MigrateMode;
+  /**
+   * Runs the fast checks of `outbox doctor` at startup: leases, indexes, partitions, connections, clocks, vacuum and
+   * orphans. Default `warn`.
+   */
+  readonly startUpChecks?: StartUpChecks;
+  /** What happens to a delivery row after delivery; default `delete`. */
+  readonly completion?: Completion;
+  /** Largest payload as JSON text in UTF-8; default 1 MiB. */
+  readonly maxPayloadBytes?: number;
+  /**
+   * Uses prepared statements for `emit()` and the dispatcher; default true. They are disabled automatically when a
+   * pooler such as PgBouncer is detected. Set it to false for a pooler that forwards backend process ids but switches
+   * sessions between transactions.
+   */
+  readonly preparedStatements?: boolean;
+  /** Settings of the dispatcher in this process. Default: a continuous loop. */
+  readonly dispatcher?: DispatcherOptions;
+  /**
+   * How events enter the delivery queue; default `poll`. With `wal` or `wal-only`, this process can become the WAL
+   * reader, and an outbox that was never switched adopts the mode at startup. Both require `pg-logical-replication` and
+   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`. `wal-only` is
+   * deprecated, because it can lose events, and logs a warning at startup.
+   */
+  readonly relay?: Relay;
+  /** Settings of the WAL reader, if `relay` is `wal` or `wal-only`. */
+  readonly wal?: WalOptions;
+  /** Enables automatic pruning. If unset, events are pruned only on request, through RetentionService. */
+  readonly retention?: OutboxRetentionOptions;
+  /**
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
+   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   */
+  readonly databaseTimeoutMs?: number;
+  /** Observers of deliveries, failures, dead letters and circuit breakers. */
+  readonly hooks?: OutboxHooks;
+  /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; null and undefined values are omitted. */
+  readonly headers?: (event: object) => Readonly<Record<string, string | null | undefined>> | undefined;
+  /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
+  readonly currentManager?: CurrentManager;
+  /**
+   * For development: entities whose changes should come with an event. A transaction that changes their rows through
+   * TypeORM and commits without emitting is logged as a warning, `rows changed without an event`. Default none.
+   */
+  readonly expectEventsFor?: readonly EntityTarget<ObjectLiteral>[];
+}
+
+/** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
+export interface OutboxModuleExtras {
+  /** Registers the module globally; default true. */
+  readonly isGlobal?: boolean;
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
+  readonly dataSource?: InjectionToken;
+}

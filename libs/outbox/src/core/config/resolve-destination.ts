@@ -1,0 +1,112 @@
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import type { TransportCapabilities } from '../transport/transport.js';
+import { optionalFunction } from './function-option.js';
+import type { DestinationOptions } from './module-options.js';
+import { wholeNumber } from './number-option.js';
+import type { ResolvedDestination } from './resolved-options.js';
+
+const DAY_MS = 86_400_000;
+const MIB = 1_048_576;
+const MAX_NAME_CHARACTERS = 100;
+/** Slow and silent endpoints keep their slots, so the others need many. The transport limits the calls to each host. */
+const CALLS_PER_BATCH_OF_ENDPOINTS = 256;
+
+/**
+ * Applies the defaults of one destination and checks its numbers against each other.
+ *
+ * @param origins where each option was written, if they come from several places. Messages name it instead of `where`.
+ */
+export function resolveDestination(
+  name: string,
+  options: DestinationOptions,
+  where = `destinations.${name}`,
+  origins?: ReadonlyMap<string, string>,
+): ResolvedDestination {
+  if (name.trim() === '' || name.length > MAX_NAME_CHARACTERS) {
+    throw new ConfigurationError(
+      `The destination name ${JSON.stringify(name)} is invalid. Use 1 to ${MAX_NAME_CHARACTERS} characters.`,
+    );
+  }
+  if (typeof options?.transport?.publish !== 'function') {
+    throw new ConfigurationError(
+      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }).`,
+    );
+  }
+  const whereOf: WhereOf = (...keys) =>
+    [...new Set(keys.flatMap((key) => origins?.get(key) ?? []))].join(' and ') || where;
+  const number = (key: NumberKey, fallback: number, min: number, max: number): number =>
+    wholeNumber(`${whereOf(key)}.${key}`, options[key], fallback, min, max);
+  const hasEndpoints = options.transport.locate !== undefined;
+  const batchSize = number('batchSize', 100, 1, 1000);
+  const concurrency = number('concurrency', 16, 1, 256);
+  const isLimited = options.concurrency !== undefined || batchSize < concurrency;
+  const maxDeferAgeMs = number('maxDeferAgeMs', 7 * DAY_MS, 1, 3650 * DAY_MS);
+  const resolved: ResolvedDestination = {
+    name,
+    transport: options.transport,
+    batchSize,
+    batchBytes: number('batchBytes', 16 * MIB, 1024, 1024 * MIB),
+    batchesInFlight: number('batchesInFlight', 2, 1, 16),
+    concurrency,
+    callsPerBatch: hasEndpoints && !isLimited ? CALLS_PER_BATCH_OF_ENDPOINTS : Math.min(concurrency, batchSize),
+    rateLimit: resolveRateLimit(`${whereOf('rateLimit')}.rateLimit`, options.rateLimit),
+    backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
+    leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
+    publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
+    maxAttempts: number('maxAttempts', 12, 1, 1000),
+    isExponential: options.retryBaseMs !== undefined || options.retryCapMs !== undefined,
+    retryBaseMs: number('retryBaseMs', 1000, 1, DAY_MS),
+    retryCapMs: number('retryCapMs', 300_000, 1, 30 * DAY_MS),
+    maxDeferAgeMs,
+    maxOutageMs: number('maxOutageMs', hasEndpoints ? maxDeferAgeMs : 7 * DAY_MS, 0, 3650 * DAY_MS),
+    pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
+    pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
+  };
+  requireLess(whereOf, resolved, 'publishTimeoutMs', 'leaseMs', 'a publish would outlive its lease and be sent twice');
+  requireAtMost(whereOf, resolved, 'retryBaseMs', 'retryCapMs');
+  requireAtMost(whereOf, resolved, 'pauseBaseMs', 'pauseCapMs');
+  return resolved;
+}
+
+/** How the dispatcher calls the destination's transport. A batch listener gets whole claims, whatever else shares it. */
+export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination): TransportCapabilities {
+  return listenerBatch === undefined
+    ? transport.capabilities
+    : { ...transport.capabilities, batch: true, keepsOrderPerKey: true };
+}
+
+type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
+type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>;
+
+function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
+  if (options === undefined) return undefined;
+  if (options?.limit === undefined || Object.keys(options).some((key) => key !== 'limit' && key !== 'intervalMs')) {
+    throw new ConfigurationError(
+      `${where} is ${JSON.stringify(options)}. Use the form { limit: 100, intervalMs: 1000 }.`,
+    );
+  }
+  return {
+    limit: wholeNumber(`${where}.limit`, options.limit, 0, 1, 1_000_000),
+    intervalMs: wholeNumber(`${where}.intervalMs`, options.intervalMs, 1000, 1, DAY_MS),
+  };
+}
+
+function requireLess(
+  whereOf: WhereOf,
+  options: ResolvedDestination,
+  low: NumberKey,
+  high: NumberKey,
+  why: string,
+): void {
+  if (options[low] < options[high]) return;
+  throw new ConfigurationError(
+    `${whereOf(low, high)}: "${low}" (${options[low]}) must be less than "${high}" (${options[high]}), or ${why}.`,
+  );
+}
+
+function requireAtMost(whereOf: WhereOf, options: ResolvedDestination, low: NumberKey, high: NumberKey): void {
+  if (options[low] <= options[high]) return;
+  throw new ConfigurationError(
+    `${whereOf(low, high)}: "${low}" (${options[low]}) must not exceed "${high}" (${options[high]}).`,
+  );
+}

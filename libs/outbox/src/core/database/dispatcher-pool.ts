@@ -1,0 +1,221 @@
+import type { DataSource } from 'typeorm';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
+import { poolOf } from '../transaction/connection/pg-client.js';
+import { detectPooler, type PostgresConnection } from './detect-pooler.js';
+import { destroyedError, onDestroy } from './on-destroy.js';
+import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
+import {
+  AS_TEXT,
+  inBoundedTransaction,
+  PLANNER_OFF,
+  runSteps,
+  STATEMENT_TIMEOUT_MS,
+  type StepAnswer,
+  type StepClient,
+  type StepQuery,
+} from './run-steps.js';
+import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client.js';
+
+/** The parts of node-postgres that are used here. */
+interface PooledClient extends PostgresConnection, StepClient {
+  query(
+    config: string | StepQuery | { text: string; values: unknown[]; types: object },
+  ): Promise<StepAnswer & FieldsAndRows>;
+  release(destroy?: boolean): void;
+  end(): Promise<void>;
+  on(event: 'error', listener: () => void): unknown;
+}
+
+interface PgPool {
+  readonly options: PgPoolOptions;
+  readonly Client: new () => object;
+  readonly idleCount: number;
+  connect(): Promise<PooledClient>;
+  on(event: 'error', listener: (error: Error) => void): unknown;
+  on(event: 'connect', listener: (client: PooledClient) => void): unknown;
+  end(): Promise<void>;
+}
+
+interface PgPoolOptions {
+  readonly password?: unknown;
+  readonly ssl?: unknown;
+  readonly application_name?: string;
+  readonly onConnect?: (client: PooledClient) => unknown;
+  readonly [option: string]: unknown;
+}
+
+interface DispatcherPoolOptions {
+  readonly size: number;
+  /** The shortest lease of any destination. */
+  readonly leaseMs?: number;
+  /** Whether a connection that reaches PostgreSQL itself is taken for a session that keeps what was prepared. */
+  readonly preparesStatements: boolean;
+  /** Whether statements are sent without waiting for the previous result, where the client can; default true. */
+  readonly pipelines?: boolean;
+  /** Told when an idle connection is lost; without a listener the process would end. */
+  readonly onIdleError: (error: Error) => void;
+}
+
+/**
+ * Every statement of the dispatcher finds its rows by an index, whatever the statistics say: they are of a queue that
+ * was empty a moment ago, or full. So plans are made once per connection, and joins or scans of whole tables are not
+ * among them. The claim relies on the snapshot that READ COMMITTED takes for each statement.
+ */
+export const SESSION_SETTINGS = `set plan_cache_mode = force_generic_plan; ${PLANNER_OFF.map((name) => `set ${name} = off;`).join(' ')}
+set default_transaction_isolation = 'read committed'`;
+
+/**
+ * A backend that received only a part of a statement holds locks without being idle. Keepalives end it if the peer is
+ * gone; `transaction_timeout` (PostgreSQL 17) also ends it if the peer is only frozen.
+ */
+const SESSION_DEADLINES = `set statement_timeout = ${STATEMENT_TIMEOUT_MS};
+set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives_count = 5;
+set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
+select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
+
+/** Below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
+export const SHORT_LOCK_TIMEOUT_MS = 500;
+
+const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = ${SHORT_LOCK_TIMEOUT_MS};
+set local statement_timeout = ${STATEMENT_TIMEOUT_MS}; set local idle_in_transaction_session_timeout = 10000`;
+
+/**
+ * A small pool of the dispatcher's own, so that a busy application cannot keep events from leaving, nor the dispatcher
+ * the application from its connections. Built from the options that TypeORM gave to its own pool, with its own pg.
+ *
+ * It adds no startup parameter, because poolers reject them. A direct connection gets its settings once, for the
+ * session. On any other connection each transaction sets them locally, so that no other client inherits them.
+ */
+export class DispatcherPool implements SqlClient, SqlSteps {
+  private readonly pool: PgPool;
+  private readonly isNative: boolean;
+  /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
+  private readonly direct = new WeakSet<PooledClient>();
+  private readonly unregister: () => void;
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly options: DispatcherPoolOptions,
+  ) {
+    const { size, preparesStatements, pipelines = true, onIdleError } = options;
+    const master = (dataSource.driver as { master?: PgPool }).master;
+    if (master === undefined) {
+      throw new ConfigurationError(
+        'the DataSource of the outbox is not initialized or not PostgreSQL. Give it an initialized PostgreSQL DataSource.',
+      );
+    }
+    this.isNative = isNativeClient(master.Client);
+    const source = master.options;
+    const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;
+    this.pool = new Pool({
+      ...source,
+      // pg-pool makes both non-enumerable, so the spread leaves them out.
+      password: source.password,
+      ssl: source.ssl,
+      max: size,
+      min: 0,
+      application_name: `${source.application_name ?? 'app'}:outbox`,
+      query_timeout: STATEMENT_TIMEOUT_MS + 5000,
+      connectionTimeoutMillis: STATEMENT_TIMEOUT_MS,
+      // In a pipeline, libpq rejects a query with several commands.
+      pipeline: pipelines && !this.isNative,
+      ...(this.isNative && { types: AS_TEXT }),
+      keepAlive: true,
+      // An older pg-pool does not call it; everything works without, only slower.
+      onConnect: async (client) => {
+        await source.onConnect?.(client);
+        // With pg-native a pooler cannot be detected, and session settings would reach its other clients.
+        if (preparesStatements && !this.isNative) await this.settle(client);
+      },
+    });
+    this.pool.on('error', onIdleError);
+    // The pool removes its listener before `connect()` resolves, and an error without a listener ends the process.
+    // The connection's statements report the failure.
+    this.pool.on('connect', (client) => client.on('error', () => undefined));
+    this.unregister = onDestroy(dataSource, () => this.closeIdle());
+  }
+
+  query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return this.withClient(async (client) => {
+      const send = (): Promise<FieldsAndRows> => this.queryOn(client, text, values);
+      if (this.direct.has(client)) return send();
+      const answers = await inBoundedTransaction(client, [send], { leaseMs: this.options.leaseMs });
+      return { rows: answers.flatMap(({ rows }) => rows) };
+    });
+  }
+
+  async execute(steps: readonly Step[]): Promise<readonly StepResult[]> {
+    if (steps.length === 0) return [];
+    return this.withClient((client) =>
+      runSteps(client, steps, { isPrepared: this.direct.has(client), leaseMs: this.options.leaseMs }),
+    );
+  }
+
+  /**
+   * A separate pool, for transactions that wait for a lock and must not take a connection from the claims. The caller
+   * closes it. It does not pipeline, because such a client cannot be closed during a statement.
+   */
+  forLockWaits(size: number): DispatcherPool {
+    return new DispatcherPool(this.dataSource, { ...this.options, size, pipelines: false });
+  }
+
+  /**
+   * A short transaction whose statements depend on each other's results. It is rolled back if `work` rejects.
+   *
+   * @param signal closes the connection, which fails the statement in progress.
+   */
+  transaction<T>(work: (client: SqlClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    return this.withClient(async (client) => {
+      await client.query(BEGIN_SHORT_TRANSACTION);
+      const result = await work({
+        query: (text, values) => this.queryOn(client, text, values),
+      });
+      await client.query('commit');
+      return result;
+    }, signal);
+  }
+
+  private queryOn(client: PooledClient, text: string, values: readonly unknown[]): Promise<FieldsAndRows> {
+    if (!this.isNative) return client.query({ text, values: [...values], types: DEFAULT_TYPES });
+    return client.query({ text, values: [...values], types: AS_TEXT }).then(parseTextRows);
+  }
+
+  private async withClient<T>(work: (client: PooledClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    if (this.isDestroyed) throw destroyedError();
+    const client = await this.pool.connect();
+    const close = (): void => void client.end();
+    signal?.addEventListener('abort', close);
+    let hasFailed = true;
+    try {
+      signal?.throwIfAborted();
+      const results = await work(client);
+      hasFailed = false;
+      return results;
+    } finally {
+      signal?.removeEventListener('abort', close);
+      // After a failure nobody knows what state the connection is in; a new one costs little.
+      client.release(hasFailed || this.isDestroyed);
+    }
+  }
+
+  close(): Promise<void> {
+    this.unregister();
+    return this.pool.end();
+  }
+
+  private get isDestroyed(): boolean {
+    return poolOf(this.dataSource) === undefined;
+  }
+
+  /** The pool stays usable, because the DataSource can be initialized again. */
+  private async closeIdle(): Promise<void> {
+    while (this.pool.idleCount > 0) (await this.pool.connect()).release(true);
+  }
+
+  private async settle(client: PooledClient): Promise<void> {
+    if (await detectPooler(client)) return;
+    await client.query(`${SESSION_SETTINGS}; ${SESSION_DEADLINES}`);
+    this.direct.add(client);
+  }
+}

@@ -1,0 +1,28 @@
+import { POLL } from './relay-mode.js';
+import type { OutboxNames } from './table-names.js';
+
+/**
+ * A condition on a row `alias` of the event log: it travels by the WAL, and nobody can be sure that it has been read from there.
+ * Everything that the horizon's snapshot saw has; so has nothing that was written later. What lies between the horizon
+ * and the position is in doubt, and counts as unread. Written so that it also holds in a copy of the database, whose
+ * transaction ids start elsewhere.
+ */
+export function isUnread(names: OutboxNames, alias: string): string {
+  return `(${alias}.wal_xid is not null and not coalesce((
+      select pg_visible_in_snapshot(${alias}.wal_xid, r.horizon) and ${alias}.created_at <= r.horizon_at or ${isRestored(alias)}
+      from ${names.relay} r), false))`;
+}
+
+/**
+ * A condition on an event `alias` and the relay's row `r`: this server has not reached the event's transaction id, so the
+ * event was written on another one; and the relay has been switched since, which queues everything that is unread.
+ */
+export function isRestored(alias: string): string {
+  return `(${alias}.wal_xid >= pg_snapshot_xmax(pg_current_snapshot()) and ${alias}.created_at <= r.switched_at)`;
+}
+
+/** A condition that says at once that nothing is unread, where the WAL is not read: a look at each row is spared then. */
+export function mayBeUnread(names: OutboxNames): string {
+  // Either can be lost alone: the row by a truncation, the sequence by logical replication.
+  return `((select last_value > ${POLL} from ${names.relayMode}) or exists (select from ${names.relay} r where r.slot is not null))`;
+}

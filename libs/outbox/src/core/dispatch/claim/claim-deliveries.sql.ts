@@ -1,0 +1,122 @@
+import { DEAD, PENDING } from '../../database/delivery-state.js';
+import { inMs } from '../../database/sql-time.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { withFailedAttempt } from '../queue/attempt-history.js';
+import { IS_READY, IS_UNORDERED } from '../queue/ordered-rows.js';
+import { chargeGate, gate, lanes, pacing } from './claim-gate.js';
+import { LEASE_END, p } from './claim-parameters.js';
+import {
+  dueOrdered,
+  dueUnordered,
+  followerRoom,
+  followers,
+  HEADS,
+  IS_SPENT,
+  IS_SUSPECT,
+  type Kinds,
+  MOST_SEEN,
+  seen,
+  sized,
+  TAKEN,
+} from './claim-selection.js';
+
+/** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
+export const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
+
+/**
+ * Leases due deliveries of one destination under a new token and counts their attempt. Spent ones become dead letters.
+ *
+ * An ordered delivery is taken only if it is the head of its aggregate, or together with all deliveries before it. An old
+ * snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself (docs/decisions/0001).
+ *
+ * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate limit.
+ * One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step that no other
+ * step reads, and inlines one that is read once.
+ */
+export function claimDeliveriesSql(names: OutboxNames, kinds: Kinds = 'all'): string {
+  return `with
+token as materialized (${newToken(names)}),
+
+-- 1. How much may be taken?
+pacing as (${pacing(names)}),
+lanes as (${lanes(names, kinds)}),
+gate as materialized (${gate(names)}),
+
+-- 2. What is due?
+due_unordered as (${dueUnordered(names)}),
+due_ordered as (${dueOrdered(names)}),
+seen as materialized (${seen(names, kinds)}),
+
+-- 3. Which of it forms chains and fits?
+heads as materialized (${HEADS}),
+follower_room as materialized (${followerRoom(kinds)}),
+followers as (${followers(names, kinds)}),
+sized as (${sized(kinds)}),
+taken as materialized (${TAKEN}),
+
+-- 4. Take it.
+charged as (${chargeGate(names)}),
+claimed as materialized (${leaseOrReap(names)})
+
+select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
+  e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
+  date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
+  ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
+  case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, kinds)} end as facts
+from (select) as always
+left join claimed c on true
+left join ${names.event} e on e.id = c.event_id`;
+}
+
+function newToken(names: OutboxNames): string {
+  return `select (nextval('${names.token.replaceAll("'", "''")}') << 20) | floor(random() * 1048576)::bigint as value,
+    case when ${p.commitsAsynchronously} then set_config('synchronous_commit', 'off', true) end as commit`;
+}
+
+function leaseOrReap(names: OutboxNames): string {
+  return `update ${names.delivery} d
+  set status = case when ${IS_SPENT} then ${DEAD} else ${PENDING} end,
+    holds_key = case when ${IS_SPENT} then d.ordering_key is not null else d.holds_key end,
+    attempts = case when ${IS_SPENT} then d.attempts else d.attempts + 1 end,
+    lease_owner = case when ${IS_SPENT} then null else ${p.owner} end,
+    lease_until = case when ${IS_SPENT} then null else ${LEASE_END} end,
+    lease_version = case when ${IS_SPENT} then d.lease_version else (select value from token) end,
+    last_error = case when ${IS_SPENT} then '${REAPED_ERROR}' else d.last_error end,
+    history = case when d.lease_until is not null then ${withFailedAttempt(`'${REAPED_ERROR}'`)} else d.history end,
+    expiries = case when d.lease_until is not null and ${p.isolatesSuspects} then least(d.expiries + 1, d.attempts) else 0 end,
+    is_isolated = ${IS_SUSPECT}
+  where d.id = any ((select ids from taken)::bigint[])
+  returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
+    d.is_isolated, d.failed_at, d.redriven_at, d.receiver`;
+}
+
+/** For each kind of which something was left, how far the claim came; the earlier of the two. */
+const LAST_US = `(select extract(epoch from min(reached)) * 1000000 from (
+    select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
+    from (select ordering_key, available_at, is_head, id in (select unnest(ids) from taken) as is_taken from seen) s
+    group by ordering_key is null having count(*) >= ${MOST_SEEN} or not bool_and(is_taken)) by_kind)`;
+
+const BLOCKED = `(select json_build_object(
+      'keys', array_agg(ordering_key::text), 'fromUs', extract(epoch from min(available_at)) * 1000000)
+    from seen where not is_head and ordering_key not in (select ordering_key from seen where is_head and behind > 0)
+    having count(*) > 0)`;
+
+function facts(names: OutboxNames, kinds: Kinds): string {
+  const nextDue = (kind: string): string =>
+    `(select d.available_at from ${names.delivery} d
+      where d.destination = ${p.destination} and ${kind} and d.available_at > now() order by d.available_at, d.id limit 1)`;
+  return `(select json_build_object(
+    'token', (select value from token)::text,
+    'nowMs', ${inMs('now()')},
+    'isProbe', g.is_probe,
+    'admits', g.admits,
+    'isPaused', g.is_paused,
+    'isFailing', g.is_failing,
+    'resumeMs', ${inMs('g.resume_at - now()')},
+    'needsLanes', g.needs_lanes,
+    'throttledMs', case when g.allowance = 0 then ${inMs('g.rate_at - now()')} end,
+    'lastUs', ${LAST_US},
+    'blocked', ${kinds === 'unordered' ? 'null' : BLOCKED},
+    'nextDueMs', case when c.id is null then ${inMs(`least(${nextDue(IS_UNORDERED)}, ${nextDue(IS_READY)}) - now()`)} end)
+  from gate g)`;
+}

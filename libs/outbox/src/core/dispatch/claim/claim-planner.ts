@@ -1,0 +1,223 @@
+import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/retry-schedule.js';
+import { monotonicMs } from '../../support/runtime/clock.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import type { ClaimAnswer, ClaimedDelivery, Finalization } from '../queue/delivery-store.js';
+import type { WindowRequest } from '../queue/dispatch-store.js';
+import type { Breakers } from '../retry/breakers.js';
+import type { EndpointGate } from '../retry/endpoint-gate.js';
+import { destinationReceiver } from '../retry/visit.js';
+import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
+import { LowWater, type Reach } from './low-water.js';
+import { rateOf } from './rate-limit.js';
+
+/** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms, up to 20 times. */
+const CONTENTION_WAIT_MS = 5;
+const CONTENTION_ROUNDS = 20;
+/** The bounds of the time between sweeps while deliveries are postponed. Within them it is `pauseBaseMs`. */
+const SHORTEST_SWEEP_MS = 50;
+const LONGEST_SWEEP_MS = 1000;
+/** While a destination fails with a backlog, a claim starts at its newest untried event this often. */
+const SKIP_AHEAD_EVERY_MS = 1000;
+const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
+
+/** How much one claim may take. Without a bound, `batchSize` applies. */
+export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
+
+export interface PlannedClaim {
+  readonly request: WindowRequest;
+  readonly reach: Reach;
+  /** Monotonic time from before it was sent. */
+  readonly askedAt: number;
+  /** The counts of Breakers at that time. */
+  readonly openings: number;
+  readonly closings: number;
+}
+
+/** Builds claim requests, and remembers what their answers say about the queue. */
+export class ClaimPlanner {
+  private readonly lowWater = new LowWater();
+  /** Monotonic time of the next retry: Infinity if nothing waits, undefined if the database must be asked. */
+  private nextDueAt: number | undefined;
+  /** Monotonic time from which a sweep precedes the next claim. */
+  private sweepAt = Number.POSITIVE_INFINITY;
+  /** An isolated delivery is held, or a claim that may return one is under way. */
+  private isIsolating = false;
+  /** Until a claim has found the circuit breaker closed. */
+  private expectsProbe = true;
+  private isBacklogFailing = false;
+  /** Monotonic times. */
+  private skippedAheadAt = Number.NEGATIVE_INFINITY;
+  private refundedAt = Number.NEGATIVE_INFINITY;
+  /** By the key of a receiver that has recovered: the last delivery whose retry has been made due. */
+  private readonly earlyRetries = new Map<string, string>();
+  private contentions = 0;
+
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+    private readonly endpoints: EndpointGate | undefined,
+  ) {}
+
+  /** Monotonic time of the next retry or sweep; infinite if none is known. */
+  get dueAt(): number {
+    return Math.min(this.nextDueAt ?? Number.POSITIVE_INFINITY, this.sweepAt);
+  }
+
+  requestSweep(): void {
+    this.sweepAt = monotonicMs();
+  }
+
+  /** Every plan must be followed by `answered`. */
+  async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
+    const { destination, owner } = this.parts;
+    const { name, batchSize, leaseMs, maxAttempts } = destination;
+    // A time that has passed would wake the loop without a pause while PostgreSQL is unavailable.
+    if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
+    if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
+    if (this.earlyRetries.size > 0) await this.makeRetriesDue();
+    const mayIsolate = !this.isIsolating;
+    this.isIsolating = true;
+    if (this.expectsProbe) this.lowWater.reset();
+    const reach = this.lowWater.next();
+    const { openings, closings } = this.breakers;
+    const fromUs = (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? reach.fromUs;
+    const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
+    const resumes = this.endpoints?.takeResumes();
+    const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
+    return { request, reach, askedAt: monotonicMs(), openings, closings };
+  }
+
+  /** @param answer undefined if the claim failed. */
+  async answered(planned: PlannedClaim, answer: ClaimAnswer | undefined): Promise<NextClaim> {
+    const { request, reach } = planned;
+    const claim = answer?.kind === 'claimed' ? answer.claim : undefined;
+    if (request.mayIsolate && !claim?.deliveries.some(({ isIsolated }) => isIsolated)) this.isIsolating = false;
+    if (answer === undefined) return WHEN_WOKEN;
+    this.parts.log.notePausedByOperator(answer.kind === 'paused-by-hand');
+    const isStuck = answer.kind === 'contended' && !answer.madeProgress;
+    this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
+    switch (answer.kind) {
+      case 'claimed': {
+        const { isProbe, lastUs, deliveries, reaped } = answer.claim;
+        this.lowWater.note(reach, isProbe || request.fromUs !== reach.fromUs ? undefined : lastUs);
+        this.isBacklogFailing = answer.claim.isFailing === true && lastUs !== undefined;
+        this.noteBreaker(planned, answer.claim);
+        if (isProbe && deliveries.length === 0) await this.giveProbeBack();
+        if (isProbe) return WHEN_WOKEN;
+        if (lastUs !== undefined) return { kind: 'backlog' };
+        const mayHaveMissed = request.fromUs !== undefined || this.nextDueAt === undefined || reaped.length > 0;
+        return mayHaveMissed ? AT_ONCE : WHEN_WOKEN;
+      }
+      case 'nothing':
+        this.noteBreaker(planned, answer);
+        if (answer.throttledMs !== undefined) {
+          return planned.askedAt <= this.refundedAt ? AT_ONCE : { kind: 'back-off', ms: answer.throttledMs };
+        }
+        this.lowWater.note(reach, undefined);
+        this.expectWorkIn(answer.nextDueMs ?? Number.POSITIVE_INFINITY);
+        if (answer.isProbe) await this.giveProbeBack();
+        if (request.fromUs === undefined) return WHEN_WOKEN;
+        return answer.isProbe ? UNTIL_CHECKED : AT_ONCE;
+      case 'paused':
+        if (planned.closings !== this.breakers.closings) return AT_ONCE;
+        this.expectsProbe = true;
+        return { kind: 'pause', ms: answer.resumeMs };
+      case 'contended':
+        if (answer.madeProgress) return AT_ONCE;
+        if (this.contentions === 0) return WHEN_WOKEN;
+        return { kind: 'back-off', ms: 1 + this.parts.random() * CONTENTION_WAIT_MS };
+      case 'paused-by-hand':
+        return UNTIL_CHECKED;
+    }
+  }
+
+  /** This process has opened the destination's circuit breaker. */
+  expectProbe(): void {
+    this.expectsProbe = true;
+  }
+
+  /** The receiver has recovered from an outage. Delays that the application has chosen stay as they are. */
+  retryEarly(receiver: string): void {
+    const { isExponential, backoff } = this.parts.destination;
+    if (!isExponential && backoff === undefined) this.earlyRetries.set(receiver, '0');
+  }
+
+  /** Gives back the share of the rate limit that a claim took for deliveries that were not sent. */
+  async refundRate(count: number): Promise<void> {
+    const { store, destination, log } = this.parts;
+    const ms = count * (rateOf(destination)?.spacingMs ?? 0);
+    // After a failure the share is lost, which keeps the limit.
+    await log.withAvailability('claim', () => store.refundRate(destination.name, ms)).catch(() => undefined);
+    this.refundedAt = monotonicMs();
+  }
+
+  /** These outcomes are about to be written. What they make due can lie before the low-water mark. */
+  finalizing(outcomes: Finalization, { hasFollowers }: { readonly hasFollowers: boolean }): void {
+    if (hasFollowers || outcomes.released.length > 0) this.lowWater.reset();
+  }
+
+  /** These deliveries are no longer held. */
+  finalized(deliveries: readonly ClaimedDelivery[], { rescheduled }: Finalization): void {
+    if (this.nextDueAt !== undefined) for (const { delayMs } of rescheduled) this.expectWorkIn(delayMs);
+    if (rescheduled.some(({ isPostponed }) => isPostponed)) this.planSweep();
+    if (!deliveries.some(({ isIsolated }) => isIsolated)) return;
+    this.isIsolating = false;
+    this.lowWater.reset();
+  }
+
+  /** A claim without a bound is the caller's only one, so the sweep resumes a batch for it. Otherwise one is a start. */
+  private async sweep({ maxChains }: ClaimCapacity): Promise<void> {
+    const { store, destination, log } = this.parts;
+    this.sweepAt = Number.POSITIVE_INFINITY;
+    const perReceiver = maxChains === undefined ? destination.batchSize : 1;
+    // After a failure, the next poll sweeps.
+    const hasPostponed = await log
+      .withAvailability('claim', () => store.sweep(destination.name, perReceiver))
+      .catch(() => false);
+    if (hasPostponed) this.planSweep();
+  }
+
+  private planSweep(): void {
+    const intervalMs = Math.min(LONGEST_SWEEP_MS, Math.max(SHORTEST_SWEEP_MS, this.parts.destination.pauseBaseMs));
+    this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
+  }
+
+  /** Each claim is preceded by one portion. If the process stops first, the others wait for their backoff. */
+  private async makeRetriesDue(): Promise<void> {
+    const { store, destination, log } = this.parts;
+    const pending = [...this.earlyRetries];
+    this.earlyRetries.clear();
+    for (const [receiver, afterId] of pending) {
+      const request = { destination: destination.name, receiver, afterId, attemptTimesMs: DEFAULT_ATTEMPT_TIMES_MS };
+      const lastId = await log.withAvailability('claim', () => store.retryEarly(request)).catch(() => afterId);
+      if (lastId !== undefined) this.earlyRetries.set(receiver, lastId);
+    }
+  }
+
+  private maySkipAhead(): boolean {
+    return this.expectsProbe || (this.isBacklogFailing && monotonicMs() - this.skippedAheadAt >= SKIP_AHEAD_EVERY_MS);
+  }
+
+  /** Bad events collect at the front of the queue, so a good one is most likely at its end. */
+  private skipAhead(): Promise<number | undefined> {
+    const { store, destination, log } = this.parts;
+    this.skippedAheadAt = monotonicMs();
+    return log.withAvailability('claim', () => store.findUntried(destination.name)).catch(() => undefined);
+  }
+
+  private noteBreaker(planned: PlannedClaim, found: { isProbe: boolean; isFailing?: true | undefined }): void {
+    if (planned.openings !== this.breakers.openings) return;
+    this.expectsProbe = found.isProbe;
+    if (!found.isProbe && !found.isFailing) this.breakers.reportDestinationUp();
+  }
+
+  private giveProbeBack(): Promise<void> {
+    const receiver = destinationReceiver(this.parts.destination.name);
+    return this.breakers.giveProbeBack({ receiver, endpoint: undefined, isProbe: true, isFailing: true });
+  }
+
+  /** Answers can arrive out of order, so a later time never replaces an earlier one. */
+  private expectWorkIn(ms: number): void {
+    this.nextDueAt = Math.min(this.nextDueAt ?? Number.POSITIVE_INFINITY, monotonicMs() + ms);
+  }
+}

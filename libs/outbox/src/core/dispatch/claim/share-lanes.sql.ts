@@ -1,0 +1,22 @@
+import { namedParameters } from '../../database/parameters.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { SHARED_LANE } from '../queue/lanes.js';
+
+export const SHARE_LANES = namedParameters({ destination: 'text', leaseMs: 'float8' });
+const p = SHARE_LANES.placeholders;
+
+/**
+ * Leases the free lanes of a destination to all current dispatchers, for twice the lease. A dispatcher of version
+ * 0.1.0 takes every delivery of a free lane, leased or not, so a lane's lease must outlast those of its deliveries.
+ *
+ * Locks lanes in order, and must precede every lock on a delivery. Zero rows mean that no lease needed extending.
+ */
+export function shareLanesSql({ lane }: OutboxNames): string {
+  return `update ${lane} set lease_owner = 'shared', lease_version = ${SHARED_LANE}, revision = revision + 1,
+  lease_until = now() + ${p.leaseMs} * interval '2 milliseconds'
+where destination = ${p.destination} and lane = any (array(
+  select l.lane from ${lane} l
+  where l.destination = ${p.destination} and (l.lease_until is null or l.lease_until < now()
+    or (l.lease_version = ${SHARED_LANE} and l.lease_until < now() + ${p.leaseMs} * interval '1.5 milliseconds'))
+  order by l.lane for update))`;
+}

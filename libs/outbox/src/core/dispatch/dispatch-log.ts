@@ -1,0 +1,110 @@
+import type { Logger } from '@nestjs/common';
+import { describeError } from '../support/errors/describe-error.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { logLine } from '../support/runtime/log-line.js';
+import type { Claim } from './queue/delivery-store.js';
+import type { Receiver } from './retry/receiver-store.js';
+import type { Failure } from './retry/retry-rule.js';
+
+/** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
+export class DispatchLog {
+  /** As far as the last answer or failure shows. */
+  isDatabaseDown = false;
+  private isPausedByOperator = false;
+  private answeredAt = Number.NEGATIVE_INFINITY;
+  private failedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly logger: Logger,
+    private readonly destination: string,
+  ) {}
+
+  /**
+   * Asks PostgreSQL for something, and says when it went away or came back. What was asked before the newest answer of
+   * the other kind tells nothing: sessions end and begin one after the other.
+   *
+   * @throws what the work throws; it has been said.
+   */
+  async withAvailability<T>(action: 'claim' | 'finalize' | 'breaker', ask: () => Promise<T>): Promise<T> {
+    const askedAt = monotonicMs();
+    try {
+      const answer = await ask();
+      this.databaseAnswered(askedAt);
+      return answer;
+    } catch (error) {
+      this.databaseFailed(action, error, askedAt);
+      throw error;
+    }
+  }
+
+  leaseLost(claim: Claim, count: number): void {
+    this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
+  }
+
+  unclassified(eventId: string, attempt: number, error: string): void {
+    this.logger.error(logLine('unclassified failure', { ...this.where(), eventId, attempt, error }));
+  }
+
+  duplicate(eventId: string | undefined): void {
+    this.logger.log(logLine('duplicate delivery acknowledged', { ...this.where(), eventId }));
+  }
+
+  dead(eventId: string | undefined, attempts: number, error: string): void {
+    this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error }));
+  }
+
+  unreachable(error: string, pauseMs: number): void {
+    this.logger.warn(
+      logLine('destination unreachable, circuit breaker open', {
+        ...this.where(),
+        pauseMs: Math.round(pauseMs),
+        error,
+      }),
+    );
+  }
+
+  receiverDown(receiver: Receiver, { isOutage, error }: Failure, pauseMs: number | undefined): void {
+    const state = isOutage === 'yes' ? 'unreachable' : 'accepts nothing';
+    const effect = pauseMs === undefined ? 'each failure spends an attempt' : 'circuit breaker open';
+    const fields = { ...this.where(receiver), pauseMs: pauseMs && Math.round(pauseMs), error };
+    this.logger.warn(logLine(`${receiver.kind} ${state}, ${effect}`, fields));
+  }
+
+  reachable(receiver: Receiver): void {
+    this.logger.log(logLine(`${receiver.kind} reachable again`, this.where(receiver)));
+  }
+
+  outcomeRejected(eventId: string | undefined, error: unknown): void {
+    const fields = { ...this.where(), eventId, error: describeError(error) };
+    this.logger.error(logLine('the database rejected an outcome, so the event is sent again after its lease', fields));
+  }
+
+  /** Logs a change of what the claims find. */
+  notePausedByOperator(isPaused: boolean): void {
+    if (isPaused === this.isPausedByOperator) return;
+    this.isPausedByOperator = isPaused;
+    this.logger.log(logLine(`destination ${isPaused ? 'paused' : 'resumed'} by an operator`, this.where()));
+  }
+
+  private databaseFailed(action: string, error: unknown, askedAt: number): void {
+    if (askedAt < this.answeredAt) return;
+    this.failedAt = monotonicMs();
+    if (this.isDatabaseDown) return;
+    this.isDatabaseDown = true;
+    this.logger.error(
+      logLine('outbox database unavailable, trying again', { ...this.where(), action, error: describeError(error) }),
+    );
+  }
+
+  private databaseAnswered(askedAt: number): void {
+    if (askedAt < this.failedAt) return;
+    this.answeredAt = monotonicMs();
+    if (!this.isDatabaseDown) return;
+    this.isDatabaseDown = false;
+    this.logger.log(logLine('outbox database available again', this.where()));
+  }
+
+  private where(receiver?: Receiver): Record<string, string> {
+    return { destination: this.destination, ...(receiver && { [receiver.kind]: receiver.name }) };
+  }
+}

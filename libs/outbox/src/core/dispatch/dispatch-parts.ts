@@ -1,0 +1,26 @@
+import type { OutboxHooks } from '../config/hooks.js';
+import type { ResolvedDestination } from '../config/resolved-options.js';
+import type { OnDead } from '../event/event-definition.js';
+import type { Random } from '../support/runtime/random.js';
+import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
+import type { MemoryBudget } from './claim/memory-budget.js';
+import type { DispatchLog } from './dispatch-log.js';
+import type { DispatchStore } from './queue/dispatch-store.js';
+import type { ReceiverStore } from './retry/receiver-store.js';
+
+/** What the classes that dispatch for one destination share. */
+export interface DispatchParts {
+  readonly destination: ResolvedDestination;
+  readonly store: DispatchStore;
+  readonly receivers: ReceiverStore;
+  readonly memory: MemoryBudget;
+  readonly log: DispatchLog;
+  readonly telemetry: DestinationTelemetry;
+  readonly onDead: (type: string | undefined) => OnDead;
+  readonly hooks?: OutboxHooks;
+  readonly random: Random;
+  /** Written into `lease_owner`. */
+  readonly owner: string;
+  /** Called after each finalize with the number of delivered events. */
+  readonly onDelivered: (count: number) => void;
+}

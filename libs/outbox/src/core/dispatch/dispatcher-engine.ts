@@ -1,0 +1,202 @@
+import type { Logger } from '@nestjs/common';
+import type { DataSource } from 'typeorm';
+import { PostgresDestinationStore } from '../../operations/destinations/postgres-destination-store.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { DispatcherPool } from '../database/dispatcher-pool.js';
+import type { OutboxNames } from '../database/table-names.js';
+import type { OnDead } from '../event/event-definition.js';
+import { describeError } from '../support/errors/describe-error.js';
+import { DeliveryError } from '../support/errors/runtime-errors.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { detachHooks } from '../support/runtime/hooks.js';
+import { logLine } from '../support/runtime/log-line.js';
+import { systemRandom } from '../support/runtime/random.js';
+import type { UnfinishedWork } from '../support/runtime/unfinished-work.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import { MemoryBudget } from './claim/memory-budget.js';
+import { DestinationDispatch } from './destination-dispatch.js';
+import { DispatchLog } from './dispatch-log.js';
+import type { DispatchRun } from './dispatch-run.js';
+import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { ProgressMeter } from './progress-meter.js';
+import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
+import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
+
+/** Longest wait for transports to close at the end; a hung one must not keep the process. */
+const CLOSE_TIMEOUT_MS = 2000;
+const PRUNE_RECEIVERS_EVERY_MS = 60_000;
+
+/** A started dispatcher: its pool, its destinations and what runs. Ended by `endRuns` and `close`. */
+export class DispatcherEngine {
+  private draining = new AbortController();
+  private cutOff = new AbortController();
+  private readonly running = new Set<Promise<unknown>>();
+  /** Connections of the dispatcher's own. */
+  readonly pool: DispatcherPool;
+  private readonly meters: ProgressMeter[] = [];
+  private readonly dispatches: readonly DestinationDispatch[];
+  private readonly loops = new Map<string, DispatchRun>();
+  private readonly store: PostgresDeliveryStore;
+  private readonly receivers: PostgresReceiverStore;
+  private isPolling = false;
+  private prunedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    dataSource: DataSource,
+    names: OutboxNames,
+    private readonly options: ResolvedOptions,
+    private readonly logger: Logger,
+    telemetry: OutboxTelemetry,
+    unfinished: UnfinishedWork,
+  ) {
+    this.pool = new DispatcherPool(dataSource, {
+      size: options.dispatcher.poolSize,
+      leaseMs: Math.min(...[...options.destinations.values()].map(({ leaseMs }) => leaseMs)),
+      preparesStatements: options.preparesStatements,
+      onIdleError: (error) => logger.warn(logLine('dispatcher connection lost', { error: describeError(error) })),
+    });
+    this.store = new PostgresDeliveryStore(this.pool, names, options.completion);
+    this.receivers = new PostgresReceiverStore(this.pool, names);
+    const progress = new PostgresDestinationStore(this.pool, names);
+    const onDead = (type: string | undefined): OnDead =>
+      (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
+    const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
+    const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
+    const memory = new MemoryBudget();
+    this.dispatches = local.map((destination) => {
+      const log = new DispatchLog(logger, destination.name);
+      const owner = options.dispatcher.instanceName;
+      const meter = new ProgressMeter(progress, destination.name);
+      this.meters.push(meter);
+      return new DestinationDispatch({
+        destination,
+        store: this.store,
+        receivers: this.receivers,
+        memory,
+        log,
+        telemetry: telemetry.ofDestination(destination.name),
+        hooks,
+        owner,
+        onDead,
+        random: systemRandom,
+        onDelivered: (count) => meter.add(count),
+      });
+    });
+  }
+
+  /** Aborts when the runs that are in progress now must end. */
+  get ending(): AbortSignal {
+    return this.draining.signal;
+  }
+
+  startLoops(): void {
+    for (const dispatch of this.dispatches) {
+      const loop = dispatch.loop(this.draining.signal, this.cutOff.signal, (error) =>
+        this.reportFault(dispatch.name, error),
+      );
+      this.loops.set(dispatch.name, loop);
+      this.track(loop.run());
+    }
+  }
+
+  /** Wakes the loop of one destination. Without one, it polls for all of them. */
+  wake(destination?: string): void {
+    if (destination !== undefined) this.loops.get(destination)?.wake();
+    else if (!this.isPolling) this.track(this.poll());
+  }
+
+  /** One batch of each destination. */
+  async dispatchOnce(): Promise<DispatchSummary> {
+    return this.sum(
+      this.dispatches.map(
+        async (dispatch) =>
+          (await dispatch.dispatchOnce(this.draining.signal, this.cutOff.signal)) ?? nothingDispatched,
+      ),
+    );
+  }
+
+  /** Batches of each destination until nothing is due. */
+  async drain(): Promise<DispatchSummary> {
+    return this.sum(this.dispatches.map((dispatch) => dispatch.drain(this.draining.signal, this.cutOff.signal)));
+  }
+
+  /**
+   * Ends the loops and every call in progress: claims nothing more, finishes what runs within the grace, interrupts the rest,
+   * writes every outcome and releases what was not tried. Afterwards `dispatchOnce` and `drain` work again.
+   */
+  async endRuns(): Promise<void> {
+    const { draining, cutOff } = this;
+    draining.abort();
+    const grace = setTimeout(
+      () => cutOff.abort(new DeliveryError('the dispatcher is shutting down')),
+      this.options.dispatcher.shutdownGraceMs,
+    );
+    await Promise.allSettled(this.running);
+    clearTimeout(grace);
+    if (this.draining !== draining) return;
+    this.draining = new AbortController();
+    this.cutOff = new AbortController();
+  }
+
+  /** Closes the transports and the pool. Call it after `endRuns`. */
+  async close(): Promise<void> {
+    await this.closeTransports();
+    await Promise.all(this.meters.map((meter) => meter.close()));
+    await this.pool.close();
+  }
+
+  /** One statement finds the destinations with queued deliveries, so idle ones cost nothing. */
+  private async poll(): Promise<void> {
+    const [first] = this.dispatches;
+    if (first === undefined) return;
+    this.isPolling = true;
+    this.pruneReceivers();
+    // An outage of the database is logged once, under the first destination.
+    const busy = await first.log
+      .withAvailability('claim', () => this.store.findBusy([...this.loops.keys()]))
+      .catch(() => undefined);
+    this.isPolling = false;
+    if (busy === undefined) return;
+    for (const { name, needsPoll } of this.dispatches) if (needsPoll || busy.has(name)) this.loops.get(name)?.poll();
+  }
+
+  /** Nothing depends on it, so a failure is left to the next time. */
+  private pruneReceivers(): void {
+    if (monotonicMs() - this.prunedAt < PRUNE_RECEIVERS_EVERY_MS) return;
+    this.prunedAt = monotonicMs();
+    const names = this.dispatches.filter(({ hasEndpoints }) => hasEndpoints).map(({ name }) => name);
+    if (names.length > 0) this.track(this.receivers.prune(names));
+  }
+
+  private async sum(each: readonly Promise<DispatchSummary>[]): Promise<DispatchSummary> {
+    this.pruneReceivers();
+    for (const run of each) this.track(run);
+    return (await Promise.all(each)).reduce(addSummaries, nothingDispatched);
+  }
+
+  private track(work: Promise<unknown>): void {
+    const tracked: Promise<void> = work
+      .then(
+        () => undefined,
+        () => undefined, // whoever asked for the work gets its error; here only its end matters
+      )
+      .finally(() => this.running.delete(tracked));
+    this.running.add(tracked);
+  }
+
+  private async closeTransports(): Promise<void> {
+    const timeout = new Promise<void>((resolve) => setTimeout(resolve, CLOSE_TIMEOUT_MS).unref());
+    const close = async (dispatch: DestinationDispatch): Promise<void> => {
+      try {
+        await dispatch.close();
+      } catch (error) {
+        this.reportFault(dispatch.name, error);
+      }
+    };
+    await Promise.race([Promise.all(this.dispatches.map(close)), timeout]);
+  }
+
+  private reportFault(destination: string, error: unknown): void {
+    this.logger.error(logLine('dispatcher fault, continuing', { destination, error: describeError(error) }));
+  }
+}

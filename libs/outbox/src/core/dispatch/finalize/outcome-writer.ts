@@ -1,0 +1,172 @@
+import { isRejectedData } from '../../database/sql-state.js';
+import { monotonicMs } from '../../support/runtime/clock.js';
+import { fullJitterMs } from '../../support/runtime/full-jitter.js';
+import { waitFor } from '../../support/runtime/wait.js';
+import type { HeldClaim } from '../claim/held-claim.js';
+import type { DispatchSummary } from '../dispatch-summary.js';
+import type { ClaimAnswer, ClaimedDelivery, Finalization } from '../queue/delivery-store.js';
+import type { ClaimOutcomes, WindowRequest } from '../queue/dispatch-store.js';
+import type { RunParts } from '../run-parts.js';
+import { reportOutcomes } from './report-outcomes.js';
+import { type Published, settleOutcomes } from './settle-outcomes.js';
+
+/** How long an outcome waits for others, to be written with them. */
+const LINGER_MS = 10;
+const RETRY_BASE_MS = 50;
+const RETRY_CAP_MS = 2000;
+
+/** The outcomes of one claim that are written together. */
+export interface Group extends ClaimOutcomes {
+  readonly held: HeldClaim;
+  readonly results: readonly Published[];
+}
+
+/**
+ * Holds claims until their outcomes are written, in groups and without waiting for slow deliveries. If the process dies
+ * first, they are sent again after the lease, with the same event ids.
+ */
+export class OutcomeWriter {
+  /** Monotonic time by which the waiting outcomes are written; infinite if there are none. */
+  flushAt = Number.POSITIVE_INFINITY;
+  private readonly claims = new Set<HeldClaim>();
+  private unwritten = 0;
+  private writes = 0;
+  private retries = 0;
+
+  constructor(
+    private readonly parts: RunParts,
+    private readonly onWritten: (summary: DispatchSummary) => void,
+  ) {}
+
+  get isEmpty(): boolean {
+    return this.claims.size === 0;
+  }
+
+  /** Whether waiting for more outcomes would gain little: time is up, a claim is complete, or there is a full batch. */
+  get shouldFlush(): boolean {
+    if (this.unwritten === 0) return false;
+    if (this.flushAt <= monotonicMs()) return true;
+    for (const { finished, lease } of this.claims) if (finished.length === lease.claim.deliveries.length) return true;
+    return this.unwritten >= this.parts.destination.batchSize;
+  }
+
+  /** False while outcomes pile up, which bounds what a crash sends twice. */
+  get acceptsClaims(): boolean {
+    const { batchSize, batchesInFlight } = this.parts.destination;
+    const isBehind =
+      this.writes >= batchesInFlight ? this.unwritten >= batchSize : this.unwritten > batchSize * batchesInFlight;
+    return this.retries === 0 && !isBehind;
+  }
+
+  hold(claim: HeldClaim): void {
+    this.claims.add(claim);
+    this.parts.memory.add(this.parts.destination, 'held', bytesOf(claim.lease.claim.deliveries));
+  }
+
+  add(claim: HeldClaim, results: readonly Published[]): void {
+    if (this.unwritten === 0) this.flushAt = monotonicMs() + LINGER_MS;
+    claim.finished.push(...results);
+    this.unwritten += results.length;
+  }
+
+  /** Takes the outcomes that can be written now. They must be passed to `write`. */
+  collect(): Group[] {
+    const groups: Group[] = [];
+    const canWrite = this.unwritten > 0 && this.writes < this.parts.destination.batchesInFlight;
+    for (const held of canWrite ? this.claims : []) {
+      if (held.finished.length === 0 || held.state === 'writing' || !held.lease.suspend()) continue;
+      const results = held.finished.splice(0);
+      this.unwritten -= results.length;
+      const group = { held, results, claim: held.lease.claim, outcomes: settleOutcomes(results, this.parts) };
+      if (held.state === 'abandoned') {
+        this.close(group, results.length);
+        continue;
+      }
+      held.state = 'writing';
+      this.parts.planner.finalizing(group.outcomes, held);
+      groups.push(group);
+    }
+    if (groups.length > 0) this.writes += 1;
+    if (this.unwritten === 0) this.flushAt = Number.POSITIVE_INFINITY;
+    else if (this.flushAt <= monotonicMs()) this.flushAt = monotonicMs() + LINGER_MS;
+    return groups;
+  }
+
+  /** Writes the groups together with a claim. Returns no answer if that fails; the outcomes are then written alone. */
+  async write(groups: readonly Group[], request: WindowRequest | undefined): Promise<ClaimAnswer | undefined> {
+    const { log, store } = this.parts;
+    try {
+      const written = await log
+        .withAvailability('finalize', () => store.finalizeMany(groups, request))
+        .catch(() => undefined);
+      if (written === undefined) await Promise.all(groups.map((group) => this.retry(group)));
+      else for (const [index, group] of groups.entries()) this.close(group, written.missed[index] ?? 0);
+      return written?.answer;
+    } finally {
+      this.writes -= 1;
+    }
+  }
+
+  /** Repeats a write while the lease lasts. That is harmless: a delivery that has its outcome is no longer leased. */
+  private async retry(group: Group): Promise<void> {
+    const { log, random } = this.parts;
+    const { lease } = group.held;
+    let isWritten = false;
+    this.retries += 1;
+    for (let attempt = 0; !isWritten && lease.isHeld(); attempt += 1) {
+      await waitFor(fullJitterMs(attempt, RETRY_BASE_MS, RETRY_CAP_MS, random), lease.signal);
+      isWritten = await log
+        .withAvailability('finalize', () => this.writeApart(group))
+        .then(
+          () => true,
+          () => false,
+        );
+    }
+    this.retries -= 1;
+    if (!isWritten) group.held.state = 'abandoned';
+    this.close(group, isWritten ? 0 : group.results.length);
+  }
+
+  /** If the database rejects the data of one outcome, the others are written one by one, except those behind it. */
+  private async writeApart(group: Group): Promise<void> {
+    const { store, log } = this.parts;
+    const rejection = (outcomes: Finalization): Promise<unknown> =>
+      store.finalizeMany([{ claim: group.claim, outcomes }], undefined).then(
+        () => undefined,
+        (error: unknown) => (isRejectedData(error) ? error : Promise.reject(error)),
+      );
+    if ((await rejection(group.outcomes)) === undefined) return;
+    const stopped = new Set<string | undefined>();
+    for (const { delivery } of group.results) {
+      if (stopped.has(delivery.orderingKey)) continue;
+      const error = await rejection(outcomeOf(delivery.id, group.outcomes));
+      if (error === undefined) continue;
+      log.outcomeRejected(delivery.envelope?.id, error);
+      if (delivery.orderingKey !== undefined) stopped.add(delivery.orderingKey);
+    }
+  }
+
+  private close({ held, results, outcomes, claim }: Group, missed: number): void {
+    const deliveries = results.map(({ delivery }) => delivery);
+    this.parts.memory.add(this.parts.destination, 'held', -bytesOf(deliveries));
+    if (held.state === 'writing') held.state = 'open';
+    held.lease.resumeWithout(deliveries, missed);
+    if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
+    this.parts.planner.finalized(deliveries, outcomes);
+    for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
+    this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
+  }
+}
+
+function bytesOf(deliveries: readonly ClaimedDelivery[]): number {
+  return deliveries.reduce((sum, { payloadBytes = 0 }) => sum + payloadBytes, 0);
+}
+
+function outcomeOf(id: string, { delivered, rescheduled, dead, released }: Finalization): Finalization {
+  return {
+    delivered: delivered.filter((one) => one === id),
+    rescheduled: rescheduled.filter((one) => one.id === id),
+    dead: dead.filter((one) => one.id === id),
+    released: released.filter((one) => one === id),
+  };
+}

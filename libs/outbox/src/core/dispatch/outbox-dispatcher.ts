@@ -1,0 +1,195 @@
+import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
+import type { ModuleRef } from '@nestjs/core';
+import type { DataSource } from 'typeorm';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import type { OutboxNames } from '../database/table-names.js';
+import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
+import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
+import { PostgresScheduledStore } from '../scheduled/postgres-scheduled-store.js';
+import { presenceOf } from '../scheduled/presence.js';
+import { ScheduledEvents } from '../scheduled/scheduled-events.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { runDetached } from '../support/runtime/detached.js';
+import { logLine } from '../support/runtime/log-line.js';
+import type { ShutdownOrder } from '../support/runtime/shutdown-order.js';
+import type { Signal } from '../support/runtime/signal.js';
+import { UnfinishedWork } from '../support/runtime/unfinished-work.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { DispatcherEngine } from './dispatcher-engine.js';
+import { attachTransports } from './publish/attach-transports.js';
+import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
+import { WakeUp } from './wake-up/wake-up.js';
+
+/** Hooks and interrupted listeners get this long, even if publishes have used up the grace period. */
+const SHORTEST_FINAL_WAIT_MS = 1000;
+
+export interface OutboxDispatcherParts {
+  readonly dataSource: DataSource;
+  readonly names: OutboxNames;
+  readonly options: ResolvedOptions;
+  readonly emitted: Signal<string>;
+  readonly relay: EventRelay;
+  readonly moduleRef: ModuleRef;
+  readonly telemetry: OutboxTelemetry;
+  readonly shutdown: ShutdownOrder;
+  /** Name of the schedule in the SchedulerRegistry. */
+  readonly scheduleName: string;
+}
+
+/**
+ * Delivers the committed events of one outbox to their destinations, at least once. Unless it is disabled, it starts
+ * and stops with the application.
+ */
+export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
+  private readonly logger = new Logger('OutboxDispatcher');
+  private readonly schedule: DispatchSchedule;
+  /** Hooks, and listeners that outlived their publish. */
+  private readonly unfinished = new UnfinishedWork();
+  private engine: DispatcherEngine | undefined;
+  private scheduled: ScheduledEvents | undefined;
+  private wakeUp: WakeUp | undefined;
+  private relay: RunningRelay | undefined;
+  /** Other processes have been told to take over, and nothing has been claimed since. */
+  private hasHandedOver = false;
+
+  constructor(private readonly parts: OutboxDispatcherParts) {
+    this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
+    parts.shutdown.stopFirst(() => this.stopClaiming(this.engine));
+  }
+
+  /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
+  async onApplicationBootstrap(): Promise<void> {
+    await runDetached(async () => {
+      const { dataSource, names, options, emitted, relay, moduleRef, telemetry } = this.parts;
+      if (options.dispatcher.enabled) attachTransports(options, moduleRef, this.unfinished);
+      const engine = options.dispatcher.enabled
+        ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
+        : undefined;
+      this.engine = engine;
+      const scheduledStore = engine && new PostgresScheduledStore(engine.pool, names, relay, presenceOf(options));
+      this.scheduled = scheduledStore && new ScheduledEvents(scheduledStore, emitted, this.logger);
+      const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
+      if (runsLoop) {
+        engine.startLoops();
+        this.scheduled?.wake();
+        await this.schedule.start(() => {
+          engine.wake();
+          this.scheduled?.wake();
+        });
+      } else if (engine !== undefined) {
+        await this.schedule.start(() => void runDetached(() => this.drainOnTick(engine)));
+      }
+      this.wakeUp = new WakeUp({
+        dataSource,
+        names,
+        emitted,
+        destinations: new Set([...options.destinations.keys(), SCHEDULED_WAKE_UP]),
+        logger: this.logger,
+        betweenProcesses: options.dispatcher.wakeUp,
+      });
+      this.wakeUp.start(
+        runsLoop
+          ? {
+              wake: (destination) =>
+                destination === SCHEDULED_WAKE_UP ? this.scheduled?.wake() : engine.wake(destination),
+              relyOnWakeUps: (areArriving) => this.schedule.relyOnWakeUps(areArriving),
+            }
+          : undefined,
+      );
+      if (engine !== undefined) this.relay = relay.start(engine.pool);
+    });
+  }
+
+  /** Ends calls of `dispatchOnce()` and `drain()`, and closes the transports and connections. Called by Nest. */
+  async onModuleDestroy(): Promise<void> {
+    await runDetached(async () => {
+      const { engine } = this;
+      this.engine = undefined;
+      await Promise.all([this.stopClaiming(engine), this.scheduled?.stop()]);
+      await engine?.close();
+    });
+  }
+
+  /** Stops wake-ups last, because requests in progress can commit events until this point. Called by Nest. */
+  async onApplicationShutdown(): Promise<void> {
+    await this.wakeUp?.stop();
+  }
+
+  /**
+   * Claims one batch for each destination, publishes it and records the outcomes.
+   *
+   * @throws ConfigurationError if the dispatcher is disabled or not running.
+   */
+  async dispatchOnce(): Promise<DispatchSummary> {
+    return runDetached(async () => {
+      const engine = this.requireEngine();
+      const { ending } = engine;
+      this.hasHandedOver = false;
+      await this.scheduled?.promoteBatch();
+      return ending.aborted ? nothingDispatched : engine.dispatchOnce();
+    });
+  }
+
+  /**
+   * Dispatches until no event is due. Events that wait for a retry are not due.
+   *
+   * @throws ConfigurationError if the dispatcher is disabled or not running.
+   */
+  async drain(): Promise<DispatchSummary> {
+    return runDetached(() => this.drainWithScheduled(this.requireEngine()));
+  }
+
+  private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {
+    const { ending } = engine;
+    let total = nothingDispatched;
+    this.hasHandedOver = false;
+    await this.scheduled?.promoteAll();
+    while (!ending.aborted) {
+      total = addSummaries(total, await engine.drain());
+      if (!(await this.scheduled?.promoteAll())) break;
+    }
+    return total;
+  }
+
+  /**
+   * Runs before any other module is destroyed. It waits up to `shutdownGraceMs` for the deliveries in flight and releases the
+   * rest. Transports stay open, because a module may call `drain()` in its own `onModuleDestroy`.
+   */
+  private async stopClaiming(engine: DispatcherEngine | undefined): Promise<void> {
+    const deadlineMs = monotonicMs() + this.parts.options.dispatcher.shutdownGraceMs;
+    await Promise.all([engine?.endRuns(), this.schedule.stop(), this.relay?.stop(), this.wakeUp?.leaveLoop()]);
+    if (engine !== undefined && !this.hasHandedOver) await this.wakeUp?.tellOthers();
+    this.hasHandedOver = true;
+    const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
+    if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
+  }
+
+  private isTicking = false;
+
+  /** Ticks that come while the last one is still draining are skipped. */
+  private async drainOnTick(engine: DispatcherEngine): Promise<void> {
+    if (this.isTicking) {
+      // Under constant load the drain never ends, and due events must still join it.
+      await this.scheduled?.promoteAll();
+      return;
+    }
+    this.isTicking = true;
+    try {
+      await this.drainWithScheduled(engine);
+    } catch (error) {
+      this.logger.error('scheduled dispatch failed', error);
+    } finally {
+      this.isTicking = false;
+    }
+  }
+
+  private requireEngine(): DispatcherEngine {
+    if (this.engine !== undefined) return this.engine;
+    const problem = this.parts.options.dispatcher.enabled
+      ? 'the dispatcher is not running: the application has not started yet, or is shutting down'
+      : 'the dispatcher is disabled in this process by "dispatcher.enabled": false';
+    throw new ConfigurationError(`${problem}. Call this method in a process with a running dispatcher.`);
+  }
+}

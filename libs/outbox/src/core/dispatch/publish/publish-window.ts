@@ -1,0 +1,141 @@
+import { capabilitiesOf } from '../../config/resolve-destination.js';
+import type { ResolvedDestination } from '../../config/resolved-options.js';
+import { monotonicMs } from '../../support/runtime/clock.js';
+import type { ClaimCapacity } from '../claim/claim-planner.js';
+import type { Chain, HeldClaim } from '../claim/held-claim.js';
+
+/** The window claims ahead what it expects to start within this time, so that a backlog is taken in large claims. */
+const LOOK_AHEAD_MS = 100;
+/** What could not start within this time goes back to the queue, for other dispatchers. */
+const LONGEST_WAIT_MS = 1000;
+/** The weight of one call in the moving geometric mean of their durations. */
+const SMOOTHING = 0.1;
+
+/** What one slot publishes: a chain, or all chains of a claim for a transport that takes batches. */
+export interface Job {
+  readonly claim: HeldClaim;
+  readonly chains: readonly Chain[];
+  /** Its deliveries behind the heads, as of its last call. */
+  followers: number;
+  /** Monotonic time at which it last started to wait or to run. */
+  since: number;
+  hasRun: boolean;
+}
+
+/** Accounts for the slots of one destination: what runs, what waits for a slot, and how much more may be claimed. */
+export class PublishWindow {
+  private readonly takesBatches: boolean;
+  private readonly slots: number;
+  private readonly running = new Set<Job>();
+  private waiting: Job[] = [];
+  private readonly reserved = new Set<ClaimCapacity>();
+  private followers = 0;
+  private typicalMs: number | undefined;
+
+  constructor(
+    private readonly destination: ResolvedDestination,
+    private readonly batchesInFlight: number,
+  ) {
+    this.takesBatches = capabilitiesOf(destination).batch;
+    const batches = destination.listenerBatch?.overlaps === false ? 1 : batchesInFlight;
+    this.slots = batches * (this.takesBatches ? 1 : destination.callsPerBatch);
+  }
+
+  private get jobs(): number {
+    return this.running.size + this.waiting.length;
+  }
+
+  /** Monotonic time at which the job that has waited longest goes back to the queue; infinite if none waits. */
+  get evictAt(): number {
+    return (this.waiting[0]?.since ?? Number.POSITIVE_INFINITY) + LONGEST_WAIT_MS;
+  }
+
+  /** Reserves room for a claim until `unreserve`. Returns undefined if a claim is not worthwhile yet. */
+  reserve(): ClaimCapacity | undefined {
+    const { batchSize, rateLimit } = this.destination;
+    const { batchesInFlight, reserved } = this;
+    if (reserved.size >= batchesInFlight) return undefined;
+    const reservedOf = (limit: 'maxChains' | 'maxFollowers'): number =>
+      [...reserved].reduce((sum, room) => sum + (room[limit] ?? 0), 0);
+    let maxChains: number | undefined;
+    if (this.takesBatches) {
+      // A job that needs further calls takes turns with new ones.
+      const fresh = [...this.running, ...this.waiting].filter(({ hasRun }) => !hasRun).length;
+      const claimsAhead = rateLimit === undefined && this.typicalMs !== undefined && this.typicalMs < LONGEST_WAIT_MS;
+      if (fresh + reserved.size >= (claimsAhead ? batchesInFlight : this.slots)) return undefined;
+    } else {
+      const ahead = this.lookAhead();
+      const free = this.slots + ahead - this.jobs - reservedOf('maxChains');
+      if (free < Math.max(1, ahead / 2)) return undefined;
+      maxChains = Math.min(free, Math.ceil((this.slots + ahead) / batchesInFlight));
+    }
+    // Followers have their own budget, so that a slow aggregate cannot use up the room of others. A rate limit is
+    // charged at the claim, so everything claimed must start at once.
+    const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
+    const startsLater = !(this.takesBatches && capabilitiesOf(this.destination).keepsOrderPerKey);
+    const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
+    const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
+    reserved.add(room);
+    return room;
+  }
+
+  unreserve(room: ClaimCapacity): void {
+    this.reserved.delete(room);
+  }
+
+  add(claim: HeldClaim, chains: readonly Chain[]): void {
+    const isAlone = (chain: Chain): boolean => !this.takesBatches || chain[0]?.isIsolated === true;
+    const groups = [chains.filter((chain) => !isAlone(chain)), ...chains.filter(isAlone).map((chain) => [chain])];
+    const since = monotonicMs();
+    for (const group of groups.filter(({ length }) => length > 0)) {
+      const job = { claim, chains: group, followers: 0, since, hasRun: false };
+      this.recount(job);
+      this.waiting.push(job);
+    }
+  }
+
+  /** Gives a free slot to the next job, until `finish`. */
+  start(): Job | undefined {
+    const job = this.running.size < this.slots ? this.waiting.shift() : undefined;
+    if (job === undefined) return undefined;
+    job.since = monotonicMs();
+    this.running.add(job);
+    return job;
+  }
+
+  /** Frees the slot after a call. A job with deliveries left waits for its next turn. */
+  finish(job: Job): void {
+    const now = monotonicMs();
+    const tookMs = Math.max(1, now - job.since);
+    this.typicalMs = (this.typicalMs ?? tookMs) ** (1 - SMOOTHING) * tookMs ** SMOOTHING;
+    this.running.delete(job);
+    this.recount(job);
+    job.since = now;
+    job.hasRun = true;
+    if (job.chains.some(({ length }) => length > 0)) this.waiting.push(job);
+  }
+
+  /** Removes the jobs whose wait is over by `time`. Nothing is claimed ahead until another call ends. */
+  evict(time: number): Job[] {
+    if (this.waiting.length === 0 || this.evictAt > time) return [];
+    const latest = time - LONGEST_WAIT_MS;
+    const evicted = this.waiting.filter(({ since }) => since <= latest);
+    this.waiting = this.waiting.filter(({ since }) => since > latest);
+    for (const job of evicted) this.followers -= job.followers;
+    if (evicted.length > 0) this.typicalMs = undefined;
+    return evicted;
+  }
+
+  private lookAhead(): number {
+    const { batchSize, rateLimit } = this.destination;
+    if (this.typicalMs === undefined || rateLimit !== undefined) return 0;
+    const expected = Math.floor((this.slots * LOOK_AHEAD_MS) / this.typicalMs);
+    return Math.max(0, Math.min(expected, batchSize * this.batchesInFlight - this.slots));
+  }
+
+  private recount(job: Job): void {
+    const followers = job.chains.reduce((sum, { length }) => sum + Math.max(0, length - 1), 0);
+    this.followers += followers - job.followers;
+    job.followers = followers;
+  }
+}

@@ -1,0 +1,86 @@
+import { describeError } from '../../support/errors/describe-error.js';
+import { ConnectionError } from '../../support/errors/runtime-errors.js';
+import { monotonicMs } from '../../support/runtime/clock.js';
+import { halfJitterMs } from '../../support/runtime/full-jitter.js';
+import { waitFor } from '../../support/runtime/wait.js';
+import { AT_ONCE, type NextClaim } from '../claim/claim-state.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import type { Breakers } from '../retry/breakers.js';
+
+/**
+ * Registers the destination and connects its transport before the first claim. A failure pauses only this process: others
+ * may be connected, and would never reach the end of a pause that this one kept extending.
+ */
+export class TransportConnection {
+  isConnected = false;
+  private opening: Promise<NextClaim> | undefined;
+  private connecting: Promise<void> | undefined;
+  private failures = 0;
+  /** Monotonic time before which it does not try again. */
+  private retryAt = 0;
+
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+  ) {}
+
+  /** Callers share one try. Resolves to when the first claim can follow. */
+  open(draining: AbortSignal): Promise<NextClaim> {
+    this.opening ??= this.tryToOpen(draining).finally(() => {
+      this.opening = undefined;
+    });
+    return this.opening;
+  }
+
+  private async tryToOpen(draining: AbortSignal): Promise<NextClaim> {
+    const { destination, store, log, random } = this.parts;
+    if (this.retryAt > monotonicMs()) return { kind: 'pause', ms: this.retryAt - monotonicMs() };
+    try {
+      await log.withAvailability('claim', () => store.prepare(destination.name));
+    } catch {
+      return { kind: 'pause', ms: destination.pauseBaseMs };
+    }
+    try {
+      // An attempt that hung may have succeeded meanwhile.
+      if (!this.isConnected) await this.connect(draining);
+      return AT_ONCE;
+    } catch (error) {
+      const { pauseBaseMs, pauseCapMs } = destination;
+      const pauseMs = halfJitterMs(Math.min(pauseCapMs, pauseBaseMs * 2 ** Math.min(this.failures, 40)), random);
+      this.failures += 1;
+      this.retryAt = monotonicMs() + pauseMs;
+      this.breakers.reportUnconnected(error);
+      log.unreachable(describeError(error), pauseMs);
+      return { kind: 'pause', ms: pauseMs };
+    }
+  }
+
+  /** One attempt at a time, whoever asks. One that hangs counts as failed, and is waited for again after the pause. */
+  private async connect(draining: AbortSignal): Promise<void> {
+    const { publishTimeoutMs } = this.parts.destination;
+    this.connecting ??= this.startConnecting();
+    const over = new AbortController();
+    const tooLate = waitFor(publishTimeoutMs, AbortSignal.any([draining, over.signal])).then(() => {
+      if (!draining.aborted && !over.signal.aborted)
+        throw new ConnectionError(`no connection within ${publishTimeoutMs} ms`);
+    });
+    try {
+      await Promise.race([this.connecting, tooLate]);
+    } finally {
+      over.abort();
+    }
+  }
+
+  private startConnecting(): Promise<void> {
+    const connecting = (async () => {
+      try {
+        await this.parts.destination.transport.connect?.();
+        this.isConnected = true;
+      } finally {
+        this.connecting = undefined;
+      }
+    })();
+    connecting.catch(() => undefined); // reported to whoever waits; nobody may wait any more when it fails late
+    return connecting;
+  }
+}

@@ -1,0 +1,263 @@
+import type { Completion } from '../../config/module-options.js';
+import { withAsciiFallback } from '../../database/ascii-fallback.js';
+import { bigints } from '../../database/parameters.js';
+import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../../database/sql-client.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { type ClaimFacts, factsOf, toAnswer } from '../claim/claim-answer.js';
+import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
+import { refundRateSql } from '../claim/claim-gate.js';
+import { claimValues } from '../claim/claim-parameters.js';
+import { findBusySql } from '../claim/find-busy.sql.js';
+import { NarrowClaims } from '../claim/narrow-claims.js';
+import { RENEW_LEASES, renewLeasesSql } from '../claim/renew-leases.sql.js';
+import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
+import { SHARE_LANES, shareLanesSql } from '../claim/share-lanes.sql.js';
+import { FINALIZE_DELIVERED, finalizeDeliveredSql } from '../finalize/finalize-delivered.sql.js';
+import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from '../finalize/finalize-undelivered.sql.js';
+import { REFUND_FOLLOWERS, refundFollowersSql } from '../finalize/refund-followers.sql.js';
+import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
+import type { ClaimOutcomes, DispatchStore, EarlyRetries, Finalized, WindowRequest } from './dispatch-store.js';
+import { findUntriedSql } from './find-untried.sql.js';
+import { prepareDestinationSql } from './prepare-destination.sql.js';
+import { repairWaitingSql } from './repair-waiting.sql.js';
+import { RESUME_ALL, RESUME_CHOSEN, resumeAllSql, resumeChosenSql } from './resume-postponed.sql.js';
+import { RETRY_EARLY, retryEarlySql } from './retry-early.sql.js';
+import { unblockKeysSql } from './unblock-keys.sql.js';
+
+/** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
+const EXAMINED_PER_BLOCKED = 32;
+const MOST_EXAMINED = 2000;
+/** Enough to share the lanes, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
+const CLAIM_TRIES = 3;
+
+function statementsOf(names: OutboxNames, completion: Completion) {
+  const statement = (name: string, text: string): Statement => ({ name: `outbox-${name}`, text });
+  return {
+    claim: statement('claim', claimDeliveriesSql(names)),
+    claimNarrow: statement('claim-narrow', claimDeliveriesSql(names, 'narrow')),
+    claimUnordered: statement('claim-unordered', claimDeliveriesSql(names, 'unordered')),
+    prepare: statement('prepare', prepareDestinationSql(names)),
+    renew: statement('renew', renewLeasesSql(names)),
+    shareLanes: statement('share-lanes', shareLanesSql(names)),
+    setAside: statement('set-aside', setAsideSql(names)),
+    delivered: statement('delivered', finalizeDeliveredSql(names, completion)),
+    undelivered: statement('undelivered', finalizeUndeliveredSql(names)),
+    refundFollowers: statement('refund-followers', refundFollowersSql(names)),
+    findUntried: statement('find-untried', findUntriedSql(names)),
+    retryEarly: statement('retry-early', retryEarlySql(names)),
+    refundRate: statement('refund-rate', refundRateSql(names)),
+    findBusy: statement('find-busy', findBusySql(names)),
+    repairWaiting: statement('repair-waiting', repairWaitingSql(names)),
+    resumeChosen: statement('resume-chosen', resumeChosenSql(names)),
+    resumeAll: statement('resume-all', resumeAllSql(names)),
+  };
+}
+
+export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
+  private readonly sql: ReturnType<typeof statementsOf>;
+  /** By destination: what was in the way of the last claim. The next claim clears it first. */
+  private readonly obstacles = new Map<string, ClaimFacts>();
+  /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
+  private readonly withOrder = new Set<string>();
+  /** Destinations that this store has prepared, and those of them whose row has since been deleted by another tool. */
+  private readonly prepared = new Set<string>();
+  private readonly deleted = new Set<string>();
+  private readonly narrowing = new Map<string, NarrowClaims>();
+
+  constructor(
+    private readonly client: SqlClient & SqlSteps,
+    private readonly names: OutboxNames,
+    completion: Completion,
+  ) {
+    this.sql = statementsOf(names, completion);
+  }
+
+  async prepare(destination: string): Promise<void> {
+    await this.client.query(this.sql.prepare.text, [destination]);
+    // Changes nothing. A dispatcher that lacks a column or a privilege for it would send each event again and again.
+    await this.client.query(this.sql.delivered.text, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
+    this.prepared.add(destination);
+  }
+
+  async claim(request: WindowRequest): Promise<ClaimAnswer> {
+    for (let tries = 1; ; tries += 1) {
+      const { answer } = await this.claimAfter([], request);
+      if (answer.kind !== 'contended' || tries === CLAIM_TRIES) return answer;
+    }
+  }
+
+  async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
+    return (await this.renewHeld(claim, ids, leaseMs)).length;
+  }
+
+  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
+    const { token, destination } = claim;
+    const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs, destination });
+    const steps: Step[] = [{ statement: this.sql.renew, values }];
+    if (claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined)) {
+      steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
+    }
+    return (await this.client.execute(steps)).at(-1)?.rows.flatMap(([id]) => id ?? []) ?? [];
+  }
+
+  async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
+    return (await this.finalizeMany([{ claim, outcomes }], undefined)).missed[0] ?? 0;
+  }
+
+  async finalizeAndClaim(
+    claim: Claim,
+    outcomes: Finalization,
+    request: WindowRequest,
+  ): Promise<{ missed: number; answer: ClaimAnswer }> {
+    const { missed, answer = { kind: 'contended' } } = await this.finalizeMany([{ claim, outcomes }], request);
+    return { missed: missed[0] ?? 0, answer };
+  }
+
+  finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
+    return withAsciiFallback(async (encode) => {
+      const stepsOfGroups = groups.map((group) => this.finalizeSteps(group, encode));
+      const writes = stepsOfGroups.flat();
+      const { results, answer } =
+        request === undefined
+          ? { results: await this.client.execute(writes), answer: undefined }
+          : await this.claimAfter(writes, request);
+      const changedBy = (step: Step): number => {
+        const result = results[writes.indexOf(step)];
+        return Number((step.statement === this.sql.delivered ? result?.count : result?.rows[0]?.[0]) ?? 0);
+      };
+      const missed = groups.map(({ outcomes }, index) =>
+        (stepsOfGroups[index] ?? []).reduce((left, step) => left - changedBy(step), countOf(outcomes)),
+      );
+      return { missed, answer };
+    });
+  }
+
+  async unblock(ids: readonly string[]): Promise<void> {
+    await this.client.query(unblockKeysSql(this.names), [ids]);
+  }
+
+  async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
+    const values = REFUND_FOLLOWERS.values({ destination, keys: bigints(keys) });
+    await this.client.execute([{ statement: this.sql.refundFollowers, values }]);
+  }
+
+  async retryEarly(request: EarlyRetries): Promise<string | undefined> {
+    const values = RETRY_EARLY.values({ ...request, attemptTimesMs: `{${request.attemptTimesMs}}` });
+    const [result] = await this.client.execute([{ statement: this.sql.retryEarly, values }]);
+    return result?.rows[0]?.[0] ?? undefined;
+  }
+
+  async refundRate(destination: string, ms: number): Promise<void> {
+    await this.client.execute([{ statement: this.sql.refundRate, values: [destination, ms] }]);
+  }
+
+  async findUntried(destination: string): Promise<number | undefined> {
+    const [result] = await this.client.execute([{ statement: this.sql.findUntried, values: [destination] }]);
+    const fromUs = result?.rows[0]?.[0];
+    return fromUs == null ? undefined : Number(fromUs);
+  }
+
+  async sweep(destination: string, perReceiver: number): Promise<boolean> {
+    const [, , resumed] = await this.client.execute([
+      // Another tool may have emptied the tables.
+      { statement: this.sql.prepare, values: [destination] },
+      { statement: this.sql.repairWaiting, values: [destination] },
+      { statement: this.sql.resumeAll, values: RESUME_ALL.values({ destination, perReceiver }) },
+    ]);
+    return resumed?.rows[0]?.[0] === 't';
+  }
+
+  /** Returns those of the destinations that have a pending delivery, whether it is due or not. */
+  async findBusy(destinations: readonly string[]): Promise<ReadonlySet<string>> {
+    const [result] = await this.client.execute([{ statement: this.sql.findBusy, values: [destinations] }]);
+    return new Set(result?.rows.flatMap(([destination]) => destination ?? []));
+  }
+
+  /**
+   * One transaction: prepare the destination again, share the lanes, write the outcomes, resume postponed deliveries, set blocked ones aside, and claim.
+   * Only the claim is always there. The results start with those of `writes`.
+   */
+  private async claimAfter(
+    writes: readonly Step[],
+    request: WindowRequest,
+  ): Promise<{ results: readonly StepResult[]; answer: ClaimAnswer }> {
+    const { destination, leaseMs, resumes } = request;
+    const { needsLanes, blocked } = this.obstacles.get(destination) ?? {};
+    this.obstacles.delete(destination);
+    const preparesAgain = this.deleted.delete(destination);
+    const first: Step[] = preparesAgain ? [{ statement: this.sql.prepare, values: [destination] }] : [];
+    if (needsLanes)
+      first.push({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
+    const steps = [...first, ...writes];
+    if (resumes?.length) {
+      const values = RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
+      steps.push({ statement: this.sql.resumeChosen, values });
+    }
+    if (blocked) {
+      const { fromUs, keys } = blocked;
+      const mostExamined = Math.min(MOST_EXAMINED, keys.length * EXAMINED_PER_BLOCKED);
+      const values = SET_ASIDE.values({ destination, fromUs, mostExamined, blockedKeys: bigints(keys) });
+      steps.push({ statement: this.sql.setAside, values });
+    }
+    const claim = this.claimStep(request, { isAlone: writes.length === 0 });
+    const results = await this.client.execute([...steps, claim]);
+    const rows = results.at(-1)?.rows ?? [];
+    const [hasChanged, mayOvertake, areLeased] =
+      (blocked && results.at(-2)?.rows[0]?.map((text) => text === 't')) ?? [];
+    // A head can lie before `fromUs`. The caller looks there after a claim that found nothing.
+    const isWayClear = mayOvertake && (areLeased || request.fromUs !== undefined);
+    const facts = isWayClear ? { ...factsOf(rows), blocked: null } : factsOf(rows);
+    if (facts.token === undefined && this.prepared.has(destination) && !preparesAgain) {
+      this.deleted.add(destination);
+      return { results: results.slice(first.length), answer: { kind: 'contended', madeProgress: true } };
+    }
+    if (facts.needsLanes) this.withOrder.add(destination);
+    if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
+    const answer = toAnswer(destination, rows, facts, { madeProgress: hasChanged ?? true });
+    if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
+    else this.narrowingOf(destination).noteOrdinary(request, facts);
+    return { results: results.slice(first.length), answer };
+  }
+
+  private claimStep(request: WindowRequest, commit: { readonly isAlone: boolean }): Step {
+    const maxChains = this.narrowingOf(request.destination).chainsFor(request);
+    if (maxChains !== undefined) {
+      return { statement: this.sql.claimNarrow, values: claimValues({ ...request, maxChains }, commit) };
+    }
+    const statement = this.withOrder.has(request.destination) ? this.sql.claim : this.sql.claimUnordered;
+    return { statement, values: claimValues(request, commit) };
+  }
+
+  private narrowingOf(destination: string): NarrowClaims {
+    const narrowing = this.narrowing.get(destination) ?? new NarrowClaims();
+    this.narrowing.set(destination, narrowing);
+    return narrowing;
+  }
+
+  private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes, encode: (text: string) => string): Step[] {
+    const { delivered, rescheduled, dead, released } = outcomes;
+    const steps: Step[] = [];
+    if (delivered.length > 0) {
+      const values = FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
+      steps.push({ statement: this.sql.delivered, values });
+    }
+    if (countOf(outcomes) > delivered.length) {
+      const toJson = (list: readonly object[]): string =>
+        JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
+      const values = FINALIZE_UNDELIVERED.values({
+        token,
+        rescheduledIds: bigints(rescheduled.map(({ id }) => id)),
+        rescheduled: toJson(rescheduled),
+        deadIds: bigints(dead.map(({ id }) => id)),
+        dead: toJson(dead),
+        releasedIds: bigints(released),
+      });
+      steps.push({ statement: this.sql.undelivered, values });
+    }
+    return steps;
+  }
+}
+
+function countOf({ delivered, rescheduled, dead, released }: Finalization): number {
+  return delivered.length + rescheduled.length + dead.length + released.length;
+}

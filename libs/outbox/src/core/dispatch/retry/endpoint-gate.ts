@@ -1,0 +1,197 @@
+import { storableText } from '../../support/errors/describe-error.js';
+import { runIsolated } from '../../support/runtime/detached.js';
+import { halfJitterMs } from '../../support/runtime/full-jitter.js';
+import { within } from '../../support/runtime/within.js';
+import { held, type PublishOutcome } from '../../transport/publish-outcome.js';
+import type { Endpoint, OutgoingEvent } from '../../transport/transport.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import type { ClaimedDelivery } from '../queue/delivery-store.js';
+import type { Resume } from '../queue/dispatch-store.js';
+import type { Breakers } from './breakers.js';
+import { EndpointSlots } from './endpoint-slots.js';
+import type { Receiver, ReceiverState } from './receiver-store.js';
+import { receiversOf, type Visit } from './visit.js';
+
+const MAX_LABEL_LENGTH = 200;
+
+/** Permission to call an endpoint. */
+export interface Admission {
+  readonly kind: 'admitted';
+  readonly endpoint: Endpoint;
+  /** The host and the endpoint. */
+  readonly visits: readonly Visit[];
+  /** Frees the slot. */
+  leave(): void;
+}
+
+/** The event goes back to the queue, where it waits apart from the events of other receivers. */
+export interface Postponement {
+  readonly kind: 'postponed';
+  readonly endpoint: Endpoint;
+  readonly receiver: Receiver;
+  /** It waits for a slot, and not for a circuit breaker. */
+  readonly isBusy: boolean;
+}
+
+/** The endpoint was not found in time. Its lookup concerns no other event, so only this one waits. */
+export interface Unlocated {
+  readonly kind: 'unlocated';
+  readonly outcome: PublishOutcome;
+}
+
+type States = ReadonlyMap<string, ReceiverState>;
+
+/**
+ * Keeps the endpoints of one destination from delaying each other (docs/decisions/0004). An event is admitted if its
+ * endpoint has a slot and no circuit breaker is in the way; otherwise it is postponed. When a slot becomes free, the next
+ * claim resumes as many postponed deliveries as can start. The planner's sweep resumes probes, and whatever this missed.
+ */
+export class EndpointGate {
+  private readonly slots: EndpointSlots;
+  /** By key: receivers that are known to have postponed deliveries. */
+  private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
+  /** The keys of receivers that an event has left, as when its URL changed. What is postponed for them may have left too. */
+  private readonly left = new Set<string>();
+  /** The read that has not started yet. Events that arrive together share one statement. */
+  private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
+  private lastRead: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+  ) {
+    this.slots = new EndpointSlots(parts.destination.callsPerBatch * parts.destination.batchesInFlight);
+  }
+
+  get hasResumable(): boolean {
+    for (const { endpoint, receiver } of this.awaited.values()) {
+      if (this.slots.room(endpoint, receiver.kind) > 0) return true;
+    }
+    return this.left.size > 0;
+  }
+
+  /**
+   * Resolves to undefined if the transport names no endpoint. Never rejects.
+   *
+   * @param whenBusy `wait` suits a caller that makes no further claim.
+   */
+  async enter(
+    { event, delivery }: { readonly event: OutgoingEvent; readonly delivery: ClaimedDelivery },
+    whenBusy: 'wait' | 'postpone',
+    signal: AbortSignal,
+  ): Promise<Admission | Postponement | Unlocated | undefined> {
+    const { publishTimeoutMs, pauseCapMs } = this.parts.destination;
+    const late = `the endpoint of the event was not determined within ${publishTimeoutMs} ms`;
+    const endpoint = await within(publishTimeoutMs, late, this.locate(event), signal).catch(() => 'late' as const);
+    if (endpoint === 'late') {
+      const delayMs = halfJitterMs(pauseCapMs, this.parts.random);
+      return { kind: 'unlocated', outcome: signal.aborted ? held : { kind: 'defer', reason: late, delayMs } };
+    }
+    const entry = endpoint && (await this.pass(endpoint, whenBusy));
+    const receivers = endpoint === undefined ? [] : receiversOf(endpoint);
+    const hasMoved = delivery.receiver !== undefined && !receivers.some(({ key }) => key === delivery.receiver);
+    // Events that move between receivers which are all down would resume each other without end.
+    const isStillDown = entry?.kind === 'postponed' && !entry.isBusy;
+    if (hasMoved && !isStillDown) this.left.add(delivery.receiver);
+    return entry;
+  }
+
+  /** A postponement has been written. */
+  noteWritten(postponement: Postponement): void {
+    if (postponement.isBusy) this.awaited.set(postponement.receiver.key, postponement);
+  }
+
+  /** The postponed deliveries that can start now, or that may belong to another receiver by now. */
+  takeResumes(): Resume[] {
+    const { batchSize } = this.parts.destination;
+    const resumes = [...this.left].map((receiver) => ({ receiver, count: batchSize, ignoresBreaker: true }));
+    this.left.clear();
+    for (const [key, { endpoint, receiver }] of this.awaited) {
+      const room = this.slots.room(endpoint, receiver.kind);
+      if (room === 0) continue;
+      resumes.push({ receiver: key, count: room, ignoresBreaker: false });
+      this.awaited.delete(key);
+    }
+    return resumes;
+  }
+
+  private async pass(endpoint: Endpoint, whenBusy: 'wait' | 'postpone'): Promise<Admission | Postponement> {
+    const receivers = receiversOf(endpoint);
+    for (;;) {
+      const states = await this.read(receivers);
+      const paused = receivers.find(({ key }) => (states.get(key)?.probeInMs ?? 0) > 0);
+      if (paused !== undefined) return { kind: 'postponed', endpoint, receiver: paused, isBusy: false };
+      const busy = this.slots.busyReceiver(endpoint);
+      if (busy === undefined) return this.admit(endpoint, receivers, states);
+      if (whenBusy === 'postpone') return { kind: 'postponed', endpoint, receiver: busy, isBusy: true };
+      await this.slots.nextRelease();
+    }
+  }
+
+  private async admit(
+    endpoint: Endpoint,
+    receivers: readonly Receiver[],
+    states: States,
+  ): Promise<Admission | Postponement> {
+    this.slots.take(endpoint);
+    const visits: Visit[] = [];
+    for (const receiver of receivers) {
+      const { probeInMs = null, isFailing = false } = states.get(receiver.key) ?? {};
+      const isProbe = probeInMs !== null;
+      if (isProbe && !(await this.takeProbe(receiver))) {
+        this.slots.release(endpoint);
+        await Promise.all(visits.filter((visit) => visit.isProbe).map((visit) => this.breakers.giveProbeBack(visit)));
+        return { kind: 'postponed', endpoint, receiver, isBusy: false };
+      }
+      if (!isProbe && !isFailing) this.breakers.forget(receiver.key);
+      visits.push({ receiver, endpoint, isProbe, isFailing });
+    }
+    const leave = (): void => {
+      this.slots.release(endpoint);
+      for (const { receiver, isProbe } of visits) {
+        if (isProbe || states.get(receiver.key)?.hasPostponed) this.awaited.set(receiver.key, { endpoint, receiver });
+      }
+    };
+    return { kind: 'admitted', endpoint, visits, leave };
+  }
+
+  private async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
+    try {
+      const found = await runIsolated(() => this.parts.destination.transport.locate?.(event));
+      if (found === undefined) return undefined;
+      const storable = (text: string): string => storableText(text.slice(0, MAX_LABEL_LENGTH));
+      const maxCallsToHost = found.maxCallsToHost >= 1 ? Math.floor(found.maxCallsToHost) : 1;
+      return { label: storable(found.label), host: storable(found.host), maxCallsToHost };
+    } catch {
+      return undefined; // The publish meets the same problem, and gives it an outcome.
+    }
+  }
+
+  /** The probe of a host can go to a silent endpoint, so the next one does not wait for its end. */
+  private takeProbe({ key, kind }: Receiver): Promise<boolean> {
+    const { destination, receivers, log } = this.parts;
+    const leaseMs = kind === 'host' ? destination.pauseBaseMs : destination.leaseMs;
+    return log
+      .withAvailability('breaker', () => receivers.takeProbe(destination.name, key, leaseMs))
+      .catch(() => false);
+  }
+
+  /** While the database is unavailable, what has been claimed is sent as to healthy receivers. */
+  private read(wanted: readonly Receiver[]): Promise<States> {
+    const { destination, receivers, log } = this.parts;
+    if (this.nextRead === undefined) {
+      const keys = new Set<string>();
+      const states = this.lastRead.then(async () => {
+        this.nextRead = undefined;
+        const read = await log
+          .withAvailability('breaker', () => receivers.read(destination.name, [...keys]))
+          .catch(() => []);
+        return new Map(read.map((state) => [state.key, state]));
+      });
+      this.nextRead = { keys, states };
+      this.lastRead = states;
+    }
+    for (const { key } of wanted) this.nextRead.keys.add(key);
+    return this.nextRead.states;
+  }
+}

@@ -1,0 +1,103 @@
+import { PENDING } from '../../database/delivery-state.js';
+import { namedParameters } from '../../database/parameters.js';
+import { inMs, timeOfMs } from '../../database/sql-time.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { OF_RECEIVER } from './breaker.sql.js';
+import { unlessErased } from './quoted-error.js';
+import { RECEIVER_KEY, type ReceiverTable, updateReceiver } from './receiver-row.js';
+
+export const ADD_RECEIVER = namedParameters({ ...RECEIVER_KEY, kind: 'text', name: 'text' });
+export const READ_RECEIVERS = namedParameters({ destination: 'text', keys: 'text[]' });
+export const NOTE_FAILURE = namedParameters({
+  ...RECEIVER_KEY,
+  count: 'int',
+  queuedAtMs: 'float8',
+  isDown: 'boolean',
+  isProbe: 'boolean',
+  error: 'text',
+  deliveryId: 'bigint',
+});
+
+const MOST_FAILURES_COUNTED = 1_000_000_000;
+const PRUNED_PER_PASS = 1000;
+
+/** Creates the row of an endpoint or host. Zero rows mean that it has failed before. */
+export function addReceiverSql(names: OutboxNames): string {
+  const p = ADD_RECEIVER.placeholders;
+  return `insert into ${names.receiver} (destination, receiver, kind, name, failed_at)
+values (${p.destination}, ${p.receiver}, ${p.kind}, ${p.name}, now())
+on conflict do nothing`;
+}
+
+/**
+ * Records a failure and returns the FailureStreak. It starts anew if nothing has waited through the last one. Uses
+ * `…_by_receiver`.
+ */
+export function noteFailureSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
+  const p = NOTE_FAILURE.placeholders;
+  const startsAnew = `(t.failing_since is null
+    or (t.failed_at < ${timeOfMs(p.queuedAtMs)} and not ${awaitsReceiver(names, p.destination, p.receiver)}))`;
+  const assignments = `failing_since = case when ${startsAnew} then now() else t.failing_since end,
+  failed_at = now(),
+  failed_count = ${p.count} + case when ${startsAnew} then 0 else least(t.failed_count, ${MOST_FAILURES_COUNTED}) end,
+  only_failed_id = null,
+  is_down = ${p.isDown} or (t.is_down and t.failures > 0 and not ${p.isProbe}),
+  last_error = case when ${p.error} is null then t.last_error else ${unlessErased(names, p)} end`;
+  return `${updateReceiver(names, table, p, assignments)}
+returning ${streakOf('t')}`;
+}
+
+/** Ends the FailureStreak and returns it: the subquery reads the row as it was. Zero rows mean that there was none. */
+export function noteDeliverySql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
+  const assignments =
+    'failing_since = null, failed_count = 0, last_error = case when t.failures > 0 then t.last_error end';
+  const isSameRow = `was.destination = t.destination${table === 'receiver' ? ' and was.receiver = t.receiver' : ''}`;
+  return `${updateReceiver(names, table, OF_RECEIVER.placeholders, assignments)} and t.failing_since is not null
+returning (select ${streakOf('was')} from ${names[table]} was where ${isSameRow})`;
+}
+
+function streakOf(row: string): string {
+  return `json_build_object('failingMs', greatest(0, ${inMs(`now() - ${row}.failing_since`)}),
+  'failedCount', ${row}.failed_count, 'isOpen', ${row}.failures > 0)`;
+}
+
+/** One ReceiverState as JSON for each key. Uses the primary key and `…_by_receiver`; locks nothing. */
+export function readReceiversSql(names: OutboxNames): string {
+  const p = READ_RECEIVERS.placeholders;
+  return `select json_build_object(
+  'key', k.key,
+  'probeInMs', case when t.failures > 0 then greatest(0, ${inMs('t.resume_at - now()')}) end,
+  'isFailing', t.failing_since is not null,
+  'hasPostponed', ${hasDelivery(names, p.destination, 'k.key', 'd.is_postponed')})
+from unnest(${p.keys}) as k(key)
+left join lateral (select * from ${names.receiver} where destination = ${p.destination} and receiver = k.key limit 1) t on true`;
+}
+
+/**
+ * Deletes endpoints and hosts of the destinations $1 that have not failed for a day, and for which nothing waits. Reads the
+ * rows of those destinations, and skips locked ones.
+ */
+export function pruneReceiversSql(names: OutboxNames): string {
+  return `delete from ${names.receiver} r
+using (select t.destination, t.receiver from ${names.receiver} t
+  where t.destination = any ($1::text[]) and greatest(t.failed_at, t.resume_at) < now() - interval '1 day'
+    and not ${awaitsReceiver(names, 't.destination', 't.receiver')}
+  limit ${PRUNED_PER_PASS} for update skip locked) unused
+where r.destination = unused.destination and r.receiver = unused.receiver`;
+}
+
+/** A condition: a pending delivery has failed at the receiver, or is postponed for it. */
+function awaitsReceiver(names: OutboxNames, destination: string, receiver: string): string {
+  const either = ['d.is_postponed', 'not d.is_postponed'].map((kind) =>
+    hasDelivery(names, destination, receiver, kind),
+  );
+  return `(${either.join(' or ')})`;
+}
+
+/** The key is a range so that only `…_by_receiver` can supply the order, whatever the statistics say. */
+function hasDelivery(names: OutboxNames, destination: string, receiver: string, condition: string): string {
+  return `(select d.id from ${names.delivery} d
+    where d.destination = ${destination} and d.status = ${PENDING} and d.receiver >= ${receiver} and d.receiver <= ${receiver}
+      and ${condition}
+    order by d.receiver, d.id limit 1) is not null`;
+}

@@ -1,0 +1,159 @@
+import { FAILURES_IN_A_ROW } from '../../database/failing-receiver.js';
+import { storableText } from '../../support/errors/describe-error.js';
+import { halfJitterMs } from '../../support/runtime/full-jitter.js';
+import type { ClaimPlanner } from '../claim/claim-planner.js';
+import { type NextClaim, RESUME } from '../claim/claim-state.js';
+import type { DispatchParts } from '../dispatch-parts.js';
+import { type Published, waitedMs } from '../finalize/settle-outcomes.js';
+import type { Claim } from '../queue/delivery-store.js';
+import type { Breakers } from './breakers.js';
+import type { FailureStreak } from './receiver-store.js';
+import { type Failure, failureOf, spendsAttempt } from './retry-rule.js';
+import type { Visit } from './visit.js';
+
+/** After a shorter outage, the retries are due soon anyway. */
+const SHORTEST_OUTAGE_MS = 60_000;
+const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
+
+/** One finished call of the transport. */
+export interface Call {
+  readonly claim: Claim;
+  /** The destination; then the host and the endpoint, if the event has one. */
+  readonly visits: readonly Visit[];
+  readonly results: readonly Published[];
+}
+
+interface Failed {
+  readonly result: Published;
+  readonly failure: Failure;
+}
+
+/**
+ * Records how long each receiver has been failing, and applies the retry rule to each call. A call to a healthy receiver
+ * costs no statement.
+ *
+ * Healthy: its last call delivered an event.
+ * Failing: it has accepted nothing since a failure. Calls continue, each after the backoff of its event.
+ * Paused:  its circuit breaker is open, because failures that spend no attempt have no backoff to limit them. It gets one
+ *          probe at a time. A probe that gets any other response leads back to Failing.
+ *
+ * Only a delivery leads to Healthy. After an outage, it also makes the waiting retries due.
+ */
+export class ReceiverMonitor {
+  /** This process has recorded a failure of the destination since it last recorded a delivery. */
+  private isDestinationFailing = false;
+
+  constructor(
+    private readonly parts: DispatchParts,
+    private readonly breakers: Breakers,
+    private readonly planner: ClaimPlanner,
+  ) {}
+
+  /** Sets `failure` on each result that has failed. Returns what the call means for the next claim. */
+  async observe(call: Call): Promise<NextClaim | undefined> {
+    const hasDelivered = call.results.some(isDelivered);
+    let next: NextClaim | undefined;
+    for (const visit of call.visits) {
+      const isDestination = visit.receiver.kind === 'destination';
+      const wasFailing = visit.isProbe || visit.isFailing || (isDestination && this.isDestinationFailing);
+      const recovers = hasDelivered && wasFailing;
+      const streak = recovers ? await this.noteDelivery(visit) : undefined;
+      const pauseMs = await this.noteFailures(call, visit);
+      if (pauseMs !== undefined) {
+        if (isDestination) next = { kind: 'pause', ms: pauseMs };
+        continue;
+      }
+      if (visit.isProbe)
+        await (hasReached(visit, call) ? this.breakers.close(visit) : this.breakers.giveProbeBack(visit));
+      if (recovers && (visit.isProbe || streak?.isOpen === false)) this.breakers.reportUp(visit);
+      if (visit.isProbe || streak !== undefined) next ??= RESUME;
+    }
+    return next;
+  }
+
+  /** Returns the failures that the delivery has ended, if there were any. */
+  private async noteDelivery(visit: Visit): Promise<FailureStreak | undefined> {
+    const { destination, receivers, log } = this.parts;
+    const { key, kind } = visit.receiver;
+    visit.isFailing = false;
+    if (kind === 'destination') this.isDestinationFailing = false;
+    const streak = await log
+      .withAvailability('breaker', () => receivers.noteDelivery(destination.name, key))
+      .catch(() => undefined);
+    const { failedCount, failingMs } = streak ?? UNKNOWN_STREAK;
+    if (failedCount >= FAILURES_IN_A_ROW && failingMs >= SHORTEST_OUTAGE_MS) this.planner.retryEarly(key);
+    return streak;
+  }
+
+  /** Returns the length of the pause in ms, if the failures open the circuit breaker or keep it open. */
+  private async noteFailures(call: Call, visit: Visit): Promise<number | undefined> {
+    const { destination, random } = this.parts;
+    const failed = failuresAt(visit, call);
+    const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
+    if (worst === undefined) return undefined;
+    const streak = await this.recordFailures(call, visit, failed, worst);
+    const eventFailingMs = ({ delivery }: Published): number =>
+      delivery.failedAtMs === undefined ? 0 : (call.claim.atMs ?? 0) - delivery.failedAtMs;
+    const isFree = ({ failure, result }: Failed): boolean =>
+      !spendsAttempt(failure, Math.max(streak.failingMs, eventFailingMs(result)), destination);
+
+    const { failure, result } = worst;
+    const isRepeated = streak.failedCount >= FAILURES_IN_A_ROW || (visit.isProbe && failure.didNothing);
+    const isDown = failure.isOutage === 'yes' || (failure.isOutage === 'maybe' && isRepeated);
+    // Under a rate limit, even the spaced retries of one endpoint take requests from the others.
+    const sharesRateLimit = visit.endpoint !== undefined && destination.rateLimit !== undefined;
+    const pauses = isDown && (isFree(worst) || sharesRateLimit || failure.requestedMs !== undefined);
+    const pauseMs = pauses ? await this.breakers.open(visit, failure, result.delivery.id) : undefined;
+    if (isDown) this.breakers.reportDown(visit, failure, pauseMs);
+
+    for (const one of failed) {
+      // An event that is refused while others are accepted would otherwise pause its receiver again and again.
+      const ownDelayMs = halfJitterMs(Math.min(eventFailingMs(one.result), destination.pauseCapMs), random);
+      const delayMs = Math.max(ownDelayMs, pauseMs ?? halfJitterMs(destination.pauseBaseMs, random));
+      one.result.failure = { receiver: visit.receiver.key, freeDelayMs: isFree(one) ? delayMs : undefined };
+    }
+    return pauseMs;
+  }
+
+  private async recordFailures(
+    { claim, results }: Call,
+    { receiver, isProbe }: Visit,
+    failed: readonly Failed[],
+    { failure, result }: Failed,
+  ): Promise<FailureStreak> {
+    const { destination, receivers, log } = this.parts;
+    if (receiver.kind === 'destination') this.isDestinationFailing = true;
+    const note = {
+      destination: destination.name,
+      receiver,
+      // Failures beside a delivery are not failures in a row.
+      count: results.some(isDelivered) ? 1 : failed.length,
+      queuedAtMs: (claim.atMs ?? 0) - Math.max(...failed.map((one) => waitedMs(one.result.delivery))),
+      isDown: failure.isOutage === 'yes',
+      isProbe,
+      error: failure.isOutage === 'no' && receiver.kind === 'destination' ? undefined : storableText(failure.error),
+      deliveryId: result.delivery.id,
+    };
+    const streak = await log.withAvailability('breaker', () => receivers.noteFailure(note)).catch(() => undefined);
+    return streak ?? UNKNOWN_STREAK;
+  }
+}
+
+function isDelivered({ outcome }: Published): boolean {
+  return outcome.kind === 'delivered';
+}
+
+/** A probe says nothing about a receiver that it was not sent to, or about an endpoint whose host is down. */
+function hasReached({ receiver }: Visit, { results }: Call): boolean {
+  return results.some(
+    ({ outcome }) => outcome.kind !== 'held' && !(receiver.kind === 'endpoint' && failureOf(outcome)?.scope === 'host'),
+  );
+}
+
+/** The failures whose scope is this receiver. Without an endpoint, every scope is the destination. */
+function failuresAt({ receiver }: Visit, { visits, results }: Call): Failed[] {
+  return results.flatMap((result) => {
+    const failure = failureOf(result.outcome);
+    return failure !== undefined && (visits.length === 1 || failure.scope === receiver.kind) ? { result, failure } : [];
+  });
+}

@@ -1,0 +1,28 @@
+import type { SqlClient } from '../database/sql-client.js';
+import type { OutboxNames } from '../database/table-names.js';
+import { listMarksSql, markUnconfiguredSql } from './unconfigured.sql.js';
+
+/** The destinations that were served once, and that a starting dispatcher lacked. */
+export interface DestinationMarks {
+  /** No running dispatcher has them. */
+  readonly unconfigured: readonly string[];
+  /** A dispatcher with another configuration has them. */
+  readonly servedElsewhere: readonly string[];
+}
+
+/** Records which destinations a starting dispatcher lacks, for tools that cannot see its configuration or its listeners. */
+export async function markUnconfigured(
+  client: SqlClient,
+  names: OutboxNames,
+  configured: readonly string[],
+): Promise<void> {
+  await client.query(markUnconfiguredSql(names), [configured]);
+}
+
+export async function listMarks(client: SqlClient, names: OutboxNames): Promise<DestinationMarks> {
+  const { rows } = await client.query(listMarksSql(names), []);
+  return {
+    unconfigured: rows.filter((row) => row.is_unconfigured).map((row) => String(row.destination)),
+    servedElsewhere: rows.filter((row) => !row.is_unconfigured).map((row) => String(row.destination)),
+  };
+}

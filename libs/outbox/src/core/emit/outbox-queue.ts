@@ -1,0 +1,41 @@
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import { newEventId } from '../event/event-id.js';
+import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
+import { orderingKey } from '../event/ordering-key.js';
+import { withMarks } from '../event/sensitive/stored-marks.js';
+import type { CheckedErasure } from '../manual-changes/erasure-request.js';
+import type { OutboxService } from './outbox.service.js';
+
+/** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */
+export class OutboxQueue implements EventQueue {
+  constructor(
+    private readonly outbox: OutboxService,
+    private readonly options: ResolvedOptions,
+    readonly dataSource: unknown,
+  ) {}
+
+  delivers(destination: string): boolean {
+    return this.options.destinations.get(destination)?.transport.attach !== undefined;
+  }
+
+  async add({ destination, isOrdered, dedupe, sensitivePaths = [], ...event }: QueuedEvent): Promise<boolean> {
+    const id = newEventId();
+    const [storedId] = await this.outbox.storePrepared(
+      {
+        ...event,
+        id,
+        payloadBytes: Buffer.byteLength(event.payload),
+        headers: withMarks('{}', sensitivePaths),
+        version: 1,
+        orderingKey: isOrdered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
+        destinations: [destination],
+      },
+      { dedupe },
+    );
+    return storedId === id;
+  }
+
+  erase(request: CheckedErasure): ReturnType<EventQueue['erase']> {
+    return this.outbox.eraseEvents(request, 'received');
+  }
+}

@@ -1,0 +1,318 @@
+import type { EntityManager, QueryRunner } from 'typeorm';
+import type { ResolvedOptions } from '../config/resolved-options.js';
+import type { EventHeaders } from '../event/envelope.js';
+import { findEventDefinition } from '../event/event-definition.js';
+import { type CheckedErasure, checkErasure, type ErasureRequest } from '../manual-changes/erasure-request.js';
+import type { ErasedEvents, EventErasure, EventOrigin } from '../manual-changes/event-erasure.js';
+import { InvalidEventError } from '../support/errors/event-errors.js';
+import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
+import { UnknownOptions } from '../support/errors/unknown-options.js';
+import type { Signal } from '../support/runtime/signal.js';
+import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import { isTracing } from '../telemetry/scope.js';
+import { carriesTrace } from '../telemetry/trace-headers.js';
+import { outsideTransaction } from '../transaction/ambient-context.js';
+import { dataSourceOf } from '../transaction/connection/pg-client.js';
+import { asNotStored } from '../transaction/not-stored.js';
+import type { IsolationLevel } from '../transaction/owned-transaction.js';
+import type { BoundTicket, TransactionContext } from '../transaction/transaction-context.js';
+import { cancelTargetOf, storeOptionsOf } from './check-options.js';
+import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
+import { prepareEvent } from './prepare-event.js';
+import type { SilentChangeDetector } from './silent-change-detector.js';
+import {
+  type CancelTarget,
+  type EventStore,
+  SCHEDULED_WAKE_UP,
+  type StorableEvent,
+  type StoreOptions,
+} from './store/event-store.js';
+
+/**
+ * Stores events in the transaction of the business change: both commit, or neither does.
+ *
+ * Events of a call are written by one statement. An error before that statement leaves the transaction usable.
+ */
+export class OutboxService {
+  private readonly wakeUps = new Map<string, () => void>();
+  private readonly unknownEmitOptions = new UnknownOptions<EmitOptions>('emit()', EMIT_OPTION_NAMES);
+  private readonly unknownTransactionOptions = new UnknownOptions<TransactionOptions>('transaction()', {
+    isolation: true,
+  });
+
+  constructor(
+    private readonly context: Pick<
+      TransactionContext,
+      'run' | 'withTicket' | 'withLastTicket' | 'rejectEmit' | 'enlist' | 'requireActive'
+    >,
+    private readonly store: EventStore,
+    private readonly erasure: EventErasure,
+    private readonly options: ResolvedOptions,
+    /** Told the name of each destination that has new events, after their COMMIT. */
+    private readonly emitted: Signal<string>,
+    private readonly detector: SilentChangeDetector | undefined,
+    private readonly telemetry: OutboxTelemetry,
+  ) {}
+
+  /**
+   * Stores events in the transaction that `@EmitsEvent` or `transaction()` opened, or in that of the given manager.
+   *
+   * @returns the ids of the events, in order. They are stored when the promise resolves and final after COMMIT.
+   * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError when there is no such transaction;
+   *   TransactionNotCommittedError when an earlier statement of it failed; InvalidEventError,
+   *   UnserializablePayloadError, LimitExceededError, UnroutedEventError before any SQL; EventNotStoredError when
+   *   PostgreSQL rejects the statement.
+   */
+  emit(events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
+  emit(manager: EntityManager, events: object | readonly object[], options?: EmitOptions): Promise<string[]>;
+  emit(...args: unknown[]): Promise<string[]> {
+    try {
+      const call = readCall(args);
+      this.unknownEmitOptions.warnAbout(call.options);
+      return this.storeAll([call], (store) => this.withTicket(call.manager, 'emit()', store));
+    } catch (error) {
+      return this.context.rejectEmit(error);
+    }
+  }
+
+  /**
+   * Cancels scheduled events in the current transaction, or in that of the manager. A rollback restores them.
+   *
+   * @returns true if an event was canceled; false if none matches or a dispatcher has already taken it.
+   * @throws the transaction errors of `emit()`; InvalidEventError or LimitExceededError for a bad target, before any SQL;
+   *   EventNotStoredError if PostgreSQL rejects the statement.
+   */
+  cancel(target: CancelTarget): Promise<boolean>;
+  cancel(manager: EntityManager, target: CancelTarget): Promise<boolean>;
+  async cancel(...args: [CancelTarget] | [EntityManager, CancelTarget]): Promise<boolean> {
+    const target = cancelTargetOf(args.at(-1));
+    // An absent manager must be rejected, and not fall back to the ambient transaction.
+    const manager = args.length === 1 ? undefined : Object(args[0]);
+    return this.withTicket(manager, 'cancel()', async (ticket) => {
+      await ticket.takeTurn();
+      return this.store.cancel(ticket, target).catch((error) => {
+        throw asNotStored(error, ticket.runner, 'the cancellation');
+      });
+    });
+  }
+
+  /**
+   * Deletes the events of an aggregate with their deliveries and error texts, and writes an audit entry. Undelivered
+   * events are never sent. Joins the current transaction or that of the manager, and opens one if there is none. An
+   * event that the caller emits after this call is kept.
+   *
+   * @throws ConfigurationError for a bad request, before any SQL; the transaction errors of `emit()` for a bad manager.
+   */
+  erase(request: ErasureRequest): Promise<ErasedEvents>;
+  erase(manager: EntityManager, request: ErasureRequest): Promise<ErasedEvents>;
+  async erase(...args: [ErasureRequest] | [EntityManager, ErasureRequest]): Promise<ErasedEvents> {
+    const request = checkErasure(args.at(-1));
+    if (args.length === 1) return this.eraseEvents(request, 'emitted');
+    const manager: EntityManager = Object(args[0]);
+    this.context.requireActive(manager, 'erase()');
+    return this.eraseEvents(request, 'emitted', [manager]);
+  }
+
+  /** @internal */
+  eraseEvents(
+    request: CheckedErasure,
+    origin: EventOrigin,
+    managers: readonly EntityManager[] = [],
+  ): Promise<ErasedEvents> {
+    return this.context.run((manager) => this.erasure.erase(manager, request, origin), {
+      managers,
+      joinsPlainTransaction: true,
+      precedesEmits: true,
+    });
+  }
+
+  /**
+   * Runs `work` in one transaction that injected repositories, `dataSource.manager`, `dataSource.query` and emit()
+   * join. Joins the ambient transaction with a savepoint, or opens one that commits when `work` resolves.
+   *
+   * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back.
+   */
+  transaction<T>(
+    work: (manager: EntityManager) => Promise<T>,
+    options: { readonly isolation?: IsolationLevel } = {},
+  ): Promise<T> {
+    this.unknownTransactionOptions.warnAbout(options);
+    return this.context.run(work, { isolation: options.isolation });
+  }
+
+  /**
+   * What `@EmitsEvent` does: runs `work` in a transaction and stores the events that it returns, in one statement.
+   *
+   * @param managers those among the method's arguments; the first that has an active transaction here is joined.
+   * @internal
+   */
+  runEmitting<T>(managers: readonly EntityManager[], work: () => Promise<EmittingResult<T>>): Promise<T> {
+    return this.context.run(
+      async () => {
+        const { result, emissions } = await work();
+        if (emissions.some((emission) => emission.events.length > 0)) {
+          await this.storeAll(emissions, async (store, prepared) => {
+            // A validator may query the database, which a closing call no longer admits.
+            await prepared;
+            // The span of a traced emit has to report the outcome of the statement.
+            return this.context.withLastTicket((ticket) =>
+              store(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket),
+            );
+          });
+        }
+        return result;
+      },
+      { managers, joinsPlainTransaction: true },
+    );
+  }
+
+  /**
+   * Makes the runner's transaction the ambient one during `work`, without a savepoint.
+   *
+   * @internal
+   */
+  enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+    return this.context.enlist(runner, work);
+  }
+
+  /**
+   * Stores an event that needs no checks, in a transaction of its own. One that middleware holds would commit after
+   * the response.
+   *
+   * @internal
+   */
+  storePrepared(event: StorableEvent, options: StoreOptions): Promise<string[]> {
+    const store = (manager: EntityManager): Promise<string[]> =>
+      this.context.withTicket(manager, 'storing a received event', (ticket) => this.write(ticket, [event], options));
+    return outsideTransaction(() => this.context.run(store));
+  }
+
+  private withTicket<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
+    try {
+      return this.context.withTicket(manager, caller, store);
+    } catch (error) {
+      return this.context.rejectEmit(error);
+    }
+  }
+
+  /** Takes the content of the events at once, and writes it when `withTicket` provides the transaction. */
+  private storeAll(
+    emissions: readonly Emission[],
+    withTicket: (store: Store<string[]>, prepared: Promise<unknown>) => Promise<string[]>,
+  ): Promise<string[]> {
+    const store = (trace: EventHeaders | undefined): Promise<string[]> => {
+      const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
+      prepared.catch(() => undefined); // reported below, unless there is no transaction
+      return withTicket(async (ticket) => this.writeAll(ticket, await prepared), prepared);
+    };
+    // Events that all belong to a trace of the caller's choice have been created there.
+    if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);
+    const events = emissions.flatMap((emission) => emission.events);
+    return this.telemetry.emitting(events, store);
+  }
+
+  private async prepare({ events, options }: Emission, trace: EventHeaders | undefined): Promise<PreparedEmission> {
+    const storeOptions = storeOptionsOf(events, options);
+    const prepared = events.map((event) => prepareEvent(event, options, this.options, trace));
+    return { events: await Promise.all(prepared), options: storeOptions };
+  }
+
+  private async writeAll(ticket: BoundTicket, emissions: readonly PreparedEmission[]): Promise<string[]> {
+    const all = emissions.flatMap(({ events }) => events);
+    const hasOptions = emissions.some(({ options }) => options !== undefined);
+    // The order also decides which event a dedupe key keeps, and which one a cancellation finds.
+    if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await ticket.takeTurn();
+    if (!hasOptions) return this.write(ticket, all);
+    // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
+    const immediate = { ...ticket, sendWithCommit: undefined };
+    const ids: string[][] = [];
+    for (const { events, options } of emissions) ids.push(await this.write(immediate, events, options));
+    return ids.flat();
+  }
+
+  private async write(
+    ticket: BoundTicket,
+    events: readonly StorableEvent[],
+    options?: StoreOptions,
+  ): Promise<string[]> {
+    const { areQueued, firstIds } = await this.store.insert(ticket, events, options).catch((error) => {
+      throw asNotStored(error, ticket.runner);
+    });
+    this.detector?.noteEmitted(ticket.runner);
+    if (firstIds !== undefined) return [...firstIds];
+    if (options?.schedule !== undefined) ticket.onCommit(this.wakeUpFor(SCHEDULED_WAKE_UP));
+    for (const destination of new Set(areQueued ? events.flatMap((event) => event.destinations) : [])) {
+      ticket.onCommit(this.wakeUpFor(destination));
+    }
+    ticket.onCommit(() => this.telemetry.emitted(events.map(({ type }) => type)));
+    return events.map((event) => event.id);
+  }
+
+  /** One function for each destination, so that a transaction remembers it once however much it emits. */
+  private wakeUpFor(destination: string): () => void {
+    const known = this.wakeUps.get(destination);
+    if (known !== undefined) return known;
+    const wakeUp = (): void => this.emitted.announce(destination);
+    this.wakeUps.set(destination, wakeUp);
+    return wakeUp;
+  }
+}
+
+/** Events with what was said about them. */
+export interface Emission {
+  readonly events: readonly object[];
+  readonly options: EmitOptions;
+}
+
+export interface EmittingResult<T> {
+  readonly result: T;
+  readonly emissions: readonly Emission[];
+}
+
+interface PreparedEmission {
+  readonly events: readonly StorableEvent[];
+  readonly options: StoreOptions | undefined;
+}
+
+type Store<T> = (ticket: BoundTicket) => Promise<T>;
+
+type TransactionOptions = NonNullable<Parameters<OutboxService['transaction']>[1]>;
+
+interface EmitCall extends Emission {
+  readonly manager: EntityManager | undefined;
+}
+
+function readCall(args: readonly unknown[]): EmitCall {
+  const [first, second, third] = args;
+  if (isEvents(first)) return { manager: undefined, events: listOf(first), options: (second ?? {}) as EmitOptions };
+  if (isEvents(second)) {
+    if (!isManager(first)) {
+      throw new NoActiveTransactionError(
+        `emit(manager, event) received ${first === null ? 'null' : typeof first} as manager, and nothing was stored. Pass the manager of the open transaction.`,
+      );
+    }
+    return { manager: first, events: listOf(second), options: (third ?? {}) as EmitOptions };
+  }
+  throw new InvalidEventError(
+    'emit() received no outbox event. Pass an instance, or a list of instances, of a class decorated with @OutboxEvent.',
+  );
+}
+
+export function isEvents(value: unknown): value is object | readonly object[] {
+  if (Array.isArray(value)) return value.every(isEvent);
+  return isEvent(value);
+}
+
+function isEvent(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  const eventClass: unknown = value.constructor;
+  return typeof eventClass === 'function' && findEventDefinition(eventClass) !== undefined;
+}
+
+function isManager(value: unknown): value is EntityManager {
+  return typeof value === 'object' && value !== null && dataSourceOf(value as EntityManager) !== undefined;
+}
+
+function listOf(events: object | readonly object[]): readonly object[] {
+  return Array.isArray(events) ? (events as readonly object[]) : [events];
+}

@@ -1,0 +1,48 @@
+import type { DispatcherPool } from '../../database/dispatcher-pool.js';
+import { POLL, WAL } from '../../database/relay-mode.js';
+import type { SqlRow } from '../../database/sql-client.js';
+import type { Statement } from '../../database/statement.js';
+import type { OutboxNames } from '../../database/table-names.js';
+
+/**
+ * All that emit and dispatch know about the optional relay, which `relay/` implements.
+ *
+ * By default, emit writes events and their deliveries, and the relay does nothing. An operator can let the relay take
+ * over some of those writes while processes run. Each emit statement therefore reads the current `Takeover` itself,
+ * whatever the options of its process say. Dispatchers claim deliveries in the same way, whoever wrote them.
+ */
+export interface EventRelay {
+  /**
+   * Stores all events or none in the caller's transaction, in place of the insert statements, and returns a row like
+   * theirs. Stores none if the takeover is no longer `events`.
+   */
+  store(emit: PendingEmit): Promise<SqlRow>;
+  /** Starts writing what the relay has taken over. Returns undefined if the options leave that to other processes. */
+  start(pool: DispatcherPool): RunningRelay | undefined;
+}
+
+/** What the relay writes after the commit, in place of emit. `events` includes their counters and deliveries. */
+export type Takeover = 'nothing' | 'deliveries' | 'events';
+
+export interface PendingEmit {
+  readonly hasDedupeKey: boolean;
+  /** Runs a statement in the caller's transaction, with the parameters of emitted-input.ts, and returns its row. */
+  execute(statement: Statement): Promise<SqlRow>;
+}
+
+export interface RunningRelay {
+  /** Finishes the current write and lets another process continue. */
+  stop(): Promise<void>;
+}
+
+/** The column of the log that has the emitting transaction's id if the relay writes the event's deliveries. */
+export const RELAYED_XID = 'wal_xid';
+
+/**
+ * A query for one row with the current `takeover`. It reads a sequence, which is seen as it is now. A table row would
+ * be seen through the caller's snapshot, which may be older than a switch.
+ */
+export function selectTakeover(names: OutboxNames): string {
+  return `select case last_value when ${POLL} then 'nothing' when ${WAL} then 'deliveries' else 'events' end as takeover
+  from ${names.relayMode}`;
+}

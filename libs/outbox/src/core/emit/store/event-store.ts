@@ -1,0 +1,60 @@
+import type { TransactionTicket } from '../../transaction/connection/transaction-bound-query.js';
+
+/** An event that has passed every check, ready to be written. */
+export interface StorableEvent {
+  readonly id: string;
+  readonly type: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  /** JSON text. */
+  readonly payload: string;
+  readonly payloadBytes: number;
+  /** JSON text of an object. */
+  readonly headers: string;
+  readonly version: number;
+  /** Signed 64-bit decimal for ordered types; undefined for the others. */
+  readonly orderingKey: string | undefined;
+  readonly destinations: readonly string[];
+}
+
+/** When events are due: exactly one of `deliverAt` and `delayMs` is set. */
+export interface Schedule {
+  readonly deliverAt: Date | undefined;
+  readonly delayMs: number | undefined;
+  readonly cancelKey: string | undefined;
+}
+
+export interface StoreOptions {
+  readonly schedule?: Schedule;
+  readonly dedupe?: { readonly digest: Buffer; readonly windowMs: number };
+}
+
+/** The scheduled events to cancel: the one with this id, or all with this `cancelKey`. */
+export type CancelTarget =
+  | { readonly id: string; readonly key?: never }
+  | { readonly key: string; readonly id?: never };
+
+/** Announced like a destination after events were scheduled. No destination can have a blank name. */
+export const SCHEDULED_WAKE_UP = ' ';
+
+export interface StoredEvents {
+  /** Set if nothing was stored because the dedupe key is in use: the ids that were stored with it. */
+  readonly firstIds?: readonly string[];
+  /** Whether they are due with the commit; otherwise the relay queues them later. */
+  readonly areQueued: boolean;
+}
+
+/**
+ * Writes events and their deliveries. Contract: all events of a call are stored by one statement inside the ticket's
+ * transaction, or none is and the call rejects; events of one ordered aggregate get consecutive sequence numbers in
+ * the order given.
+ */
+export interface EventStore {
+  insert(ticket: TransactionTicket, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
+  /**
+   * Waits for any other transaction that has canceled with the same cancel key, and sees the events that it scheduled.
+   *
+   * @returns whether a matching event was still scheduled.
+   */
+  cancel(ticket: TransactionTicket, target: CancelTarget): Promise<boolean>;
+}

@@ -1,0 +1,129 @@
+import { byteaText } from '../../database/pg-native.js';
+import type { SqlRow } from '../../database/sql-client.js';
+import { type Statement, statementOf } from '../../database/statement.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import type { PgResult } from '../../transaction/connection/pg-client.js';
+import type { TransactionTicket } from '../../transaction/connection/transaction-bound-query.js';
+import { endedError } from '../../transaction/transaction-errors.js';
+import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
+import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
+import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
+import { toEventRows } from './event-rows.js';
+import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
+import { insertEventsAtCommitSql, insertOrderedEventsSql, insertUnorderedEventsSql } from './insert-events.sql.js';
+import { scheduleEventsSql } from './schedule-events.sql.js';
+
+type Statements = Readonly<Record<'unordered' | 'ordered', Statement>>;
+
+export class PostgresEventStore implements EventStore {
+  private readonly plain: Statements;
+  private readonly deduplicating: Statements;
+  private readonly atCommit: Statement;
+  private readonly scheduling: Statement;
+  private readonly lockCancelKeySql: string;
+  private readonly cancelSql: string;
+  private readonly recordCancellationsSql: string;
+  /** The takeover that was last seen, if any. Each statement checks the current one itself. */
+  private takeover: Takeover | undefined;
+
+  /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
+  constructor(
+    names: OutboxNames,
+    private readonly relay: Pick<EventRelay, 'store'>,
+    options: { readonly preparesStatements: boolean },
+  ) {
+    const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
+    const statements = (emitted: EmittedInput): Statements => ({
+      unordered: statement(insertUnorderedEventsSql(names, emitted)),
+      ordered: statement(insertOrderedEventsSql(names, emitted)),
+    });
+    this.plain = statements(ALL_EMITTED);
+    this.deduplicating = statements(unlessDuplicate(names));
+    this.atCommit = statement(insertEventsAtCommitSql(names));
+    this.scheduling = statement(scheduleEventsSql(names));
+    this.lockCancelKeySql = lockCancelKeySql(names);
+    this.cancelSql = cancelEventsSql(names);
+    this.recordCancellationsSql = recordCancellationsSql(names);
+  }
+
+  async insert(
+    ticket: TransactionTicket,
+    events: readonly StorableEvent[],
+    options: StoreOptions = {},
+  ): Promise<StoredEvents> {
+    if (events.length === 0) return { areQueued: false };
+    const statements = options.dedupe === undefined ? this.plain : this.deduplicating;
+    const inserted = events.some((event) => event.orderingKey !== undefined)
+      ? statements.ordered
+      : statements.unordered;
+    const rowsJson = toEventRows(events);
+    const emit: PendingEmit = {
+      hasDedupeKey: options.dedupe !== undefined,
+      async execute({ text, name }) {
+        const { rows } = await ticket.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
+        return rows[0] ?? {};
+      },
+    };
+    if (options.schedule !== undefined) {
+      return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
+    }
+    if (inserted === this.plain.unordered && this.postpone(ticket, rowsJson)) {
+      return { areQueued: this.takeover === 'nothing' };
+    }
+    return this.insertNow(emit, inserted, events.length);
+  }
+
+  async cancel(ticket: TransactionTicket, { id, key }: CancelTarget): Promise<boolean> {
+    const execute = (text: string): Promise<PgResult> =>
+      ticket.query((transactionId) => ({ text, values: [id, key, transactionId] }));
+    // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
+    const [, { rows }] = await Promise.all([execute(this.lockCancelKeySql), execute(this.cancelSql)]);
+    const { is_canceled: isCanceled, details } = rows[0] ?? throwEnded();
+    if (typeof details === 'string') {
+      await ticket.query((transactionId) => ({ text: this.recordCancellationsSql, values: [details, transactionId] }));
+    }
+    return isCanceled === true;
+  }
+
+  /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
+  private async insertNow(emit: PendingEmit, statement: Statement, count: number): Promise<StoredEvents> {
+    for (;;) {
+      const wasTakenOver = this.takeover === 'events';
+      const row = await (wasTakenOver ? this.relay.store(emit) : emit.execute(statement));
+      this.takeover = takeoverOf(row);
+      const stored = outcomeOf(row, count);
+      if (stored !== undefined) return stored;
+      const isTakenOver = this.takeover === 'events';
+      if (isTakenOver === wasTakenOver) throwEnded();
+    }
+  }
+
+  private postpone(ticket: TransactionTicket, rowsJson: string): boolean {
+    if (ticket.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
+    const { text, name } = this.atCommit;
+    return ticket.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
+      this.takeover = takeoverOf(rows[0]);
+    });
+  }
+}
+
+/** The parameters from $3 on. */
+function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
+  const key = [dedupe && byteaText(dedupe.digest), dedupe?.windowMs];
+  if (schedule !== undefined) return [...key, schedule.deliverAt?.toISOString(), schedule.delayMs, schedule.cancelKey];
+  return dedupe === undefined ? [] : key;
+}
+
+/** Undefined if the statement did nothing. */
+function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
+  if (Array.isArray(row.first_ids)) return { areQueued: false, firstIds: row.first_ids };
+  return row.stored === events ? { areQueued: takeoverOf(row) === 'nothing' } : undefined;
+}
+
+function takeoverOf(row: SqlRow | undefined): Takeover | undefined {
+  return row?.takeover as Takeover | undefined; // selectTakeover returns no other value
+}
+
+function throwEnded(): never {
+  throw endedError();
+}

@@ -1,0 +1,71 @@
+import type { OptionNames } from '../support/errors/option-names.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import {
+  type EventClass,
+  type OnDead,
+  setAggregateIdProperty,
+  setEventDefinition,
+  type Upcast,
+} from './event-definition.js';
+import { requireUpcastChain } from './versions.js';
+
+/** The aggregate type, version and ordering of an event class. */
+export interface OutboxEventOptions {
+  /** The aggregate type, for example `order`. Debezium reads it as `aggregatetype`. */
+  readonly aggregate: string;
+  /** Version of the payload's shape; default 1. */
+  readonly version?: number;
+  /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
+  readonly upcast?: Upcast;
+  /** Publish the events of one aggregate in commit order, one at a time; default false. */
+  readonly ordered?: boolean;
+  /** Whether an ordered dead letter blocks the later events of its aggregate: `block` (default) or `skip`. */
+  readonly onDead?: OnDead;
+}
+
+const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
+  aggregate: true,
+  version: true,
+  upcast: 'opaque',
+  ordered: true,
+  onDead: true,
+};
+
+/**
+ * Declares a class as an event of the given type.
+ *
+ * @throws ConfigurationError at class definition if a name is empty or options conflict.
+ */
+export function OutboxEvent(type: string, options: OutboxEventOptions): (target: EventClass) => void {
+  return (target) => {
+    const where = `@OutboxEvent of ${target.name}`;
+    warnAboutUnknownOptions(where, options, OPTION_NAMES);
+    if (type.trim() === '')
+      throw new ConfigurationError(`${where}: the type is empty. Specify an event type, for example 'order.placed'.`);
+    if (!options?.aggregate?.trim())
+      throw new ConfigurationError(`${where}: "aggregate" is empty. Specify the aggregate type, for example 'order'.`);
+    const version = options.version ?? 1;
+    if (!Number.isSafeInteger(version) || version < 1 || version > 2_147_483_647) {
+      throw new ConfigurationError(`${where}: "version" is ${version}; it must be a whole number from 1.`);
+    }
+    if (options.onDead !== undefined && options.ordered !== true) {
+      throw new ConfigurationError(`${where}: "onDead" requires "ordered: true".`);
+    }
+    if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
+    setEventDefinition({
+      eventClass: target,
+      type,
+      aggregateType: options.aggregate,
+      version,
+      upcast: options.upcast,
+      ordered: options.ordered ?? false,
+      onDead: options.onDead ?? 'block',
+    });
+  };
+}
+
+/** Marks the property that holds the id of the aggregate: a string or a safe integer. (A bigint has no JSON form.) */
+export function AggregateId(): PropertyDecorator {
+  return (prototype, property) => setAggregateIdProperty(prototype, property);
+}

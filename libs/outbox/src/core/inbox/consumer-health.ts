@@ -1,0 +1,125 @@
+import { Logger } from '@nestjs/common';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { logLine } from '../support/runtime/log-line.js';
+
+/** An outage that no message has confirmed for this long after its retry was due is forgotten. */
+const OUTAGE_EXPIRY_MS = 120_000;
+
+/** The state of one source of messages. */
+export interface ServerState {
+  readonly state: 'up' | 'down';
+  readonly reason?: string;
+  /** Messages that the server itself settled because no handler subscribes to their type. */
+  readonly ignored?: number;
+}
+
+interface Outage {
+  readonly reason: string;
+  readonly firstRetryAt: number;
+  readonly lastFailureAt: number;
+  readonly expiresAt: number;
+}
+
+/** A consumer's last event was turned away because of a database outage. */
+interface Refusal {
+  readonly reason: string;
+  readonly expiresAt: number;
+}
+
+/** Collects what keeps the consumers of this process from making progress. */
+export class ConsumerHealth {
+  private readonly logger = new Logger('Inbox');
+  private readonly servers: { readonly name: string; readonly read: () => ServerState }[] = [];
+  private readonly outages = new Map<string, Outage>();
+  private readonly refusals = new Map<string, Refusal>();
+  private readonly stalls = new Set<{ readonly handler: string }>();
+  private ignoredByInbox = 0;
+
+  constructor(private readonly stalledAfterMs: number) {}
+
+  /** Includes a server in every later health check. */
+  watch(name: string, read: () => ServerState): void {
+    this.servers.push({ name, read });
+  }
+
+  /** Reports the handler as stalled after `stalledAfterMs`, until the returned function is called. */
+  watchForStall(handler: string): () => void {
+    const stall = { handler };
+    const timer = setTimeout(() => {
+      this.stalls.add(stall);
+      this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
+    }, this.stalledAfterMs).unref();
+    return () => {
+      clearTimeout(timer);
+      this.stalls.delete(stall);
+    };
+  }
+
+  /** A broker message is held in this process until the database is available. */
+  databaseFailed(consumer: string, reason: string, retryInMs: number): void {
+    const now = monotonicMs();
+    const firstRetryAt = this.currentOutages().get(consumer)?.firstRetryAt ?? now + retryInMs;
+    const expiresAt = now + retryInMs + OUTAGE_EXPIRY_MS;
+    this.outages.set(consumer, { reason, firstRetryAt, lastFailureAt: now, expiresAt });
+  }
+
+  /** An event met a database outage, whichever protocol brought it. */
+  databaseRefused(consumer: string, reason: string, retryInMs: number): void {
+    this.refusals.set(consumer, { reason, expiresAt: monotonicMs() + retryInMs + OUTAGE_EXPIRY_MS });
+  }
+
+  /** The database took the event's record. A held message stays held, because counting its failure may still fail. */
+  handlerReached(consumer: string): void {
+    this.refusals.delete(consumer);
+  }
+
+  databaseResponded(consumer: string): void {
+    this.outages.delete(consumer);
+    this.refusals.delete(consumer);
+  }
+
+  countIgnored(): void {
+    this.ignoredByInbox += 1;
+  }
+
+  get isWaitingForDatabase(): boolean {
+    return this.currentOutages().size > 0;
+  }
+
+  get ignored(): number {
+    return this.servers.reduce((sum, { read }) => sum + (read().ignored ?? 0), this.ignoredByInbox);
+  }
+
+  /** A database failure is a problem only when a retry has failed too; a single deadlock is routine. */
+  get problems(): readonly string[] {
+    const servers = this.servers.flatMap(({ name, read }) => {
+      const { state, reason = 'not receiving' } = read();
+      return state === 'down' ? [`${name}: ${reason}`] : [];
+    });
+    const outages = [...this.currentOutages()]
+      .filter(([, { firstRetryAt, lastFailureAt }]) => lastFailureAt >= firstRetryAt)
+      .map(([consumer, { reason }]) => describeOutage(consumer, reason));
+    const stalls = [...this.stalls].map(
+      ({ handler }) => `${handler} has not finished a message within ${this.stalledAfterMs} ms`,
+    );
+    return [...servers, ...outages, ...new Set(stalls)];
+  }
+
+  /** Consumers whose last event met a database outage. The process itself keeps receiving. */
+  get warnings(): readonly string[] {
+    return [...withoutExpired(this.refusals)].map(([consumer, { reason }]) => describeOutage(consumer, reason));
+  }
+
+  private currentOutages(): ReadonlyMap<string, Outage> {
+    return withoutExpired(this.outages);
+  }
+}
+
+function withoutExpired<T extends { readonly expiresAt: number }>(byConsumer: Map<string, T>): ReadonlyMap<string, T> {
+  for (const [consumer, { expiresAt }] of byConsumer) if (expiresAt < monotonicMs()) byConsumer.delete(consumer);
+  return byConsumer;
+}
+
+function describeOutage(consumer: string, reason: string): string {
+  return `consumer "${consumer}" cannot use its database: ${reason}`;
+}

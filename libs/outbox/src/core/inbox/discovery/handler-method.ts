@@ -1,0 +1,104 @@
+import 'reflect-metadata';
+import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
+import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
+import { InboxGuard } from '../nest/inbox.guard.js';
+import { isInProcessHandler } from '../nest/on-outbox-event.decorator.js';
+import { findGolevelupHandler, type GolevelupHandler } from './golevelup-handler.js';
+
+/** A method of a controller or provider, and how Nest calls it. */
+export interface HandlerMethod {
+  readonly controller: { readonly name: string; readonly prototype: object };
+  readonly name: string;
+  readonly method: object;
+  /** `ShippingController.onOrderPlaced`, for messages. */
+  readonly where: string;
+  /** Nest's servers call only the methods of controllers. */
+  readonly isOfController: boolean;
+  /** Whether InboxGuard is on the method or its class. */
+  readonly isGuarded: boolean;
+  /** Whether it is an HTTP route. A guarded class may have other methods too. */
+  readonly isRoute: boolean;
+  /** Whether it is an `@OnOutboxEvent` listener. */
+  readonly isInProcess: boolean;
+  /** Undefined unless it handles broker messages. */
+  readonly subscription: Subscription | undefined;
+  /** What golevelup's decorator says, if it has one. */
+  readonly golevelup: GolevelupHandler | undefined;
+}
+
+/** A handler of messages, by the metadata of `@EventPattern`, `@MessagePattern` and golevelup's `@RabbitSubscribe`. */
+export interface Subscription {
+  /** Id of the transport that it is limited to; undefined when every server brings it messages. */
+  readonly transportId: unknown;
+  /** True for a `@MessagePattern`, whose caller waits for a reply. */
+  readonly isRequest: boolean;
+}
+
+/** Names of `@nestjs/microservices`, which is optional. */
+const PATTERN_METADATA = 'microservices:pattern';
+const EXTRAS_METADATA = 'microservices:pattern_extras';
+const HANDLER_TYPE_METADATA = 'microservices:handler_type';
+const TRANSPORT_METADATA = 'microservices:transport';
+const EVENT_HANDLER = 2;
+/** No server of Nest has this transport id. */
+const GOLEVELUP: Subscription = { transportId: Symbol('golevelup'), isRequest: false };
+
+/** Every method of every controller and provider of the application, inherited ones included. */
+export function discoverMethods(discovery: DiscoveryService, scanner: MetadataScanner): HandlerMethod[] {
+  const controllers = new Set<unknown>(discovery.getControllers().map(({ metatype }) => metatype));
+  const classes = new Set([...controllers, ...discovery.getProviders().map(({ metatype }) => metatype)]);
+  return [...classes].filter(isClass).flatMap((controller) =>
+    scanner.getAllMethodNames(controller.prototype).map((name) => ({
+      ...describeMethod(controller, name),
+      isOfController: controllers.has(controller),
+    })),
+  );
+}
+
+/**
+ * Whether Nest means this method when it adds a handler to a server. It passes both values on from the method's metadata,
+ * which is read again here because applications change it at startup to make topics configurable.
+ */
+export function isRegisteredAs({ method, isOfController }: HandlerMethod, pattern: unknown, extras: unknown): boolean {
+  const patterns: unknown[] = [Reflect.getMetadata(PATTERN_METADATA, method) ?? []].flat();
+  return isOfController && patterns.includes(pattern) && Reflect.getMetadata(EXTRAS_METADATA, method) === extras;
+}
+
+function describeMethod(controller: HandlerMethod['controller'], name: string): Omit<HandlerMethod, 'isOfController'> {
+  // MetadataScanner lists only names whose value is a function.
+  const method = (controller.prototype as Record<string, object>)[name] as object;
+  const golevelup = findGolevelupHandler(method);
+  return {
+    controller,
+    name,
+    method,
+    where: `${controller.name}.${name}`,
+    isGuarded: [...guardsOf(controller), ...guardsOf(method)].some(isInboxGuard),
+    isRoute: Reflect.hasMetadata(PATH_METADATA, method) && Reflect.hasMetadata(METHOD_METADATA, method),
+    isInProcess: isInProcessHandler(method),
+    subscription: subscriptionOf(method) ?? (golevelup && GOLEVELUP),
+    golevelup,
+  };
+}
+
+function subscriptionOf(method: object): Subscription | undefined {
+  if (Reflect.getMetadata(PATTERN_METADATA, method) === undefined) return undefined;
+  return {
+    transportId: Reflect.getMetadata(TRANSPORT_METADATA, method),
+    isRequest: Reflect.getMetadata(HANDLER_TYPE_METADATA, method) !== EVENT_HANDLER,
+  };
+}
+
+function guardsOf(target: object): readonly unknown[] {
+  return (Reflect.getMetadata(GUARDS_METADATA, target) as readonly unknown[] | undefined) ?? [];
+}
+
+function isInboxGuard(guard: unknown): boolean {
+  return (
+    guard === InboxGuard || guard instanceof InboxGuard || (isClass(guard) && guard.prototype instanceof InboxGuard)
+  );
+}
+
+function isClass(value: unknown): value is HandlerMethod['controller'] {
+  return typeof value === 'function' && typeof value.prototype === 'object' && value.prototype !== null;
+}

@@ -1,0 +1,148 @@
+import type { InjectionToken } from '@nestjs/common';
+import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
+import { DataSource } from 'typeorm';
+import { nameOfToken } from '../../config/tokens.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
+import { methodOf } from '../nest/attached-messages.js';
+import { addBrokerErrorFilter } from '../nest/broker-error.filter.js';
+import { addInboxInterceptor } from '../nest/inbox.interceptor.js';
+import { checkListener, groupForms } from './check-listeners.js';
+import { chooseInbox } from './choose-inbox.js';
+import { consumerOf, describeHandler } from './describe-handler.js';
+import { discoverMethods, type HandlerMethod } from './handler-method.js';
+import { refuseSharedEvents } from './refuse-shared-events.js';
+import { refuseUnsafeMethods } from './refuse-unsafe-methods.js';
+
+export interface RegisteredHandler {
+  readonly method: HandlerMethod;
+  readonly handler: GuardedHandler;
+}
+
+/** Finds the guarded handlers of the application, and describes those that belong to this inbox. */
+export class InboxHandlers {
+  /** Tells this inbox from others also where Nest has put a proxy around it, as instrumentation does. */
+  private readonly identity = Symbol('inbox');
+  private readonly methods: readonly HandlerMethod[];
+  /** By class, then by method. Empty until `register()`. */
+  private readonly byClass = new Map<unknown, Map<unknown, GuardedHandler>>();
+  private registered: readonly RegisteredHandler[] | undefined;
+
+  /** It adds the interceptors at once, because Nest registers routes before any lifecycle hook. */
+  constructor(
+    private readonly discovery: DiscoveryService,
+    readonly inbox: InboxServices,
+    /** Token of this inbox's DataSource. */
+    readonly dataSource: InjectionToken,
+    /** Quoted name of this inbox's table, for messages. */
+    private readonly table: string,
+  ) {
+    this.methods = discoverMethods(discovery, new MetadataScanner());
+    for (const { method, where, isRoute, subscription } of this.guardedMethods) {
+      addInboxInterceptor(method);
+      if (!isRoute && subscription?.isRequest === false) addBrokerErrorFilter(method, where);
+    }
+  }
+
+  /** The guarded methods of the whole application, whichever inbox they belong to. */
+  get guardedMethods(): readonly HandlerMethod[] {
+    return this.methods.filter(({ isGuarded }) => isGuarded);
+  }
+
+  /** The routes, listeners and broker handlers of this inbox. Empty until `register()`. */
+  get all(): readonly RegisteredHandler[] {
+    return this.registered ?? [];
+  }
+
+  /**
+   * Checks and describes the handlers, once. Call it when every module has been created.
+   *
+   * @throws ConfigurationError if the inbox could not protect a handler.
+   */
+  register(): void {
+    if (this.registered !== undefined) return;
+    const inboxes = this.allInboxes();
+    this.refuseSecondInbox(inboxes);
+    refuseUnsafeMethods(this.methods);
+    const tokens = inboxes.map((inbox) => inbox.dataSource);
+    const own = this.guardedMethods
+      .filter((method) => isCalled(method) || consumerOf(method) !== undefined)
+      .filter((method) => chooseInbox(method.where, consumerOf(method)?.dataSource, tokens) === this.dataSource)
+      .map((method) => ({
+        method,
+        handler: describeHandler(method, this.inbox, (token) => this.providerFor(method, token)),
+      }));
+    const called = own.filter(({ method }) => isCalled(method));
+    refuseSharedEvents(called.map(({ handler }) => handler));
+    for (const { method } of called) checkListener(method);
+    groupForms(called.flatMap(({ handler: { consumer, where, form } }) => (form ? { consumer, where, form } : [])));
+    for (const { method, handler } of own) {
+      const ofClass = this.byClass.get(method.controller) ?? new Map<unknown, GuardedHandler>();
+      this.byClass.set(method.controller, ofClass.set(method.method, handler));
+    }
+    this.registered = called;
+  }
+
+  /** Undefined if the method belongs to another inbox, or its module was loaded after startup. */
+  find(controller: unknown, method: object): GuardedHandler | undefined {
+    return this.byClass.get(controller)?.get(methodOf(method));
+  }
+
+  /** The inbox of a guarded method. Unlike `find`, it works before `register()`, which reports a wrong DataSource. */
+  inboxOf(method: HandlerMethod): InboxHandlers {
+    const token = consumerOf(method)?.dataSource ?? DataSource;
+    return this.allInboxes().find(({ dataSource }) => dataSource === token) ?? this;
+  }
+
+  /**
+   * The handler for a guarded method of any inbox. A hybrid application needs it before `onModuleInit`.
+   *
+   * @throws ConfigurationError
+   */
+  require(method: HandlerMethod): GuardedHandler {
+    const owner = this.inboxOf(method);
+    owner.register();
+    const handler = owner.find(method.controller, method.method);
+    if (handler !== undefined) return handler;
+    throw new ConfigurationError(`${method.where} is guarded by InboxGuard, but has no consumer name.`);
+  }
+
+  /** The instance that Nest made of a class. Undefined if there is one for each request, or none. */
+  instanceOf(controller: unknown): object | undefined {
+    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
+    const instances = wrappers.filter(
+      (wrapper) => wrapper.metatype === controller && !wrapper.isNotMetatype && wrapper.isDependencyTreeStatic(),
+    );
+    return instances.map(({ instance }) => instance as object | undefined).find((instance) => instance !== undefined);
+  }
+
+  /** A provider of the handler's module or its imports takes precedence over others with the same token. */
+  private providerFor({ controller }: HandlerMethod, token: InjectionToken): unknown {
+    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
+    const host = wrappers.find(({ metatype }) => metatype === controller)?.host;
+    const owner =
+      [...(host?.imports ?? [])].find(({ exports }) => !host?.hasProvider(token) && exports.has(token)) ?? host;
+    return owner?.getProviderByKey<ModuleRef>(ModuleRef).instance.get(token, { strict: owner.hasProvider(token) });
+  }
+
+  private allInboxes(): InboxHandlers[] {
+    const instances = this.discovery.getProviders().map(({ instance }) => instance as unknown);
+    return instances.filter((instance) => instance instanceof InboxHandlers);
+  }
+
+  private refuseSecondInbox(inboxes: readonly InboxHandlers[]): void {
+    const other = inboxes.find(
+      ({ identity, dataSource }) => identity !== this.identity && dataSource === this.dataSource,
+    );
+    if (other === undefined) return;
+    const tables = other.table === this.table ? `table ${this.table}` : `tables ${this.table} and ${other.table}`;
+    throw new ConfigurationError(
+      `InboxModule is registered twice for the DataSource ${nameOfToken(this.dataSource)} (${tables}), so the inbox of a handler is ambiguous. Import it once; it is global by default.`,
+    );
+  }
+}
+
+/** A guard on a class also covers its other methods, which nothing calls with a message. */
+function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolean {
+  return isRoute || isInProcess || subscription !== undefined;
+}

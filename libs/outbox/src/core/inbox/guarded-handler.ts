@@ -1,0 +1,51 @@
+import type { CrashGuard } from '../../brokers/shared/crash-guard.js';
+import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
+import type { FailedMessages } from '../../brokers/shared/parking/failed-messages.js';
+import type { ListenerForm } from '../config/listener-form.js';
+import type { EventDefinition } from '../event/event-definition.js';
+import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
+import type { ConsumerHealth } from './consumer-health.js';
+import type { InboxService } from './inbox.service.js';
+import type { InboxShutdown } from './inbox-shutdown.js';
+import type { InboxSource } from './inbox-source.js';
+import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+
+/** The services of one InboxModule that a message needs. */
+export interface InboxServices {
+  readonly options: ResolvedInboxOptions;
+  readonly service: InboxService;
+  readonly failures: FailedMessages;
+  readonly crashGuard: CrashGuard;
+  readonly crashMarks: FailedMessageStore;
+  readonly health: ConsumerHealth;
+  readonly shutdown: InboxShutdown;
+  readonly telemetry: InboxTelemetry;
+}
+
+/** A method that InboxGuard guards, as its decorators describe it. It is built once, at startup. */
+export interface GuardedHandler {
+  readonly inbox: InboxServices;
+  /** The class and the method. Subclasses that inherit a method are separate handlers. */
+  readonly controller: object;
+  readonly method: object;
+  /** `ShippingController.onOrderPlaced`, for messages. */
+  readonly where: string;
+  readonly consumer: string;
+  readonly keepResult: boolean;
+  readonly onStale?: 'skip' | 'park' | undefined;
+  /** Set if the dispatcher calls it: for a listener and for a background route. */
+  readonly form: ListenerForm | undefined;
+  readonly isBackground: boolean;
+  /** The largest HTTP body, if it differs from that of the module. */
+  readonly maxBodyBytes: number | undefined;
+  /** The event types that it takes; undefined means all. */
+  readonly types: ReadonlySet<string> | undefined;
+  /** The classes that `@InboxEvent` names for a type, in ascending order of version. */
+  classesOf(type: string): readonly EventDefinition[] | undefined;
+  /** The classes of `@InboxEvent` and of `events`. Their sensitive fields are masked. */
+  readonly knownClasses?: readonly EventDefinition[];
+  /** Absent for the default formats. @throws ConfigurationError if the source cannot be created. */
+  readonly source?: (() => InboxSource) | undefined;
+  /** Throws if the handler's return value reports a failure, which rolls the transaction back. */
+  readonly checkResult?: ((result: unknown) => void) | undefined;
+}

@@ -1,0 +1,318 @@
+import type { EntityManager } from 'typeorm';
+import { isRealType } from '../../formats/sources/read-message.js';
+import type { HandlerAttempt } from '../event/event-handlers.js';
+import type { ReceivedEvent } from '../event/received-event.js';
+import { describeError } from '../support/errors/describe-error.js';
+import { InboxRefusedError } from '../support/errors/inbox-errors.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { TransactionNotCommittedError } from '../support/errors/transaction-errors.js';
+import { rollbackOf } from '../transaction/outer-transaction.js';
+import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
+import { type Failure, logFailure, type Retry } from './failure.js';
+import type { GuardedHandler, InboxServices } from './guarded-handler.js';
+import type { InboxResult } from './inbox-message.js';
+import type { InboxSource } from './inbox-source.js';
+import { DatabaseOutageError } from './outage-errors.js';
+import { declaredTypeOf } from './unreadable-message.js';
+
+/** How a message ended for its handler, unless it failed. */
+export type Outcome = 'processed' | 'duplicate' | 'ignored';
+
+/** What a message needs from the protocol that brought it. Each adapter provides one. */
+export interface Sender {
+  /** Whether an event of a type that the handler does not take is rejected. Otherwise it is ignored. */
+  readonly rejectsOtherTypes?: boolean;
+  /** Whether the sender has its own timeout, so that a slow handler does not concern the health check. */
+  readonly hasTimeout?: boolean;
+  /** Whether the message stands for several events, of which `read` returns the first. */
+  readonly isBatch?: boolean;
+  /** Replaces the transaction of one event: for a batch, a listener without a transaction, or a background route. */
+  readonly apply?: ApplyEvent | undefined;
+
+  /**
+   * Authenticates and parses the message. Returns a promise only if the source verifies asynchronously.
+   *
+   * @throws InboxRefusedError if it can never be taken, InboxUnavailableError if it cannot be taken now.
+   */
+  read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent>;
+
+  /** Throws, if the sender can be told of a rejection before the interceptors run. */
+  rejectInGuard?(failure: Failure): never;
+
+  /** Resolves when the transaction may begin, or with a retry if it must not. */
+  waitForTurn?(event: ReceivedEvent): Promise<Retry | undefined>;
+
+  /** The value of `@InboxAttempt()`. */
+  attemptOf(handler: GuardedHandler, event: ReceivedEvent, manager: () => EntityManager): Promise<HandlerAttempt>;
+
+  /** Called after the commit, or for an ignored event. */
+  succeed?(outcome: Outcome): void | Promise<void>;
+
+  /** Throws so that the sender keeps the event, or resolves with a retry, or parks the message and resolves without one. */
+  fail(failure: Failure, inbox: InboxServices): Promise<Retry | undefined>;
+}
+
+export type MessageState =
+  | 'arrived'
+  | 'verifying'
+  | 'admitted'
+  | 'ignored'
+  | 'rejected'
+  | 'processing'
+  | 'waiting'
+  | 'settled';
+
+/**
+ * One message on its way to one handler, whichever protocol brought it. It is settled only after the commit, or when there
+ * is nothing to commit.
+ *
+ * arrived:    an adapter has created it. The application's guards are running; InboxGuard then calls `admit()`.
+ * verifying:  its source is checking the signature asynchronously.
+ * admitted:   it is an authentic event that the handler takes.
+ * ignored:    it is an event of another type.
+ * rejected:   it cannot be read or is not authentic.
+ * processing: `process()` has been called in one of the four previous states. An admitted event runs in its transaction.
+ * waiting:    it failed, and a broker's RetryLoop has it. `arriveAgain()` starts the next attempt.
+ * settled:    it was processed, recognized as a duplicate, ignored or parked.
+ *
+ * A failure that is thrown to a waiting caller leads back to the state before `processing`, so an interceptor can retry.
+ */
+export class InboundMessage {
+  state: MessageState = 'arrived';
+  /** Set once it is `admitted`. */
+  event: ReceivedEvent | undefined;
+  /** Set when it is `rejected`. */
+  rejection: Failure | undefined;
+  /** Set when it is `waiting`. */
+  retry: Retry | undefined;
+  /** Set when it is `settled`, unless it was parked. */
+  outcome: Outcome | undefined;
+  /** What a guard or interceptor of the application threw before `process()`. */
+  stoppedBy: unknown;
+  /** Whether it was processed in a transaction of the application, such as an interceptor's, which commits later. */
+  isJoined = false;
+
+  private rollback: ReturnType<typeof rollbackOf> | undefined;
+  private verification: Promise<void> | undefined;
+  private isVerified = false;
+  private processing: Promise<unknown> | undefined;
+  private applyEvent: ApplyEvent;
+  /** Set while the handler runs. */
+  private input: HandlerInput | undefined;
+
+  constructor(
+    readonly handler: GuardedHandler,
+    readonly sender: Sender,
+  ) {
+    this.applyEvent = sender.apply ?? applyInTransaction;
+  }
+
+  /** Whether `process()` has been called for the current attempt. */
+  get hasReachedInbox(): boolean {
+    return this.processing !== undefined;
+  }
+
+  /** Reads the message. It never throws: the state says what was found. */
+  admit(): void {
+    if (this.state !== 'arrived') return;
+    try {
+      const event = this.sender.read(this.source());
+      if (event instanceof Promise) {
+        this.state = 'verifying';
+        this.verification = event.then(
+          (verified) => this.classify(verified),
+          (error: unknown) => this.classifyUnreadable(error),
+        );
+      } else {
+        this.classify(event);
+      }
+    } catch (error) {
+      this.classifyUnreadable(error);
+    }
+  }
+
+  /** @param event for the log and the parked row, if the message could be read. */
+  reject(error: unknown, event?: ReceivedEvent): void {
+    this.state = 'rejected';
+    this.rejection = { error, handler: this.handler, event };
+    logFailure(this.rejection);
+    this.handler.inbox.telemetry.refused(this.handler.consumer, error);
+  }
+
+  /**
+   * Records an admitted event and calls the handler in one transaction, then tells the sender. A second call joins the first.
+   *
+   * @returns the handler's result, or the kept result of a duplicate.
+   * @throws what the sender makes of a failure.
+   */
+  process(callHandler: () => Promise<unknown>): Promise<unknown> {
+    this.processing ??= this.processOnce(callHandler);
+    return this.processing;
+  }
+
+  /** Like `process()`, but an event that is not a duplicate fails with this error, before its upcast and validation. */
+  abandon(error: Error): Promise<unknown> {
+    this.applyEvent = failUnlessDuplicate(error);
+    return this.process(() => Promise.reject(error));
+  }
+
+  /** Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all. */
+  async confirmCommit(): Promise<void> {
+    const rollback = this.outcome === 'processed' ? await this.rollback : undefined;
+    if (rollback === undefined) return;
+    const { handler, event } = this;
+    const error = new TransactionNotCommittedError(
+      `${handler.where} ran in the transaction of an interceptor, which was rolled back.`,
+      rollback.cause,
+    );
+    this.outcome = undefined;
+    await this.fail({ error, handler, event });
+  }
+
+  arriveAgain(): void {
+    this.state = 'arrived';
+    this.event = undefined;
+    this.rejection = undefined;
+    this.retry = undefined;
+    this.stoppedBy = undefined;
+    this.processing = undefined;
+  }
+
+  /** What the parameter decorators provide. @throws ConfigurationError outside the handler. */
+  requireInput<Name extends keyof HandlerInput>(name: Name): NonNullable<HandlerInput[Name]> {
+    return this.input?.[name] ?? this.throwNotRunning();
+  }
+
+  /** The value of `@InboxAttempt()`. @throws ConfigurationError outside the handler. */
+  requireAttempt(): Promise<HandlerAttempt> {
+    return this.sender.attemptOf(this.handler, this.event ?? this.throwNotRunning(), () =>
+      this.requireInput('manager'),
+    );
+  }
+
+  /** A retry reads the message again, because the handler may have changed the event. Its signature may have expired. */
+  private source(): InboxSource | undefined {
+    const source = this.handler.source?.();
+    return source && this.isVerified ? { read: (message) => source.read(message) } : source;
+  }
+
+  private classify(event: ReceivedEvent): void {
+    this.isVerified = true;
+    const { types, consumer } = this.handler;
+    if (types === undefined || types.has(event.type)) {
+      this.state = 'admitted';
+      this.event = event;
+    } else if (this.sender.rejectsOtherTypes) {
+      this.reject(otherTypeError(consumer, event.type), event);
+    } else if (isRealType(event.type)) {
+      this.state = 'ignored';
+    } else {
+      this.reject(noTypeError(), event);
+    }
+  }
+
+  /** The content of a message does not matter to a handler that does not take its type. */
+  private classifyUnreadable(error: unknown): void {
+    const type = declaredTypeOf(error);
+    if (isRealType(type) && this.handler.types?.has(type) === false) this.state = 'ignored';
+    else this.reject(error);
+  }
+
+  private async processOnce(callHandler: () => Promise<unknown>): Promise<unknown> {
+    this.admit();
+    await this.verification;
+    const { state, event, rejection } = this;
+    this.state = 'processing';
+    try {
+      if (rejection !== undefined) return await this.fail(rejection);
+      if (event === undefined) return await this.succeed('ignored', undefined);
+      const retry = this.sender.waitForTurn && (await this.sender.waitForTurn(event));
+      if (retry !== undefined) return this.endAttempt(retry);
+      return await this.apply(event, callHandler);
+    } catch (error) {
+      this.state = state;
+      this.processing = undefined;
+      throw error;
+    }
+  }
+
+  private async apply(event: ReceivedEvent, callHandler: () => Promise<unknown>): Promise<unknown> {
+    const { inbox, where, consumer } = this.handler;
+    const endWatch = this.sender.hasTimeout ? undefined : inbox.health.watchForStall(where);
+    this.isJoined = inbox.service.currentManager() !== undefined;
+    let handlerError: unknown;
+    let events = [event];
+    let applied: InboxResult<unknown>;
+    try {
+      applied = await this.applyEvent(this.handler, event, async (input) => {
+        this.input = input;
+        this.rollback = this.isJoined && input.manager ? rollbackOf(input.manager) : undefined;
+        events = [input.envelope].flat();
+        try {
+          const result = await callHandler();
+          this.handler.checkResult?.(result);
+          return result;
+        } catch (error) {
+          handlerError = error;
+          throw error;
+        } finally {
+          this.input = undefined;
+        }
+      });
+    } catch (error) {
+      const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
+      logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure, events);
+      this.reportToHealth(failure);
+      return await this.fail(failure);
+    } finally {
+      endWatch?.();
+    }
+    inbox.health.databaseResponded(consumer);
+    return this.succeed(applied.outcome, applied.result);
+  }
+
+  private reportToHealth({ error, isFromHandler }: Failure): void {
+    const { inbox, consumer } = this.handler;
+    if (error instanceof DatabaseOutageError) {
+      inbox.health.databaseRefused(consumer, describeError(error.cause), error.retryAfterSeconds * 1000);
+    } else if (isFromHandler) {
+      inbox.health.handlerReached(consumer);
+    }
+  }
+
+  private async succeed(outcome: Outcome, result: unknown): Promise<unknown> {
+    this.state = 'settled';
+    this.outcome = outcome;
+    await this.sender.succeed?.(outcome);
+    return result;
+  }
+
+  private async fail(failure: Failure): Promise<void> {
+    this.endAttempt(await this.sender.fail(failure, this.handler.inbox));
+  }
+
+  private endAttempt(retry: Retry | undefined): void {
+    this.state = retry === undefined ? 'settled' : 'waiting';
+    this.retry = retry;
+  }
+
+  private throwNotRunning(): never {
+    throw new ConfigurationError(
+      `${this.handler.where} was called without an inbox transaction and was not run. InboxModule must be imported at startup, not loaded lazily.`,
+    );
+  }
+}
+
+function noTypeError(): InboxRefusedError {
+  return new InboxRefusedError(
+    'the message has no event type, and the handler accepts only certain types. With a source, return "type" from "map" or "read". For Debezium, add "type:header:eventType" to "table.fields.additional.placement".',
+    400,
+  );
+}
+
+function otherTypeError(consumer: string, type: string): InboxRefusedError {
+  return new InboxRefusedError(
+    `consumer "${consumer}" does not accept events of type ${JSON.stringify(type)} in this handler.`,
+    422,
+  );
+}

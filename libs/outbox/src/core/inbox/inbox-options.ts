@@ -1,0 +1,147 @@
+import type { InjectionToken } from '@nestjs/common';
+import type { MigrateMode } from '../config/module-options.js';
+import type { OptionNames } from '../support/errors/option-names.js';
+import type { IsolationLevel } from '../transaction/owned-transaction.js';
+import type { CurrentManager } from '../transaction/transaction-context.js';
+import type { AroundHandler } from './handler-context.js';
+
+/** Automatic pruning of records older than the deduplication window. It runs in one process at a time. */
+export interface InboxRetentionOptions {
+  /** Maximum time between runs; 100 to 7 days, default 3,600,000 ms. Jitter shortens each wait by up to 25%. */
+  readonly everyMs?: number;
+  /** Rows of each table removed by one transaction; 1 to 100,000, default 1,000. */
+  readonly batchSize?: number;
+  /** Longest wait for a lock; 1 to 60,000, default 200 ms. SQLite uses its busy timeout. */
+  readonly lockTimeoutMs?: number;
+}
+
+/** Consumer settings: signature verification, retries and the deduplication window. */
+export interface InboxModuleOptions {
+  /** Schema of the table; default `public`. */
+  readonly schema?: string;
+  /** Name of the table; default `processed_events`; at most 48 bytes. */
+  readonly table?: string;
+  /** Whether the schema is verified or migrated at startup; default `verify`. */
+  readonly migrate?: MigrateMode;
+  /**
+   * Standard Webhooks secrets of the senders: base64 with or without `whsec_`, or `whpk_` public keys. A message signed
+   * with any of them is accepted, which allows rotation without downtime.
+   */
+  readonly secret?: string | readonly string[];
+  /** Rejects unsigned messages. A signature that is present is always verified. Default: true if there is a secret. */
+  readonly requireSignature?: boolean;
+  /**
+   * Required for HTTP handlers if there is no secret; default false. Any client that can reach them can then submit
+   * events.
+   */
+  readonly allowUnsigned?: boolean;
+  /** Allowed clock skew in either direction, which also limits how long a captured request can be replayed; default 300. */
+  readonly signatureToleranceSeconds?: number;
+  /** Largest HTTP body after decompression, including the envelope; default 2 MiB. `enableInboxRoutes` gives the parser the same limit. */
+  readonly maxBodyBytes?: number;
+  /** How long a delivery waits for a concurrent delivery of the same event; default 5,000 ms. */
+  readonly waitMs?: number;
+  /**
+   * Failed attempts before a broker message is parked; 1 to 1,000, default 10. If the broker cannot redeliver, the
+   * first failure parks it.
+   */
+  readonly parkAfter?: number;
+  /** Initial redelivery delay of a failed broker message, doubled after each failure; default 1,000 ms. */
+  readonly redeliveryBaseMs?: number;
+  /** Maximum redelivery delay; default 60,000 ms. Jitter shortens the actual delay. */
+  readonly redeliveryCapMs?: number;
+  /** How long RetryLaterError can defer a broker message until it is parked. Keep it below the broker's retention; default 86,400,000 ms. */
+  readonly maxDeferAgeMs?: number;
+  /** Milliseconds after which a running broker handler is logged and reported to health checks; default 300,000. */
+  readonly stalledAfterMs?: number;
+  /** Time that running broker handlers and hooks have to finish at shutdown; default 10,000 ms. */
+  readonly shutdownGraceMs?: number;
+  /** The `Retry-After` value for an event that cannot be processed now; default 5. */
+  readonly retryAfterSeconds?: number;
+  /**
+   * How long duplicates are detected; default 30 days. Retention deletes older records. Startup fails unless it exceeds
+   * `longestRedeliveryMs`.
+   */
+  readonly dedupeWindowMs?: number;
+  /**
+   * The longest time after which a producer or broker may still deliver an event again: retries, deferrals, outages,
+   * and redrives. Default 14 days.
+   */
+  readonly longestRedeliveryMs?: number;
+  /** Enables automatic pruning. If unset, records are pruned only on request, through InboxRetentionService. */
+  readonly retention?: InboxRetentionOptions;
+  /** Uses a prepared statement to record events; default true. See the same option of OutboxModule. */
+  readonly preparedStatements?: boolean;
+  /**
+   * Whether global guards, interceptors and pipes apply to `@OnOutboxEvent` listeners and redriven parked messages, which have
+   * no HTTP request; default true. Enhancers on the class or method always apply.
+   */
+  readonly globalEnhancers?: boolean;
+  /**
+   * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. Default: half of
+   * the DataSource's pool, and more for a consumer that would otherwise wait for the slow calls of others.
+   */
+  readonly listenerConcurrency?: number;
+  /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
+  readonly isolation?: IsolationLevel;
+  /**
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
+   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   */
+  readonly databaseTimeoutMs?: number;
+  /** Wraps every handler, inside its transaction if it has one, to restore context such as the tenant from the event's headers. */
+  readonly aroundHandler?: AroundHandler;
+  /** An observer of parked messages. */
+  readonly hooks?: InboxHooks;
+  /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
+  readonly currentManager?: CurrentManager;
+}
+
+export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
+  schema: true,
+  table: true,
+  migrate: true,
+  secret: 'opaque',
+  requireSignature: true,
+  allowUnsigned: true,
+  signatureToleranceSeconds: true,
+  maxBodyBytes: true,
+  waitMs: true,
+  parkAfter: true,
+  redeliveryBaseMs: true,
+  redeliveryCapMs: true,
+  maxDeferAgeMs: true,
+  stalledAfterMs: true,
+  shutdownGraceMs: true,
+  retryAfterSeconds: true,
+  dedupeWindowMs: true,
+  longestRedeliveryMs: true,
+  retention: { everyMs: true, batchSize: true, lockTimeoutMs: true },
+  preparedStatements: true,
+  globalEnhancers: true,
+  listenerConcurrency: true,
+  isolation: true,
+  databaseTimeoutMs: true,
+  aroundHandler: true,
+  hooks: 'opaque',
+  currentManager: true,
+};
+
+/** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
+export interface InboxModuleExtras {
+  /** Registers the module globally; default true. */
+  readonly isGlobal?: boolean;
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
+  readonly dataSource?: InjectionToken;
+}
+
+/** Observers of the inbox. They are not awaited, and what they throw is only logged. */
+export interface InboxHooks {
+  /** A broker message was parked. `error` is what the handler or the guard threw. */
+  readonly onParked?: (report: {
+    readonly consumer: string;
+    readonly messageId: string;
+    readonly eventType: string | undefined;
+    readonly error: unknown;
+  }) => unknown;
+}

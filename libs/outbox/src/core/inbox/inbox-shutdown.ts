@@ -1,0 +1,94 @@
+import { setMaxListeners } from 'node:events';
+import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
+import { describeError } from '../support/errors/describe-error.js';
+import { InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
+import { logLine } from '../support/runtime/log-line.js';
+import { UnfinishedWork } from '../support/runtime/unfinished-work.js';
+import { waitFor } from '../support/runtime/wait.js';
+import type { Failure } from './failure.js';
+import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+
+/** Bounds the wait for other modules, in case one of them waits for the message that is being held. */
+const LONGEST_HOLD_MS = 15_000;
+
+/**
+ * The inbox's part in the application's shutdown.
+ *
+ * Running: handlers start, and their failures count.
+ * Stopping, from `stop()` on: a broker message that can be redelivered starts no handler, and no failure costs an attempt.
+ */
+export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationShutdown {
+  /** Broker handlers and hooks that are running. */
+  readonly unfinished = new UnfinishedWork();
+  private readonly logger = new Logger('Inbox');
+  private readonly stopping = new AbortController();
+  private readonly modulesDestroyed = new AbortController();
+  private readonly combinedSignals = new WeakMap<AbortSignal, AbortSignal>();
+
+  constructor(private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>) {
+    setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal);
+  }
+
+  /** Aborts when shutdown begins. */
+  get signal(): AbortSignal {
+    return this.stopping.signal;
+  }
+
+  /** Aborts when shutdown begins, or with the given signal of a server or channel. */
+  signalWith(other: AbortSignal | undefined): AbortSignal {
+    if (other === undefined) return this.signal;
+    let combined = this.combinedSignals.get(other);
+    if (combined === undefined) {
+      combined = AbortSignal.any([this.signal, other]);
+      setMaxListeners(0, combined);
+      this.combinedSignals.set(other, combined);
+    }
+    return combined;
+  }
+
+  /** Begins the shutdown, and waits up to `shutdownGraceMs` for running handlers and hooks. */
+  async stop(): Promise<void> {
+    this.stopping.abort();
+    const count = await this.unfinished.finish(this.options.shutdownGraceMs);
+    if (count > 0) this.logger.warn(logLine('shutting down with unfinished handlers or hooks', { count }));
+  }
+
+  beforeApplicationShutdown(): void {
+    this.modulesDestroyed.abort();
+  }
+
+  /** A broker that cannot redeliver has started handlers and hooks until now. */
+  onApplicationShutdown(): Promise<void> {
+    return this.stop();
+  }
+
+  /** Resolves when every module has run its `onModuleDestroy`, after which broker connections close. */
+  untilModulesAreDestroyed(): Promise<void> {
+    return waitFor(LONGEST_HOLD_MS, this.modulesDestroyed.signal);
+  }
+
+  /**
+   * Reports a handler's failure during shutdown as unavailability, which costs no attempt: what the handler needs may be
+   * closed already. A deliberate rejection stays as it is.
+   *
+   * @param closing of the message's server, which a standalone microservice closes before its modules.
+   */
+  excuse(failure: Failure, closing?: AbortSignal): Failure {
+    const { error, handler, event, isFromHandler } = failure;
+    const isStopping = this.signal.aborted || closing?.aborted;
+    if (!isStopping || !isFromHandler || isDeliberate(error)) return failure;
+    const fields = { consumer: handler.consumer, message: event?.id, error: describeError(error) };
+    this.logger.warn(logLine('handler failed during shutdown, the attempt does not count', fields));
+    const unavailable = new InboxUnavailableError(
+      `consumer "${handler.consumer}" is shutting down. Deliver the event again later.`,
+      this.options.retryAfterSeconds,
+      error,
+    );
+    return { ...failure, error: unavailable };
+  }
+}
+
+function isDeliberate(error: unknown): boolean {
+  if (error instanceof HttpException) return error.getStatus() < 500;
+  return error instanceof InboxRefusedError || error instanceof InboxUnavailableError;
+}

@@ -1,0 +1,281 @@
+import type { EntityManager } from 'typeorm';
+import type { EraseFromInbox, InboxErasureResult } from '../../operations/erasure/inbox-erasure.js';
+import { isCanceled, isInaccessible } from '../database/sql-state.js';
+import { toPayloadJson } from '../event/payload-json.js';
+import { checkErasure, type ErasureRequest } from '../manual-changes/erasure-request.js';
+import { InboxConflictError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
+import { OutboxError } from '../support/errors/outbox-error.js';
+import { NonRetryableError } from '../support/errors/retry-control.js';
+import { ConnectionError } from '../support/errors/runtime-errors.js';
+import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
+import { unlessAbandoned } from '../support/runtime/abandonment.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
+import { isLostToOutage } from '../transaction/connection/connection-state.js';
+import { interruptStatement } from '../transaction/connection/interrupt-statement.js';
+import type { TransactionContext } from '../transaction/transaction-context.js';
+import { runInEventContext } from './handler-context.js';
+import { InFlight } from './in-flight.js';
+import type { InboxMessage, InboxResult } from './inbox-message.js';
+import { StaleEvents } from './order/stale-events.js';
+import { toUnavailableError } from './outage-errors.js';
+import { toProcessedEntry } from './processed-entry.js';
+import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+import { aggregateDigest } from './store/aggregate-digest.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent } from './store/inbox-store.js';
+
+const MAX_RESULT_BYTES = 1_048_576;
+
+type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation' | 'aroundHandler'>;
+
+/** The work of one call, with the wait that is left for the record. */
+type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
+
+/** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
+export class InboxService {
+  private readonly inFlight = new InFlight();
+  private readonly staleEvents: StaleEvents;
+
+  constructor(
+    private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,
+    private readonly store: InboxStore,
+    private readonly limits: Limits,
+    private readonly telemetry: InboxTelemetry,
+    private readonly eraseFromInbox: EraseFromInbox,
+  ) {
+    this.staleEvents = new StaleEvents(store, telemetry);
+  }
+
+  /**
+   * Runs the handler unless this consumer has processed the event before. Injected repositories, `dataSource.manager`
+   * and emit() inside the handler join the same transaction: the ambient one or that of `manager` when there is one,
+   * else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message only
+   * after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
+   *
+   * What the handler writes through any other connection is not protected.
+   *
+   * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is
+   *   not JSON; InboxConflictError when the event was processed with different content; InboxUnavailableError when
+   *   another delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError
+   *   when the handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
+   */
+  process<T>(
+    message: InboxMessage,
+    handler: (manager: EntityManager) => Promise<T>,
+    options: {
+      readonly manager?: EntityManager;
+      /** @internal The transaction is rolled back when the call of this signal is abandoned. */
+      readonly signal?: AbortSignal | undefined;
+    } = {},
+  ): Promise<InboxResult<T>> {
+    const work = async (): Promise<InboxResult<T>> => {
+      const entry = toProcessedEntry(message);
+      const apply: Apply<T> = (manager, waitMs) => this.apply(manager, entry, waitMs, message, handler);
+      const outer = this.outerManager(options.manager);
+      return outer === undefined
+        ? this.inOwnTransaction(message, entry, apply, options.signal)
+        : this.inOuterTransaction(message, outer, apply, options.signal);
+    };
+    return this.telemetry.processing(message, () => this.translating(message, work));
+  }
+
+  /**
+   * Removes an aggregate's parked messages, error texts and kept results, and the events that background routes have
+   * stored, and writes an audit entry. Processed events stay duplicates. Joins the current transaction or that of the
+   * manager, and opens one if there is none.
+   *
+   * @throws ConfigurationError for a bad request; NoActiveTransactionError for a manager without a transaction.
+   */
+  erase(request: ErasureRequest): Promise<InboxErasureResult>;
+  erase(manager: EntityManager, request: ErasureRequest): Promise<InboxErasureResult>;
+  async erase(...args: [ErasureRequest] | [EntityManager, ErasureRequest]): Promise<InboxErasureResult> {
+    const request = checkErasure(args.at(-1));
+    const managers: EntityManager[] = args.length === 1 ? [] : [Object(args[0])];
+    if (!managers.every((manager) => this.context.isActive(manager))) {
+      this.context.rejectIfRolledBack();
+      throw new NoActiveTransactionError(
+        "erase() was given a manager without an active transaction of this inbox's DataSource, and nothing was erased. Pass the manager of dataSource.transaction(), or none.",
+      );
+    }
+    return this.context.run((manager) => this.eraseFromInbox(manager, request), {
+      managers,
+      joinsPlainTransaction: true,
+    });
+  }
+
+  /**
+   * Records the events of a batch listener in one statement, and calls the handler with the new ones, if there are any.
+   *
+   * @internal
+   */
+  async processBatch<Event extends InboxMessage['event']>(
+    consumer: string,
+    events: readonly Event[],
+    handler: (manager: EntityManager, fresh: readonly [Event, ...Event[]]) => Promise<unknown>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const message = { consumer, event: events[0] as Event }; // a batch is not empty; the errors name its first event
+    const batch = events.map((event) => ({ event, entry: toProcessedEntry({ consumer, event }) }));
+    const apply = async (manager: EntityManager): Promise<number> => {
+      const entries = batch.map(({ entry }) => entry);
+      const recorded = new Set(
+        await this.recording(message, this.store.recordAll(manager, entries, this.limits.waitMs)),
+      );
+      for (const entry of entries) if (!recorded.has(entry.eventId)) await this.duplicate(manager, entry, undefined);
+      // A replay can put an event into a batch twice.
+      const [first, ...others] = events.filter(({ id }) => recorded.delete(id));
+      if (first === undefined) return 0;
+      await handler(manager, [first, ...others]);
+      return 1 + others.length;
+    };
+    const processed = await this.translating(message, () => this.inNewTransaction(message, apply, signal));
+    this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
+  }
+
+  /**
+   * The manager of the transaction that `process()` would join.
+   *
+   * @internal
+   */
+  currentManager(): EntityManager | undefined {
+    return this.context.current();
+  }
+
+  private async inOwnTransaction<T>(
+    message: InboxMessage,
+    entry: ProcessedEntry,
+    apply: Apply<T>,
+    signal: AbortSignal | undefined,
+  ): Promise<InboxResult<T>> {
+    const deadlineMs = monotonicMs() + this.limits.waitMs;
+    const key = JSON.stringify([entry.consumer, entry.eventId]);
+    const leave = this.inFlight.tryEnter(key) ?? (await this.inFlight.enter(key, deadlineMs));
+    if (leave === undefined) throw this.unavailable(message);
+    try {
+      return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()), signal);
+    } finally {
+      leave();
+    }
+  }
+
+  private async inNewTransaction<T>(
+    message: InboxMessage,
+    work: (manager: EntityManager) => Promise<T>,
+    signal: AbortSignal | undefined,
+  ): Promise<T> {
+    let opened: EntityManager | undefined;
+    try {
+      return await this.context.run(
+        (manager) => {
+          opened = manager;
+          return untilAbandoned(manager, () => work(manager), signal);
+        },
+        { isolationIfOpened: this.limits.isolation },
+      );
+    } catch (error) {
+      // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
+      const isConnectionFailure = error instanceof ConnectionError || !(error instanceof OutboxError);
+      if (opened === undefined && isConnectionFailure) throw this.unavailable(message, error);
+      throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
+    }
+  }
+
+  private async inOuterTransaction<T>(
+    message: InboxMessage,
+    outer: EntityManager,
+    apply: Apply<T>,
+    signal: AbortSignal | undefined,
+  ): Promise<InboxResult<T>> {
+    const runner = outer.queryRunner;
+    const work = (manager: EntityManager) => untilAbandoned(manager, () => apply(manager, this.limits.waitMs), signal);
+    try {
+      return await this.context.run(work, { managers: [outer], isolationIfOpened: this.limits.isolation });
+    } catch (error) {
+      throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
+    }
+  }
+
+  private async apply<T>(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    waitMs: number,
+    message: InboxMessage,
+    handler: (manager: EntityManager) => Promise<T>,
+  ): Promise<InboxResult<T>> {
+    const recorded = await this.recording(message, this.store.record(manager, entry, waitMs));
+    if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
+    if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
+      return { outcome: 'duplicate', result: undefined, isStale: true };
+    }
+    const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));
+    if (message.keepResult && result !== undefined) {
+      const { text } = toPayloadJson(result, MAX_RESULT_BYTES, 'result');
+      await this.store.keepResult(manager, entry.consumer, entry.eventId, text, aggregateDigest(message.event));
+    }
+    return { outcome: 'processed', result };
+  }
+
+  /** These failures of the inbox's own statement are not the event's. In a statement of the handler, they may be. */
+  private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
+    return record.catch((error: unknown) => {
+      throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
+    });
+  }
+
+  private async duplicate(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    seen: ProcessedEvent | undefined,
+  ): Promise<InboxResult<never>> {
+    const earlier = seen ?? (await this.store.find(manager, entry.consumer, entry.eventId));
+    if (earlier === undefined) {
+      throw new InboxUnavailableError(
+        `the record of event ${entry.eventId} was deleted during the duplicate check. Deliver the event again.`,
+        this.limits.retryAfterSeconds,
+      );
+    }
+    if (!earlier.contentDigest.equals(entry.contentDigest)) {
+      throw new InboxConflictError(entry.consumer, entry.eventId);
+    }
+    return { outcome: 'duplicate', result: earlier.result };
+  }
+
+  private outerManager(given: EntityManager | undefined): EntityManager | undefined {
+    const current = this.context.current();
+    if (given === undefined) return current;
+    if (!this.context.isActive(given)) {
+      this.context.rejectIfRolledBack();
+      throw new NoActiveTransactionError(
+        "process() was given a manager without an active transaction of this inbox's DataSource, so the event was not processed. Pass the manager of dataSource.transaction(), or none.",
+      );
+    }
+    if (current !== undefined && current.queryRunner !== given.queryRunner) {
+      throw new NoActiveTransactionError(
+        'process() was called inside one transaction and given the manager of another one, so the event was not processed. Omit the manager.',
+      );
+    }
+    return given;
+  }
+
+  private async translating<T>(message: InboxMessage, work: () => Promise<T>): Promise<T> {
+    try {
+      return await work();
+    } catch (error) {
+      if (error instanceof InboxUnavailableError || error instanceof NonRetryableError) throw error;
+      throw this.store.isTransient(error) ? this.unavailable(message, error) : error;
+    }
+  }
+
+  private unavailable({ consumer, event }: InboxMessage, cause?: unknown): InboxUnavailableError {
+    return toUnavailableError(
+      `consumer "${consumer}" could not process event ${event.id} now: another delivery of it is being processed, or the database is unavailable or reported a transient error. Deliver it again later.`,
+      this.limits.retryAfterSeconds,
+      cause,
+    );
+  }
+}
+
+/** Rejects when the call of the signal is abandoned, so that the transaction is rolled back. */
+function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  return signal === undefined ? work() : unlessAbandoned(work, () => interruptStatement(manager), signal);
+}

@@ -1,0 +1,127 @@
+import { requireStalePolicy } from '../order/stale-events.js';
+import 'reflect-metadata';
+import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
+import type { ListenerForm } from '../../config/listener-form.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { isDestinationSetting } from '../../config/option-names.js';
+import type { EventClass } from '../../event/event-definition.js';
+import type { OptionNames } from '../../support/errors/option-names.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
+import { MAX_CONSUMER_CHARACTERS } from '../processed-entry.js';
+import { InboxGuard } from './inbox.guard.js';
+import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
+
+/** Which events a consumer accepts, and how it processes them. */
+export interface InboxConsumerOptions {
+  /** Stores the handler's result, at most 1 MiB of JSON, and returns it for duplicates. Default false. */
+  readonly keepResult?: boolean;
+  /** How messages are verified and read, for example `stripeSource({ secret })`; default CloudEvents. */
+  readonly source?: InboxSource | InboxSourceFactory;
+  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
+  readonly onStale?: 'skip' | 'park';
+  /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */
+  readonly events?: readonly (EventClass | string)[];
+  /**
+   * For an HTTP route: stores the event in the outbox, responds, and leaves the method to the dispatcher, with its retries and
+   * dead letters. It needs the `listeners` option of OutboxModule. Default false.
+   */
+  readonly background?: boolean | BackgroundOptions;
+  /** Largest HTTP body of this route; 1 to 32 MiB. Default: `maxBodyBytes` of InboxModule, at most 32 MiB in the background. */
+  readonly maxBodyBytes?: number;
+  /** Injection token of the inbox's DataSource. Required only if there are several inboxes. */
+  readonly dataSource?: InjectionToken;
+}
+
+const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
+  keepResult: true,
+  source: 'opaque',
+  onStale: true,
+  events: 'opaque',
+  background: BACKGROUND_OPTION_NAMES,
+  maxBodyBytes: true,
+  dataSource: true,
+};
+
+export interface ConsumerDeclaration extends InboxConsumerOptions {
+  readonly consumer: string;
+  /** Set if the dispatcher calls the method. */
+  readonly form?: ListenerForm | undefined;
+}
+
+/** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
+export const MAX_ROUTE_BYTES = 32 * 1_048_576;
+const ROUTE_OPTIONS: readonly (keyof InboxConsumerOptions)[] = [
+  'keepResult',
+  'source',
+  'onStale',
+  'events',
+  'maxBodyBytes',
+  'dataSource',
+];
+const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
+
+/**
+ * Names the consumer for which a handler, or all guarded handlers of a controller, process events. Events are
+ * deduplicated by this name, so a renamed consumer processes redelivered events again.
+ *
+ * @throws ConfigurationError at class definition unless the name has 1 to 100 characters.
+ */
+export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
+  warnAboutUnknownOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES);
+  return DeclareConsumer(consumer, options);
+}
+
+/** `@InboxConsumer` for options that another decorator has already checked for unknown names. */
+export function DeclareConsumer(consumer: string, options: InboxConsumerOptions): MethodDecorator & ClassDecorator {
+  return (target: object, member?: string | symbol, descriptor?: PropertyDescriptor) => {
+    const where = member === undefined ? (target as { name?: string }).name : String(member);
+    if (typeof consumer !== 'string' || consumer.trim() === '' || consumer.length > MAX_CONSUMER_CHARACTERS) {
+      throw new ConfigurationError(
+        `@InboxConsumer on ${where}: the name is ${JSON.stringify(consumer)}; it must have 1 to ${MAX_CONSUMER_CHARACTERS} characters.`,
+      );
+    }
+    requireStalePolicy(consumer, options.onStale);
+    wholeNumber(`@Inbox('${consumer}'): maxBodyBytes`, options.maxBodyBytes, 1, 1, MAX_ROUTE_BYTES);
+    const method = descriptor?.value as object | undefined;
+    // A listener stays one if it is declared again, for example as a route.
+    const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
+    Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
+  };
+}
+
+/** Combines `@UseGuards(InboxGuard)` and `@InboxConsumer`. */
+export function Inbox(consumer: string, options?: InboxConsumerOptions): MethodDecorator & ClassDecorator {
+  return applyDecorators(UseGuards(InboxGuard), InboxConsumer(consumer, options));
+}
+
+/** What `@InboxConsumer` said of this very method or class (or a class that it extends). */
+export function findConsumer(target: object): ConsumerDeclaration | undefined {
+  return Reflect.getMetadata(CONSUMER, target) as ConsumerDeclaration | undefined;
+}
+
+function backgroundForm(consumer: string, options: InboxConsumerOptions): ListenerForm | undefined {
+  const { background, keepResult, onStale } = options;
+  if (background === undefined || background === false) return undefined;
+  const where = `@Inbox('${consumer}')`;
+  if (background !== true && (typeof background !== 'object' || background === null || 'batch' in background)) {
+    throw new ConfigurationError(
+      `${where}: "background" must be true, or an object with "transaction" and settings of a destination.`,
+    );
+  }
+  const misplaced = background === true ? undefined : ROUTE_OPTIONS.find((name) => name in background);
+  if (misplaced !== undefined) {
+    throw new ConfigurationError(`${where}: "${misplaced}" belongs beside "background", not inside it.`);
+  }
+  const outside = Object.keys(options).find((name) => name === 'transaction' || isDestinationSetting(name));
+  if (outside !== undefined) {
+    throw new ConfigurationError(`${where}: "${outside}" belongs inside "background", not beside it.`);
+  }
+  if (keepResult) {
+    throw new ConfigurationError(
+      `${where}: "keepResult" cannot be combined with "background", which responds before the method runs.`,
+    );
+  }
+  return toListenerForm(where, { ...(background === true ? {} : background), onStale });
+}

@@ -1,0 +1,148 @@
+import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from '@nestjs/common';
+import {
+  GUARDS_METADATA,
+  INTERCEPTORS_METADATA,
+  PIPES_METADATA,
+  ROUTE_ARGS_METADATA,
+} from '@nestjs/common/constants.js';
+import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
+import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
+import type { HandlerMethod } from '../discovery/handler-method.js';
+import type { InboundMessage } from '../inbound-message.js';
+import { attachMessages } from './attached-messages.js';
+import { directCall } from './direct-call.js';
+import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
+import { InboxGuard, RequestReceiver } from './inbox.guard.js';
+import { InboxInterceptor, valuesOf } from './inbox.interceptor.js';
+
+/** `RpcParamtype` of `@nestjs/microservices`, which is optional. */
+const PAYLOAD = 3;
+const CONTEXT = 6;
+
+/** Fills in `@Payload()` and `@Ctx()` as Nest's servers do. */
+const PARAMETERS = {
+  exchangeKeyForValue(kind: number, property: unknown, [data, context]: readonly unknown[]): unknown {
+    if (kind === CONTEXT) return context;
+    if (kind !== PAYLOAD) return null;
+    return typeof property === 'string' && property !== ''
+      ? (data as Record<string, unknown> | undefined)?.[property]
+      : data;
+  },
+};
+
+/** Takes a message through its handler. `data` and `context` are the values of `@Payload()` and `@Ctx()`. */
+export type HandlerCall = (message: InboundMessage, data: unknown, context: object) => Promise<unknown>;
+
+/** One of the objects in which Nest collects the guards, interceptors or pipes of a handler. */
+interface EnhancerCreator<Enhancer> {
+  getGlobalMetadata(...args: unknown[]): Enhancer[];
+}
+
+/** Calls listeners and the handlers of redriven messages as Nest would, with their guards, interceptors and pipes. */
+export class HandlerCaller {
+  readonly watch = new GlobalEnhancerWatch();
+  private readonly creator: ExternalContextCreator;
+  private readonly guards: EnhancerCreator<CanActivate>;
+  private readonly interceptors: EnhancerCreator<NestInterceptor>;
+  private readonly pipes: EnhancerCreator<PipeTransform>;
+
+  /** Nest has no options for what differs here, so this derives an object from its creator and leaves the original alone. */
+  constructor(
+    private readonly original: ExternalContextCreator,
+    modules: ModulesContainer,
+    private readonly options: { readonly globalEnhancers: boolean },
+  ) {
+    const { watch } = this;
+    this.guards = this.withGlobals('guardsContextCreator', 'canActivate', (guard) => watch.guard(guard));
+    this.interceptors = this.withGlobals('interceptorsContextCreator', 'intercept', (one) => watch.interceptor(one));
+    this.pipes = this.withGlobals('pipesContextCreator', 'transform', (pipe) => watch.pipe(pipe));
+    this.creator = Object.assign(Object.create(original), {
+      guardsContextCreator: this.guards,
+      interceptorsContextCreator: this.interceptors,
+      pipesContextCreator: this.pipes,
+      // Nest looks for the module of a class only among the providers.
+      getContextModuleKey: (target: unknown) =>
+        original.getContextModuleKey(target as never) || moduleOf(modules, target),
+      // Nest rejects an Observable that completes without a value.
+      transformToResult: async (result: unknown) => (await valuesOf(result)).at(-1),
+    });
+  }
+
+  /**
+   * Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages.
+   *
+   * @param options.skipsEnhancers for a background route, whose guards and interceptors have seen its request.
+   */
+  prepare(instance: object, handler: HandlerMethod, { skipsEnhancers = false } = {}): HandlerCall {
+    let method: unknown = Reflect.get(instance, handler.name);
+    let call = this.build(instance, handler, skipsEnhancers);
+    return (message, data, context) => {
+      // A test or an instrumentation can replace the method after startup.
+      if (Reflect.get(instance, handler.name) !== method) {
+        method = Reflect.get(instance, handler.name);
+        call = this.build(instance, handler, skipsEnhancers);
+      }
+      return call(message, data, context);
+    };
+  }
+
+  private build(instance: object, handler: HandlerMethod, skipsEnhancers: boolean): HandlerCall {
+    const { name, controller, method: declared } = handler;
+    const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
+    if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
+    const targets = [controller, declared, method];
+    const hasEnhancers = !skipsEnhancers && (this.hasGlobalEnhancers() || targets.some(hasOwnEnhancers));
+    const direct = hasEnhancers || this.hasPipes(targets) ? undefined : directCall(instance, method, handler);
+    if (direct !== undefined) return (message, _, context) => message.process(() => direct(message, context));
+
+    const call = this.creator.create(
+      instance as Parameters<ExternalContextCreator['create']>[0],
+      method,
+      name,
+      ROUTE_ARGS_METADATA,
+      PARAMETERS,
+      undefined,
+      undefined,
+      { guards: hasEnhancers, interceptors: hasEnhancers, filters: false },
+      'rpc',
+    );
+    return (message, data, context) => {
+      attachMessages(context, [message]);
+      // Without other enhancers, InboxGuard and InboxInterceptor would do no more than this.
+      return hasEnhancers ? call(data, context) : message.process(() => call(data, context));
+    };
+  }
+
+  private hasGlobalEnhancers(): boolean {
+    return this.guards.getGlobalMetadata().length + this.interceptors.getGlobalMetadata().length > 0;
+  }
+
+  private hasPipes(targets: readonly object[]): boolean {
+    return this.pipes.getGlobalMetadata().length > 0 || targets.some((one) => Reflect.hasMetadata(PIPES_METADATA, one));
+  }
+
+  /** Leaves the global enhancers out or wraps them. The inbox's own global guard concerns only HTTP. */
+  private withGlobals<Enhancer extends object>(
+    field: string,
+    method: keyof Enhancer,
+    wrap: (enhancer: Enhancer) => Enhancer,
+  ): EnhancerCreator<Enhancer> {
+    const creator: EnhancerCreator<Enhancer> = Reflect.get(this.original, field);
+    const getGlobalMetadata = (...args: unknown[]): Enhancer[] =>
+      (this.options.globalEnhancers ? creator.getGlobalMetadata(...args) : [])
+        .filter((enhancer) => !(enhancer instanceof RequestReceiver))
+        .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
+    return Object.assign(Object.create(creator), { getGlobalMetadata });
+  }
+}
+
+/** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */
+function hasOwnEnhancers(target: object): boolean {
+  const guards: readonly unknown[] = Reflect.getMetadata(GUARDS_METADATA, target) ?? [];
+  const interceptors: readonly unknown[] = Reflect.getMetadata(INTERCEPTORS_METADATA, target) ?? [];
+  return guards.some((guard) => guard !== InboxGuard) || interceptors.some((one) => !(one instanceof InboxInterceptor));
+}
+
+function moduleOf(modules: ModulesContainer, controller: unknown): string {
+  return [...modules.entries()].find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
+}

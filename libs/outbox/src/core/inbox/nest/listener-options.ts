@@ -1,0 +1,69 @@
+import { optionalFunction } from '../../config/function-option.js';
+import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/listener-form.js';
+import { wholeNumber } from '../../config/number-option.js';
+import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
+import type { OptionNames } from '../../support/errors/option-names.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+
+/** How the dispatcher calls a method, and the settings of its destination. */
+export interface BackgroundOptions extends DestinationSettings {
+  /**
+   * False for an effect outside the database, such as an email. The method then holds no connection and runs at least once.
+   * Default true: it runs in a transaction, and takes effect once.
+   */
+  readonly transaction?: boolean;
+}
+
+/** The options of a listener, and the settings of its destination. */
+export interface OnOutboxEventOptions extends BackgroundOptions {
+  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
+  readonly onStale?: 'skip' | 'park';
+  /** Calls the method with an array of events, in one transaction. */
+  readonly batch?: ListenerBatchOptions;
+}
+
+export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: true };
+
+const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy'];
+
+/**
+ * Applies the defaults. The destination's settings are checked by OutboxModule, which merges them with its own.
+ *
+ * @param where names the decorator in messages.
+ * @throws ConfigurationError
+ */
+export function toListenerForm(where: string, options: OnOutboxEventOptions): ListenerForm {
+  const reject = (problem: string): never => {
+    throw new ConfigurationError(`${where}: ${problem}`);
+  };
+  if (!isRecord(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
+  const { transaction = true, batch, onStale } = options;
+  if (typeof transaction !== 'boolean') reject('"transaction" must be true or false.');
+  if (!transaction && batch !== undefined) reject('"batch" needs a transaction. Remove it or "transaction: false".');
+  if (!transaction && onStale !== undefined)
+    reject('"onStale" needs a transaction. Remove it or "transaction: false".');
+  if (batch !== undefined && onStale !== undefined) reject('"onStale" cannot be combined with "batch".');
+  if (batch !== undefined && options.batchSize !== undefined)
+    reject('"batch.size" replaces "batchSize". Remove the latter.');
+
+  const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  const settings = Object.fromEntries(given.filter(([name]) => isDestinationSetting(name)));
+  return { transaction, settings, batch: batch === undefined ? undefined : resolveBatch(where, batch) };
+}
+
+function isRecord(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function resolveBatch(where: string, batch: ListenerBatchOptions): ListenerForm['batch'] {
+  if (!isRecord(batch) || Object.keys(batch).some((name) => !BATCH_OPTIONS.includes(name))) {
+    throw new ConfigurationError(
+      `${where}: "batch" is ${JSON.stringify(batch)}. Use the form { size: 100, waitMs: 50 }.`,
+    );
+  }
+  return {
+    size: wholeNumber(`${where}: batch.size`, batch.size, 100, 1, 1000),
+    waitMs: wholeNumber(`${where}: batch.waitMs`, batch.waitMs, 0, 0, 60_000),
+    groupBy: optionalFunction(`${where}: batch.groupBy`, batch.groupBy),
+  };
+}

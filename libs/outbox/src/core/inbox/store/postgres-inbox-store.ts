@@ -1,0 +1,118 @@
+import type { EntityManager } from 'typeorm';
+import { byteaText } from '../../database/pg-native.js';
+import { type Statement, statementOf } from '../../database/statement.js';
+import type { InboxNames } from '../../database/table-names.js';
+import { isTransientError } from '../../database/transient-error.js';
+import { ticketOf } from '../../transaction/connection/transaction-bound-query.js';
+import {
+  type AppliedPosition,
+  type PositionKey,
+  type PositionRow,
+  positionFromRows,
+  positionValues,
+} from './applied-position.js';
+import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
+import { findProcessedEventSql } from './find-processed-event.sql.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
+import { keepProcessedResultSql } from './keep-processed-result.sql.js';
+import { recordProcessedEventSql } from './record-processed-event.sql.js';
+import { recordProcessedEventsSql } from './record-processed-events.sql.js';
+
+/**
+ * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
+ * system error. 08P01 is excluded: a statement with the wrong number of parameters raises it every time.
+ * So is 53400, for a statement that exceeds `temp_file_limit`.
+ */
+const TRANSIENT = /^(40001|40P01|55P03|25006|080..|53[0-3]..|57P0.|58...)$/;
+
+interface ProcessedRow {
+  readonly content_digest: Buffer;
+  readonly result: unknown;
+}
+
+/** Of the statement that records; the record that was there, if it could be seen. */
+type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
+
+/** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
+export class PostgresInboxStore implements InboxStore {
+  private readonly recordStatement: Statement;
+  private readonly recordAllStatement: Statement;
+  private readonly lockPositionSql: string;
+  private readonly savePositionSql: string;
+  private readonly findSql: string;
+  private readonly keepResultSql: string;
+
+  /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
+  constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
+    this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
+    this.recordAllStatement = statementOf('outbox_inbox', recordProcessedEventsSql(names), { preparesStatements });
+    this.lockPositionSql = lockPositionSql(names);
+    this.savePositionSql = savePositionSql(names);
+    this.findSql = findProcessedEventSql(names);
+    this.keepResultSql = keepProcessedResultSql(names);
+  }
+
+  async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
+    const { consumer, eventId, eventType, contentDigest } = entry;
+    const values = [consumer, eventId, eventType, byteaText(contentDigest), lockTimeout(waitMs)];
+    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
+    const row = rows[0] as unknown as RecordRow;
+    if (row.is_recorded) return { isRecorded: true };
+    return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
+  }
+
+  async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]> {
+    const events = entries.map((entry) => ({
+      id: entry.eventId,
+      type: entry.eventType,
+      digest: entry.contentDigest.toString('hex'),
+    }));
+    const values = [entries[0]?.consumer, JSON.stringify(events), lockTimeout(waitMs)];
+    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordAllStatement, values }));
+    return JSON.parse(String(rows[0]?.recorded ?? '[]'));
+  }
+
+  async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
+    const { rows } = await ticketOf(manager).query(() => ({ text: this.findSql, values: [consumer, eventId] }));
+    const row = rows[0] as ProcessedRow | undefined; // the columns of the statement
+    return row && toProcessedEvent(row);
+  }
+
+  async keepResult(
+    manager: EntityManager,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void> {
+    await manager.query(this.keepResultSql, [consumer, eventId, resultJson, aggregateDigest ?? null]);
+  }
+
+  async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
+    const values = positionValues(key, { sequence: 0n }).map(bindable);
+    const { rows } = await ticketOf(manager).query(() => ({ text: this.lockPositionSql, values }));
+    return positionFromRows(key, rows as unknown as PositionRow[]); // the columns of the statement
+  }
+
+  async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
+    const values = positionValues(key, position).map(bindable);
+    await ticketOf(manager).query(() => ({ text: this.savePositionSql, values }));
+  }
+
+  isTransient(error: unknown): boolean {
+    return isTransientError(error, TRANSIENT);
+  }
+}
+
+/** Zero would mean no limit. */
+function lockTimeout(waitMs: number): string {
+  return String(Math.max(1, Math.ceil(waitMs)));
+}
+
+function toProcessedEvent(row: ProcessedRow): ProcessedEvent {
+  return { contentDigest: row.content_digest, result: row.result ?? undefined };
+}
+
+function bindable(value: string | Buffer): string {
+  return typeof value === 'string' ? value : byteaText(value);
+}

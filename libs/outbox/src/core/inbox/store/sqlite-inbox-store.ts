@@ -1,0 +1,80 @@
+import type { EntityManager } from 'typeorm';
+import { withQuestionMarks } from '../../../brokers/shared/parking/database-failed-message-store.js';
+import type { InboxNames } from '../../database/table-names.js';
+import { isTransientError } from '../../database/transient-error.js';
+import {
+  type AppliedPosition,
+  type PositionKey,
+  type PositionRow,
+  positionFromRows,
+  positionValues,
+} from './applied-position.js';
+import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
+
+/** Another connection held the write lock beyond the busy timeout, or the file cannot be written at present. */
+const TRANSIENT = /^SQLITE_(BUSY|LOCKED|READONLY|FULL|IOERR|CANTOPEN|NOMEM)/;
+
+/**
+ * Processed events on SQLite, in the transaction of the TypeORM manager that it is given. SQLite lets one transaction
+ * write at a time, so nobody is ever waited for here: whoever comes second finds the record, or the file busy, which
+ * is transient.
+ */
+export class SqliteInboxStore implements InboxStore {
+  constructor(private readonly names: InboxNames) {}
+
+  async record(manager: EntityManager, entry: ProcessedEntry): Promise<RecordOutcome> {
+    const { consumer, eventId, eventType, contentDigest } = entry;
+    const rows: unknown[] = await manager.query(
+      `insert into ${this.names.processed} (consumer_name, event_id, event_type, content_digest) values (?, ?, ?, ?)
+on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
+      [consumer, eventId, eventType, contentDigest],
+    );
+    return rows.length === 1 ? { isRecorded: true } : { isRecorded: false, earlier: undefined };
+  }
+
+  async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[]): Promise<string[]> {
+    const recorded: string[] = [];
+    for (const entry of entries) if ((await this.record(manager, entry)).isRecorded) recorded.push(entry.eventId);
+    return recorded;
+  }
+
+  async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
+    const [row]: { content_digest: Uint8Array; result: string | null }[] = await manager.query(
+      `select content_digest, result from ${this.names.processed} where consumer_name = ? and event_id = ?`,
+      [consumer, eventId],
+    );
+    if (row === undefined) return undefined;
+    return {
+      contentDigest: Buffer.from(row.content_digest),
+      result: row.result === null ? undefined : JSON.parse(row.result),
+    };
+  }
+
+  async keepResult(
+    manager: EntityManager,
+    consumer: string,
+    eventId: string,
+    resultJson: string,
+    aggregateDigest?: string,
+  ): Promise<void> {
+    await manager.query(
+      `update ${this.names.processed} set result = ?, aggregate_digest = ? where consumer_name = ? and event_id = ?`,
+      [resultJson, aggregateDigest ?? null, consumer, eventId],
+    );
+  }
+
+  async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
+    const sql = withQuestionMarks(lockPositionSql(this.names));
+    const rows: PositionRow[] = await manager.query(sql, positionValues(key, { sequence: 0n }));
+    return positionFromRows(key, rows);
+  }
+
+  async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
+    await manager.query(withQuestionMarks(savePositionSql(this.names)), positionValues(key, position));
+  }
+
+  isTransient(error: unknown): boolean {
+    return isTransientError(error, TRANSIENT);
+  }
+}

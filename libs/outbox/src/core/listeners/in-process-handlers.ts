@@ -1,0 +1,114 @@
+import type {
+  BatchDelivery,
+  BatchOutcome,
+  EventHandlers,
+  HandlerAttempt,
+  HandlerSlots,
+} from '../event/event-handlers.js';
+import type { ReceivedEvent } from '../event/received-event.js';
+import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
+import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
+import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
+import { BatchRun } from './batch-run.js';
+import { Listener } from './listener.js';
+import { ListenerSlots, type SlotLimits } from './listener-slots.js';
+import { deferUnknownType } from './unknown-type.js';
+
+/** The methods of one consumer. They all have the same form. */
+interface Consumer {
+  readonly listeners: Listener[];
+  readonly backgroundRoutes: Listener[];
+  readonly needsSlot: boolean;
+  /** See BatchRun. */
+  readonly smallerSizes: Map<string, number>;
+}
+
+/** The methods that the dispatcher calls: `@OnOutboxEvent` listeners and background routes. */
+export class InProcessHandlers implements EventHandlers {
+  private byName: ReadonlyMap<string, Consumer> | undefined;
+  private createdSlots: HandlerSlots | undefined;
+
+  constructor(
+    private readonly handlers: InboxHandlers,
+    private readonly caller: HandlerCaller,
+    private readonly limits: SlotLimits,
+  ) {}
+
+  get consumers(): readonly string[] {
+    return [...this.prepare().keys()];
+  }
+
+  /** The dispatcher may have needed them earlier, and a unit test may never start its module. */
+  onApplicationBootstrap(): void {
+    this.prepare();
+  }
+
+  slots(consumer: string): HandlerSlots | undefined {
+    if (!this.prepare().get(consumer)?.needsSlot) return undefined;
+    this.createdSlots ??= new ListenerSlots(
+      this.limits,
+      [...this.prepare().values()].filter((one) => one.needsSlot).length,
+    );
+    return this.createdSlots;
+  }
+
+  typesOf(consumer: string): ReadonlySet<string> | undefined {
+    const listeners = this.prepare().get(consumer)?.listeners;
+    return listeners && new Set(listeners.flatMap(({ handler }) => [...(handler.types ?? [])]));
+  }
+
+  takesBatches(consumer: string): boolean {
+    return this.prepare().get(consumer)?.listeners[0]?.form.batch !== undefined;
+  }
+
+  async handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {
+    const { listeners = [], backgroundRoutes = [] } = this.prepare().get(consumer) ?? {};
+    const isStored = backgroundRoutes.length > 0 && isStoredEvent(consumer, event);
+    const received = isStored ? fromStoredEvent(event) : event;
+    const listener = (isStored ? backgroundRoutes : listeners).find((one) => one.takes(received));
+    if (listener === undefined) throw deferUnknownType(consumer, event);
+    return listener.handle(received, attempt);
+  }
+
+  async handleBatch(
+    consumer: string,
+    deliveries: readonly BatchDelivery[],
+    signal: AbortSignal,
+  ): Promise<BatchOutcome[]> {
+    const { listeners: [listener] = [], smallerSizes = new Map() } = this.prepare().get(consumer) ?? {};
+    if (listener === undefined) return deliveries.map(({ event }) => ({ error: deferUnknownType(consumer, event) }));
+    const run = new BatchRun(listener, smallerSizes, signal);
+    const outcomes = await run.run(deliveries);
+    if (signal.aborted) {
+      // The connection is in use until the rollback has ended.
+      void run.finished.finally(this.slots(consumer)?.occupy(consumer));
+      listener.handler.inbox.shutdown.unfinished.add(run.finished);
+    }
+    return outcomes;
+  }
+
+  /** Does all the work that is the same for every event, once. */
+  private prepare(): ReadonlyMap<string, Consumer> {
+    if (this.byName !== undefined) return this.byName;
+    this.handlers.register();
+    const byName = new Map<string, Consumer>();
+    for (const { method, handler } of this.handlers.all) {
+      const { form, isBackground } = handler;
+      if (form === undefined) continue;
+      const instance = this.handlers.instanceOf(method.controller);
+      const call = instance && this.caller.prepare(instance, method, { skipsEnhancers: isBackground });
+      const consumer = byName.get(handler.consumer) ?? {
+        listeners: [],
+        backgroundRoutes: [],
+        needsSlot: form.transaction,
+        smallerSizes: new Map(),
+      };
+      (isBackground ? consumer.backgroundRoutes : consumer.listeners).push(
+        new Listener(handler, form, call, this.caller.watch),
+      );
+      byName.set(handler.consumer, consumer);
+    }
+    this.byName = byName;
+    return byName;
+  }
+}

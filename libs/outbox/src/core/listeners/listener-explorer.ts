@@ -1,0 +1,101 @@
+import { Logger, type OnModuleInit } from '@nestjs/common';
+import { PATH_METADATA } from '@nestjs/common/constants.js';
+import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
+import type { OutboxModuleOptions } from '../config/module-options.js';
+import type { DeclaredListener } from '../config/resolve-routing.js';
+import { type FormedListener, groupForms } from '../inbox/discovery/check-listeners.js';
+import { findConsumer } from '../inbox/nest/consumer.decorator.js';
+import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
+import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { logLine } from '../support/runtime/log-line.js';
+
+/** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
+export class ListenerExplorer implements OnModuleInit {
+  readonly listeners: readonly DeclaredListener[];
+  /** Those that the `listeners` option would route, if it is not set. */
+  readonly unrouted: readonly DeclaredListener[];
+  /** By consumer. They also apply to listeners that are routed manually. */
+  readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
+  private readonly scanner = new MetadataScanner();
+  private readonly provided: ReadonlySet<unknown>;
+
+  constructor(
+    private readonly discovery: DiscoveryService,
+    private readonly options: OutboxModuleOptions | undefined,
+  ) {
+    this.provided = new Set(
+      [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
+    );
+    this.listeners = options?.listeners ? this.discover(options) : [];
+    const declared = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
+    this.unrouted = options?.listeners ? [] : declared;
+    this.forms = groupForms(declared);
+  }
+
+  /** The class behind a factory or a value is known only now, after the routes were fixed. */
+  onModuleInit(): void {
+    if (!this.options?.listeners) return;
+    for (const { instance } of this.discovery.getProviders()) {
+      const [missed] = this.listenersOf(Object.getPrototypeOf(instance ?? {})?.constructor);
+      if (missed === undefined || missed.isProvided) continue;
+      throw new ConfigurationError(
+        `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
+      );
+    }
+    const remote = this.listeners.filter(({ isProvided }) => !isProvided).map(({ where }) => where);
+    if (remote.length === 0) return;
+    new Logger('OutboxListeners').log(
+      logLine('queuing events for listeners in other processes', { listeners: remote.join(', ') }),
+    );
+  }
+
+  private discover({ listeners, dispatcher }: OutboxModuleOptions): readonly DeclaredListener[] {
+    const classes = listeners?.classes;
+    if (classes === undefined && dispatcher?.enabled === false) {
+      throw new ConfigurationError(
+        `The dispatcher is disabled, so listeners run in another process, and this one must queue their events. Set "listeners.classes" to the list of all listener classes, or to 'provided' if this process imports every module that has one.`,
+      );
+    }
+    const found = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
+    if (classes === undefined || classes === 'provided') return found;
+    if (!Array.isArray(classes))
+      throw new ConfigurationError(`"listeners.classes" must be a list of classes or 'provided'.`);
+    const [unlisted] = [...this.provided]
+      .filter((one) => !classes.includes(one))
+      .flatMap((one) => this.listenersOf(one));
+    if (unlisted !== undefined) {
+      throw new ConfigurationError(
+        `${unlisted.where} is a listener, but "listeners.classes" omits its class, so other processes would not queue its events. Add the class.`,
+      );
+    }
+    return classes.flatMap((listed, index) => {
+      const declared = this.listenersOf(listed);
+      if (declared.length > 0) return declared;
+      throw new ConfigurationError(
+        `listeners.classes[${index}] has no @OnOutboxEvent method and no background route. Remove it, or check for a circular import.`,
+      );
+    });
+  }
+
+  private listenersOf(candidate: unknown): (DeclaredListener & FormedListener)[] {
+    if (typeof candidate !== 'function' || typeof candidate.prototype !== 'object') return [];
+    return this.scanner.getAllMethodNames(candidate.prototype).flatMap((name) => {
+      const method: object = candidate.prototype[name];
+      const declaration = findConsumer(method) ?? findConsumer(candidate);
+      const isBackgroundRoute = Boolean(declaration?.background) && Reflect.hasMetadata(PATH_METADATA, method);
+      if (declaration?.form === undefined || !(isInProcessHandler(method) || isBackgroundRoute)) return [];
+      // A background route stores its events for its own destination, so nothing is routed to it.
+      const events = isBackgroundRoute
+        ? []
+        : (declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? []);
+      return {
+        consumer: declaration.consumer,
+        form: declaration.form,
+        events: events.filter((event) => typeof event !== 'string'),
+        where: `${candidate.name}.${name}`,
+        isProvided: this.provided.has(candidate),
+      };
+    });
+  }
+}

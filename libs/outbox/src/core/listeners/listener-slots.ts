@@ -1,0 +1,110 @@
+import type { HandlerSlots } from '../event/event-handlers.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { runDetached } from '../support/runtime/detached.js';
+
+/** A call that has run this long no longer keeps another consumer from starting. */
+const SLOW_MS = 50;
+
+export interface SlotLimits {
+  /** How many listeners run at once. */
+  readonly limit: number;
+  /** How many may run while some of them are slow. */
+  readonly ceiling: number;
+}
+
+interface ConsumerState {
+  running: number;
+  readonly waiting: Set<() => void>;
+}
+
+/**
+ * Limits how many listeners run at once, because each holds a connection of the application's pool.
+ *
+ * - A free slot goes to the consumer that has the fewest, and one of several consumers never takes all of them.
+ * - If slow calls fill the slots, there are extra ones up to the ceiling, for consumers that have less than an equal share.
+ */
+export class ListenerSlots implements HandlerSlots {
+  /** Least recently served first. */
+  private readonly consumers = new Map<string, ConsumerState>();
+  /** Oldest first. */
+  private readonly calls = new Set<{ readonly slowAtMs: number }>();
+  private readonly limitPerConsumer: number;
+  private readonly equalShare: number;
+  private recheck: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly limits: SlotLimits,
+    consumerCount: number,
+  ) {
+    this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
+    this.equalShare = Math.max(1, Math.floor(limits.ceiling / consumerCount));
+  }
+
+  acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
+    if (signal.aborted) return Promise.resolve(undefined);
+    const { waiting } = this.stateOf(consumer);
+    return new Promise((resolve) => {
+      const leave = (): void => {
+        waiting.delete(leave);
+        signal.removeEventListener('abort', leave);
+        resolve(signal.aborted ? undefined : this.occupy(consumer));
+      };
+      signal.addEventListener('abort', leave);
+      waiting.add(leave);
+      this.admit();
+    });
+  }
+
+  occupy(consumer: string): () => void {
+    const state = this.stateOf(consumer);
+    this.consumers.delete(consumer);
+    this.consumers.set(consumer, state);
+    const call = { slowAtMs: monotonicMs() + SLOW_MS };
+    state.running += 1;
+    this.calls.add(call);
+    return () => {
+      state.running -= 1;
+      this.calls.delete(call);
+      this.admit();
+    };
+  }
+
+  private admit(): void {
+    for (let next = this.nextConsumer(); next !== undefined && this.hasSlotFor(next); next = this.nextConsumer()) {
+      const [start] = next.waiting;
+      start?.();
+    }
+  }
+
+  private nextConsumer(): ConsumerState | undefined {
+    let next: ConsumerState | undefined;
+    for (const state of this.consumers.values()) {
+      if (state.waiting.size > 0 && state.running < (next?.running ?? this.limitPerConsumer)) next = state;
+    }
+    return next;
+  }
+
+  private hasSlotFor({ running }: ConsumerState): boolean {
+    const { limit, ceiling } = this.limits;
+    if (this.calls.size < limit) return true;
+    if (running >= this.equalShare || this.calls.size >= ceiling) return false;
+    // Once this call is slow, fewer than `limit` are not.
+    const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
+    if (waitMs > 0) this.recheckIn(waitMs);
+    return waitMs <= 0;
+  }
+
+  private recheckIn(ms: number): void {
+    const recheck = (): void => {
+      this.recheck = undefined;
+      this.admit();
+    };
+    this.recheck ??= runDetached(() => setTimeout(recheck, Math.ceil(ms)).unref());
+  }
+
+  private stateOf(consumer: string): ConsumerState {
+    const state = this.consumers.get(consumer) ?? { running: 0, waiting: new Set() };
+    this.consumers.set(consumer, state);
+    return state;
+  }
+}

@@ -1,0 +1,108 @@
+import { createHash } from 'node:crypto';
+import type { ListenerForm } from '../config/listener-form.js';
+import { isInaccessible } from '../database/sql-state.js';
+import type { HandlerAttempt, ListenerAttempt } from '../event/event-handlers.js';
+import type { ReceivedEvent } from '../event/received-event.js';
+import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
+import type { GuardedHandler } from '../inbox/guarded-handler.js';
+import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
+import type { GlobalEnhancerWatch } from '../inbox/nest/global-enhancer-watch.js';
+import type { HandlerCall } from '../inbox/nest/handler-caller.js';
+import { ContentionError, DatabaseOutageError } from '../inbox/outage-errors.js';
+import { maskReceived } from '../inbox/sensitive-fields.js';
+import { describeError } from '../support/errors/describe-error.js';
+import { DestinationUnavailableError } from '../support/errors/retry-control.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { IdleTransactionWatch } from './idle-transaction-watch.js';
+import { InProcessContext } from './in-process-context.js';
+import { ListenerFailureLog } from './listener-failure-log.js';
+
+/** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
+export class Listener {
+  private readonly failures = new ListenerFailureLog();
+  private readonly idleWatch = new IdleTransactionWatch();
+
+  /** @param callHandler undefined for a request-scoped listener, which cannot be called. */
+  constructor(
+    readonly handler: GuardedHandler,
+    readonly form: ListenerForm,
+    private readonly callHandler: HandlerCall | undefined,
+    private readonly enhancers: GlobalEnhancerWatch,
+  ) {}
+
+  takes({ type }: ReceivedEvent): boolean {
+    return this.handler.types?.has(type) ?? true;
+  }
+
+  handle(event: ReceivedEvent, attempt: HandlerAttempt | undefined): Promise<'processed' | 'duplicate'> {
+    const apply = this.form.transaction ? applyInTransaction : applyWithoutTransaction;
+    return this.call(new InProcessContext(event, attempt), event.payload, apply);
+  }
+
+  /** Takes one message through the method's enhancers. @param data the value of `@Payload()`. */
+  async call(context: InProcessContext, data: unknown, apply: ApplyEvent): Promise<'processed' | 'duplicate'> {
+    const { where } = this.handler;
+    if (this.callHandler === undefined) {
+      throw new ConfigurationError(`${where} is request-scoped. Put it on a singleton provider or controller.`);
+    }
+    const hasSeveralEvents = this.form.batch !== undefined && Array.isArray(data) && data.length > 1;
+    const message = new InboundMessage(this.handler, this.senderFor(context, apply));
+    try {
+      await this.callHandler(message, data, context);
+      await message.confirmCommit();
+    } catch (thrown) {
+      const error = this.enhancers.explain(thrown, where) ?? thrown;
+      const isCommitted = context.outcome !== undefined && !message.isJoined;
+      const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
+      const phrase = isCommitted ? 'interceptor failed after the listener committed' : failure;
+      const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
+      const events = payloads.map((payload) => ({ ...context.event, payload }));
+      const mask = (text: string): string => maskReceived(text, this.handler, ...events);
+      this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error, mask);
+      if (!isCommitted) throw toDeliveryError(error);
+    }
+    if (context.outcome === undefined) {
+      throw new ConfigurationError(`${where} was called without its guard, and its event was not recorded.`);
+    }
+    return context.outcome;
+  }
+
+  private senderFor(context: InProcessContext, apply: ApplyEvent): Sender {
+    return {
+      isBatch: this.form.batch !== undefined,
+      read: () => context.event,
+      apply: (handler, event, call) => {
+        let isCalled = false;
+        const watched: typeof call = (input) => {
+          isCalled = true;
+          return this.idleWatch.during(handler.where, input.manager, () => call(input));
+        };
+        return apply(handler, event, watched, context.attempt.signal).catch((error: unknown) => {
+          // The listener may have done part of its work, so a transient error of the database is a failure like any other.
+          const isTransient = error instanceof ContentionError || error instanceof DatabaseOutageError;
+          throw isCalled && isTransient ? error.cause : error;
+        });
+      },
+      attemptOf: async ({ consumer }) => (this.form.batch ? context.attempt : withKey(consumer, context)),
+      succeed(outcome) {
+        if (outcome !== 'ignored') context.outcome = outcome;
+      },
+      fail: ({ error }) => Promise.reject(error),
+    };
+  }
+}
+
+function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {
+  const idempotencyKey = createHash('sha256')
+    .update(JSON.stringify([consumer, event.id]))
+    .digest('base64url');
+  return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
+}
+
+/** Other database outages defer the event. This one lasts until an operator acts, so the outbox's health must show it. */
+function toDeliveryError(error: unknown): unknown {
+  if (!(error instanceof DatabaseOutageError && isInaccessible(error.cause))) return error;
+  return new DestinationUnavailableError(`the inbox cannot use its tables: ${describeError(error.cause)}`, {
+    cause: error,
+  });
+}

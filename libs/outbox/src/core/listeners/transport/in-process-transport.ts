@@ -1,0 +1,125 @@
+import type { EventEnvelope } from '../../event/envelope.js';
+import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
+import type { ReceivedEvent } from '../../event/received-event.js';
+import { describeError } from '../../support/errors/describe-error.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors/inbox-errors.js';
+import type { OptionNames } from '../../support/errors/option-names.js';
+import { DestinationUnavailableError, RetryLaterError } from '../../support/errors/retry-control.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import { delivered, held, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
+import { requireSource } from '../../transport/source.js';
+import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../../transport/transport.js';
+
+/** Settings of InProcessTransport. */
+export interface InProcessTransportOptions {
+  /** CloudEvents `source` of the events; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+}
+
+const OPTION_NAMES: OptionNames<InProcessTransportOptions> = { source: true };
+
+/**
+ * Delivers to the `@OnOutboxEvent` handlers of the same application: the destination's name is that of the consumer.
+ * Each consumer is a separate destination with its own attempts, dead letters and order. `delivered` means that the
+ * handler has returned, and that its transaction, if it has one, is committed with the record of the event.
+ */
+export class InProcessTransport implements Transport {
+  readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: true };
+  readonly #source: string;
+  /** By destination: automatic listeners share one transport. */
+  readonly #handlers = new Map<string, EventHandlers | undefined>();
+  #waitAtShutdown: TransportHost['waitAtShutdown'];
+
+  /** @throws ConfigurationError when `source` is not a URI reference. */
+  constructor(options: InProcessTransportOptions = {}) {
+    warnAboutUnknownOptions('InProcessTransport', options, OPTION_NAMES);
+    this.#source = requireSource('InProcessTransport', options.source);
+  }
+
+  /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
+  attach({ destination, types, findAll, waitAtShutdown }: TransportHost): void {
+    const inboxes = findAll<EventHandlers>(EVENT_HANDLERS);
+    if (inboxes.length === 0) {
+      throw new ConfigurationError(
+        `destination "${destination}" is delivered in this process, which needs the inbox to apply each event once. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource.`,
+      );
+    }
+    const handlers = inboxes.find((inbox) => inbox.typesOf(destination) !== undefined);
+    const taken = handlers?.typesOf(destination);
+    const missing = types.filter((type) => !(taken?.has(type) ?? false));
+    if (missing.length > 0) {
+      throw new ConfigurationError(
+        `destination "${destination}" is delivered in this process, but no handler accepts ${missing.map((type) => `"${type}"`).join(', ')}. Put @OnOutboxEvent('${destination}', …) on one, or change the routes.`,
+      );
+    }
+    this.#handlers.set(destination, handlers);
+    this.#waitAtShutdown = waitAtShutdown;
+  }
+
+  /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
+  async acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
+    return this.#handlers.get(destination)?.slots?.(destination)?.acquire(destination, signal);
+  }
+
+  async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    if (signal.aborted) return batch.map(() => held);
+    const destination = batch[0]?.destination ?? '';
+    const handlers = this.#handlers.get(destination);
+    if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
+      return Promise.all(batch.map((event) => this.#handleToItsEnd(event, signal)));
+    }
+    const deliveries = batch.map(({ envelope, attempt }) => ({
+      event: toReceivedEvent(envelope, this.#source),
+      attempt,
+    }));
+    return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
+  }
+
+  /** A listener that ignores its signal continues, and its result counts. */
+  async #handleToItsEnd(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+    const handled = this.#handle(event, signal);
+    signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled), { once: true });
+    const outcome = await handled;
+    if (!signal.aborted || outcome.kind === 'delivered' || outcome.kind === 'dead') return outcome;
+    // The listener may have done its work, even if it takes the abort for an outage.
+    const cause = 'cause' in outcome ? outcome.cause : undefined;
+    return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(cause)}` }, cause);
+  }
+
+  /** Never rejects. */
+  async #handle({ destination, envelope, attempt }: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+    try {
+      const handlers = this.#handlers.get(destination);
+      if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
+      const outcome = await handlers.handle(destination, toReceivedEvent(envelope, this.#source), {
+        number: attempt,
+        signal,
+      });
+      return toPublishOutcome(outcome);
+    } catch (error) {
+      return toPublishOutcome({ error });
+    }
+  }
+}
+
+function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
+  if (outcome === 'processed') return delivered;
+  if (outcome === 'duplicate') return { kind: 'delivered', duplicate: true };
+  return outcome === 'held' ? held : withCause(failureOf(outcome.error), outcome.error);
+}
+
+function failureOf(error: unknown): PublishOutcome {
+  const text = describeError(error);
+  if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
+  if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };
+  if (error instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: error.delayMs };
+  if (error instanceof InboxUnavailableError) {
+    return { kind: 'defer', reason: text, delayMs: error.retryAfterSeconds * 1000 };
+  }
+  return { kind: 'retry', error: text };
+}
+
+function toReceivedEvent(envelope: EventEnvelope, source: string): ReceivedEvent {
+  return { ...envelope, source };
+}

@@ -1,0 +1,147 @@
+import type { Logger } from '@nestjs/common';
+import { describeError } from '../support/errors/describe-error.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { runDetached } from '../support/runtime/detached.js';
+import { logLine } from '../support/runtime/log-line.js';
+import type { Signal } from '../support/runtime/signal.js';
+import { BusyAggregates } from './busy-aggregates.js';
+import type { BusyAggregate, PostgresScheduledStore, Promotion } from './postgres-scheduled-store.js';
+
+const LOCKED_RETRY_MS = 50;
+const FAILED_RETRY_MS = 1000;
+/** Bounds the drift between the timer and the database's clock. */
+const LONGEST_WAIT_MS = 60_000;
+
+interface Pass {
+  readonly promoted: number;
+  /** Time until the next pass: 0 after progress, infinite if nothing is scheduled. */
+  readonly waitMs: number;
+}
+
+/** Promotes scheduled events to the log when they are due, and deletes expired dedupe keys. Logs failures and never rejects. */
+export class ScheduledEvents {
+  private readonly busy = new BusyAggregates((...wait) => this.promoteAggregate(...wait));
+  private lastPass: Promise<unknown> = Promise.resolve();
+  private timer: NodeJS.Timeout | undefined;
+  private isWoken = false;
+  private isStopped = false;
+  private isFailing = false;
+  private areMarksFailing = false;
+  private hasEvents = false;
+
+  constructor(
+    private readonly store: PostgresScheduledStore,
+    private readonly emitted: Signal<string>,
+    private readonly logger: Logger,
+  ) {}
+
+  /** Promotes what is due in the background, and sets a timer for the next due time. */
+  wake(): void {
+    if (this.isWoken) return;
+    this.isWoken = true;
+    void this.inTurn(async () => {
+      this.isWoken = false;
+      const { waitMs } = await this.pass();
+      clearTimeout(this.timer);
+      if (Number.isFinite(waitMs)) this.timer = setTimeout(() => this.wake(), Math.min(waitMs, LONGEST_WAIT_MS));
+    });
+  }
+
+  promoteBatch(): Promise<Pass> {
+    return this.inTurn(() => this.pass());
+  }
+
+  /**
+   * A call that finds a busy aggregate starts to wait for it and returns, so that the other events can be delivered.
+   * The next call gives that wait a moment to end.
+   *
+   * @returns the number of events that were promoted, including those of waits that have ended since the last call.
+   */
+  async promoteAll(): Promise<number> {
+    const wasWaiting = this.busy.isWaiting;
+    const promoted = await this.promoteBatches();
+    if (wasWaiting && promoted === 0) await this.busy.settle();
+    return promoted + this.busy.takePromoted();
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await this.lastPass;
+    clearTimeout(this.timer);
+    await this.busy.stop();
+    await this.store.close();
+  }
+
+  private async promoteBatches(): Promise<number> {
+    for (let total = 0; ; ) {
+      const { promoted, waitMs } = await this.promoteBatch();
+      total += promoted;
+      if (waitMs > 0) return total;
+    }
+  }
+
+  /** Passes run one at a time: a concurrent one would skip locked events and report that nothing is due. */
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = runDetached(() => this.lastPass.then(work));
+    this.lastPass = result;
+    return result;
+  }
+
+  private async pass(): Promise<Pass> {
+    if (this.isStopped) return { promoted: 0, waitMs: Number.POSITIVE_INFINITY };
+    try {
+      const { dueInMs, hasExpiredKeys, hasMarks } = await this.store.next();
+      this.hasEvents = Number.isFinite(dueInMs);
+      const promoted = dueInMs > 0 ? 0 : await this.promote();
+      const pruned = hasExpiredKeys ? await this.store.pruneKeys() : 0;
+      if (hasMarks) await this.postponeMarks();
+      this.isFailing = false;
+      if (promoted + pruned > 0) return { promoted, waitMs: 0 };
+      return { promoted, waitMs: dueInMs > 0 ? Math.ceil(dueInMs) : LOCKED_RETRY_MS };
+    } catch (error) {
+      this.report(error);
+      return { promoted: 0, waitMs: this.hasEvents ? FAILED_RETRY_MS : Number.POSITIVE_INFINITY };
+    }
+  }
+
+  /** The marks only feed reports, so a failure does not fail the pass. The next one tries again. */
+  private async postponeMarks(): Promise<void> {
+    try {
+      await this.store.postponeMarks();
+      this.areMarksFailing = false;
+    } catch (error) {
+      if (this.areMarksFailing) return;
+      this.areMarksFailing = true;
+      const phrase = 'could not record the destinations of this dispatcher, so health may report them as unconfigured';
+      this.logger.warn(logLine(phrase, { error: describeError(error) }));
+    }
+  }
+
+  private report(error: unknown): void {
+    // Claims already report an outage. A second warning is useful only if it delays scheduled events.
+    const isRelevant = this.hasEvents || error instanceof ConfigurationError;
+    if (!isRelevant || this.isFailing || this.isStopped) return;
+    this.isFailing = true;
+    this.logger.warn(logLine('could not process scheduled events, retrying', { error: describeError(error) }));
+  }
+
+  private async promote(): Promise<number> {
+    const { skipped, ...promotion } = await this.store.promote();
+    this.busy.queueFor(skipped);
+    return this.announce(promotion);
+  }
+
+  private async promoteAggregate(aggregate: BusyAggregate, waitMs: number, signal: AbortSignal): Promise<number> {
+    try {
+      return this.announce(await this.store.promoteAggregate(aggregate, waitMs, signal));
+    } catch (error) {
+      this.report(error);
+      return 0;
+    }
+  }
+
+  private announce({ promoted, queuedFor }: Promotion): number {
+    for (const destination of queuedFor) this.emitted.announce(destination);
+    return promoted;
+  }
+}

@@ -1,0 +1,94 @@
+import { milliseconds } from '../database/sql-time.js';
+import type { OutboxNames } from '../database/table-names.js';
+
+/**
+ * Whether the tables $1 (scheduled events) and $2 (dedupe keys) exist and the role may use them, and whether they were
+ * ever written. Needs no grant, which an application that uses neither may lack. Returns one row of text.
+ */
+export const READ_ACCESS_SQL = `select (select bool_and(has_table_privilege(s, p) and has_table_privilege(d, p))
+    from unnest(array['select', 'update', 'delete']) p)::text as is_granted,
+  (pg_relation_size(s) + pg_relation_size(d) > 0)::text as is_used
+from to_regclass($1) s, to_regclass($2) d`;
+
+/** The destinations among $1 that count as unconfigured, or will within two thirds of $2 ms. */
+function markedSoon(names: OutboxNames): string {
+  return `select destination from ${names.destination}
+    where destination = any($1::text[]) and unconfigured_at < now() + ${milliseconds('$2::float8 * 2 / 3')}`;
+}
+
+/** Keeps the marked destinations among $1 from counting as unconfigured for $2 ms. Skips locked rows. Returns no rows. */
+export function postponeMarksSql(names: OutboxNames): string {
+  return `update ${names.destination} set unconfigured_at = now() + ${milliseconds('$2::float8')}
+where destination = any(array(${markedSoon(names)} for update skip locked))`;
+}
+
+/**
+ * Reads the first entry of two indexes and the destinations $1, and locks no row. `due_in_ms` is null if nothing is scheduled.
+ * `has_marks` says whether postponeMarksSql, with the same parameters, has work.
+ */
+export function readNextDueSql(names: OutboxNames): string {
+  return `select (extract(epoch from (select min(due_at) from ${names.scheduled}) - clock_timestamp()) * 1000)::float8 as due_in_ms,
+  (select min(expires_at) from ${names.dedupe}) < now() - interval '1 minute' as has_expired_keys,
+  exists (${markedSoon(names)}) as has_marks`;
+}
+
+/**
+ * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
+ * counters of their aggregates. Never waits for a business transaction, which may hold a counter and then cancel: it
+ * skips locked events and counters, and later events of those aggregates. An aggregate whose first event is locked uses
+ * none of the batch. No rows: nothing can be taken now.
+ */
+export function takeDueEventsSql(names: OutboxNames): string {
+  const first = `select f.id from ${names.scheduled} f where f.ordering_key = s.ordering_key order by f.due_at, f.place limit 1`;
+  const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
+  return takeDueEvents(
+    names,
+    `case when s.ordering_key is null then true
+    when exists (${counter} for update skip locked) or not exists (${counter} offset 0)
+    then exists (select from ${names.scheduled} where id = (${first}) for update skip locked) end`,
+  );
+}
+
+/** As takeDueEventsSql, for the ordering key $3, using its index. The caller has locked the counter. */
+export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
+  return takeDueEvents(names, 's.ordering_key = $3::bigint');
+}
+
+function takeDueEvents(names: OutboxNames, condition: string): string {
+  return `with locked as materialized (
+  select s.id, s.due_at, s.place, s.ordering_key, s.payload_bytes from ${names.scheduled} s
+  where s.due_at <= now() and ${condition}
+  order by s.due_at, s.place limit $1 for update skip locked
+), ready as (
+  select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before
+  from locked l
+  where l.ordering_key is null or not exists (
+    select from ${names.scheduled} e
+    where e.ordering_key = l.ordering_key and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
+), taken as (
+  delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2))
+  returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations
+)
+select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
+  headers::text, version, ordering_key::text as "orderingKey", destinations, to_json(due_at) #>> '{}' as "dueAt", place::text
+from taken order by taken.due_at, taken.place`;
+}
+
+/**
+ * Deletes up to $1 expired keys, using the index on their expiry. Skips those that an emit is claiming again. Extends a
+ * key whose events are still scheduled to their due time instead, so that later calls do not read it again. The lock on
+ * one of those events keeps a concurrent cancellation from leaving the key extended. Returns one row with the number of both.
+ */
+export function pruneDedupeKeysSql(names: OutboxNames): string {
+  const dueTimes = `select s.due_at from ${names.scheduled} s where s.id = any (d.event_ids)`;
+  return `with expired as materialized (
+  select d.digest, exists (${dueTimes}) as has_events from ${names.dedupe} d
+  where d.expires_at < now() order by d.expires_at limit $1 for update skip locked
+), extended as (
+  update ${names.dedupe} d set expires_at = greatest(now(), (${dueTimes} limit 1 for key share skip locked))
+  where d.digest = any (array(select digest from expired where has_events))
+), deleted as (
+  delete from ${names.dedupe} where digest = any (array(select digest from expired where not has_events))
+)
+select count(*)::int as pruned from expired`;
+}

@@ -1,0 +1,56 @@
+import { identifier, resolveSchema } from '../config/resolve-tables.js';
+import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { inboxComponent, sqliteInboxComponent } from './inbox-component.js';
+import type { SchemaComponent } from './schema-component.js';
+import { componentSql, type SchemaSqlOptions } from './schema-sql.js';
+import { componentMigrations, type MigrationClass } from './typeorm-migrations.js';
+
+/** Room for what is appended to the table's name to name its indexes. */
+const MAX_TABLE_BYTES = 48;
+
+/** The schema and table name of the inbox. */
+export interface InboxSchemaOptions {
+  /** Default `public`. */
+  readonly schema?: string;
+  /** Default `processed_events`; at most 48 bytes. */
+  readonly table?: string;
+}
+
+/** The schema, table name and database type of the inbox. */
+export interface InboxMigrationOptions extends InboxSchemaOptions {
+  /** Default `postgres`. SQLite has no schemas. */
+  readonly database?: 'postgres' | 'sqlite';
+}
+
+/** @throws ConfigurationError when PostgreSQL could not take a name as it is. */
+export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames {
+  return inboxNames(resolveSchema(options.schema), tableOf(options));
+}
+
+/** Returns the inbox's TypeORM migration classes, one for each schema version. */
+export function inboxMigrations(options: InboxMigrationOptions = {}): MigrationClass[] {
+  return componentMigrations(componentOf(options));
+}
+
+/** Returns the inbox schema as one SQL script, for other migration tools. */
+export function inboxSchemaSql(options: InboxMigrationOptions & SchemaSqlOptions = {}): string {
+  return componentSql(componentOf(options), options);
+}
+
+/** @throws ConfigurationError for a schema on SQLite, and for names that the database could not take. */
+export function sqliteInbox(options: InboxSchemaOptions): { names: InboxNames; component: SchemaComponent } {
+  if (options.schema !== undefined) {
+    throw new ConfigurationError(`"schema" is "${options.schema}", but SQLite has no schemas. Leave it out.`);
+  }
+  const names = sqliteInboxNames(tableOf(options));
+  return { names, component: sqliteInboxComponent(names) };
+}
+
+function componentOf({ database, ...tables }: InboxMigrationOptions): SchemaComponent {
+  return database === 'sqlite' ? sqliteInbox(tables).component : inboxComponent(resolveInboxNames(tables));
+}
+
+function tableOf({ table }: InboxSchemaOptions): string {
+  return identifier('table', table ?? 'processed_events', MAX_TABLE_BYTES);
+}

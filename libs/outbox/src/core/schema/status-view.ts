@@ -1,0 +1,35 @@
+import type { OutboxNames } from '../database/table-names.js';
+
+/** For people: one line for each event and destination. What has no row in the queue or the archive any more was delivered. */
+export function statusViewBeforeRelay(names: OutboxNames): string {
+  return viewOf(names, '');
+}
+
+/** As above; what was not read from the WAL yet has no row either, and is `unread`. Just after it was read it may still be called so. */
+export function statusView(names: OutboxNames): string {
+  // A released migration creates this text, so it does not follow changes to `isUnread`.
+  const isUnread = `(e.wal_xid is not null and not coalesce((
+      select pg_visible_in_snapshot(e.wal_xid, r.horizon) and e.created_at <= r.horizon_at from ${names.relay} r), false))`;
+  return viewOf(names, `\n    when d.id is null and a.id is null and ${isUnread} then 'unread'`);
+}
+
+function viewOf(names: OutboxNames, unread: string): string {
+  return `create view ${names.status} as
+select e.id as event_id, e.type, e.aggregatetype, e.aggregateid, e.sequence, t.destination,
+  case
+    when d.status = 1 then 'dead'
+    when d.status = 0 and d.lease_until > clock_timestamp() then 'processing'
+    when d.status = 0 then 'pending'
+    when a.outcome = 'discarded' then 'discarded'${unread}
+    else 'done'
+  end as state,
+  coalesce(d.attempts, a.attempts) as attempts,
+  d.last_error,
+  case when d.status = 0 then d.available_at end as available_at,
+  e.created_at,
+  coalesce(d.done_at, a.done_at) as done_at
+from ${names.event} e
+cross join lateral unnest(e.destinations) as t(destination)
+left join ${names.delivery} d on d.event_id = e.id and d.destination = t.destination
+left join ${names.archive} a on a.event_id = e.id and a.destination = t.destination and d.id is null`;
+}

@@ -1,0 +1,54 @@
+import { Inject, Logger, Module, type OnModuleDestroy, type Type } from '@nestjs/common';
+import { ModulesContainer } from '@nestjs/core';
+import { describeError } from '../errors/describe-error.js';
+import { logLine } from './log-line.js';
+import { ShutdownOrder } from './shutdown-order.js';
+
+// Nest destroys modules in the order of their distance from the root: version 10 starts with the farthest, and later versions
+// with the nearest. An imported module is never certain to be first, and a global one is last. So an otherwise empty module
+// is placed at each end of that order, and whichever Nest reaches first stops the library's background work.
+
+function createShutdownOrder(): ShutdownOrder {
+  const logger = new Logger('OutboxShutdown');
+  return new ShutdownOrder((error) =>
+    logger.error(logLine('could not stop background work, continuing', { error: describeError(error) })),
+  );
+}
+
+@Module({ providers: [{ provide: ShutdownOrder, useFactory: createShutdownOrder }], exports: [ShutdownOrder] })
+class OutboxShutdownModule implements OnModuleDestroy {
+  constructor(
+    @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
+    @Inject(ModulesContainer) modules: ModulesContainer,
+  ) {
+    setDistance(modules, OutboxShutdownModule, Number.NEGATIVE_INFINITY);
+  }
+
+  onModuleDestroy(): Promise<void> {
+    return this.order.stopAll();
+  }
+}
+
+@Module({ imports: [OutboxShutdownModule] })
+class OutboxShutdownNest10Module implements OnModuleDestroy {
+  constructor(
+    @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
+    @Inject(ModulesContainer) modules: ModulesContainer,
+  ) {
+    setDistance(modules, OutboxShutdownNest10Module, Number.POSITIVE_INFINITY);
+  }
+
+  onModuleDestroy(): Promise<void> {
+    return this.order.stopAll();
+  }
+}
+
+/** Import these to inject the application's ShutdownOrder. */
+export const SHUTDOWN_MODULES: readonly Type[] = [OutboxShutdownModule, OutboxShutdownNest10Module];
+
+/** Nest computes the distances before it creates providers, and sorts the modules afterwards. */
+function setDistance(modules: ModulesContainer, type: Type, distance: number): void {
+  for (const module of modules.values()) {
+    if (module.metatype === type) module.distance = distance;
+  }
+}

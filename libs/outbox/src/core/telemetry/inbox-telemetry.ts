@@ -1,0 +1,146 @@
+import {
+  type Attributes,
+  type Counter,
+  context,
+  type Histogram,
+  type ObservableResult,
+  trace,
+} from '@opentelemetry/api';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
+import { monotonicMs } from '../support/runtime/clock.js';
+import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
+import { endSpan, errorTypeOf } from './end-span.js';
+import { type Processing, startProcessSpan } from './process-span.js';
+import { isTracing, libraryMeter } from './scope.js';
+
+const OUTCOMES = ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'] as const;
+type InboxOutcome = (typeof OUTCOMES)[number];
+
+/** What one inbox reports. Make it after the application has set its SDK up. */
+export class InboxTelemetry {
+  private readonly duration: Histogram;
+  private readonly consumed: Counter;
+  private readonly messages: Counter;
+  private readonly parkedMessages: Counter;
+  private readonly reusedSequences: Counter;
+  private stopObserving: (() => void) | undefined;
+
+  constructor() {
+    const meter = libraryMeter();
+    this.duration = meter.createHistogram('messaging.process.duration', {
+      unit: 's',
+      description: 'Processing time of a message from the inbox insert to the commit, for all outcomes.',
+      advice: { explicitBucketBoundaries: DURATION_BUCKETS },
+    });
+    this.consumed = meter.createCounter('messaging.client.consumed.messages', {
+      unit: '{message}',
+      description: 'Messages that reached a consumer.',
+    });
+    this.messages = meter.createCounter('inbox.messages', {
+      unit: '{message}',
+      description: `Messages by outcome: ${OUTCOMES.join(', ')}.`,
+    });
+    this.parkedMessages = meter.createCounter('inbox.parked.messages', {
+      unit: '{message}',
+      description: 'Messages parked for an operator to redrive or discard.',
+    });
+    this.reusedSequences = meter.createCounter('inbox.reused.sequences', {
+      unit: '{message}',
+      description:
+        'New events with a sequence that the consumer had already reached, as after a restore of the producer.',
+    });
+  }
+
+  /** A counter that comes into being with its first 1 never was seen to grow: an alert on its growth would be silent. */
+  beginAtZero(consumers: readonly string[]): void {
+    for (const consumer of consumers) {
+      for (const outcome of OUTCOMES) this.messages.add(0, attributesOf(consumer, outcome));
+      this.parkedMessages.add(0, { [ATTRIBUTES.consumer]: consumer });
+      this.reusedSequences.add(0, { [ATTRIBUTES.consumer]: consumer });
+    }
+  }
+
+  /** Runs the processing of a message in its span, and counts how it ended. */
+  async processing<R extends { readonly outcome: 'processed' | 'duplicate' }>(
+    message: Processing,
+    work: () => Promise<R>,
+  ): Promise<R> {
+    const operation = operationOf(message.consumer);
+    const span = isTracing() ? startProcessSpan(message, operation) : undefined;
+    const startedAt = monotonicMs();
+    const finish = (outcome: InboxOutcome, errorType?: string): void => {
+      const failed = errorType === undefined ? operation : { ...operation, [ATTRIBUTES.errorType]: errorType };
+      this.duration.record((monotonicMs() - startedAt) / 1000, { ...failed, [ATTRIBUTES.inboxOutcome]: outcome });
+      this.consumed.add(1, failed);
+      this.messages.add(1, attributesOf(message.consumer, outcome));
+      if (span === undefined) return;
+      span.setAttribute(ATTRIBUTES.inboxOutcome, outcome);
+      endSpan(span, errorType);
+    };
+    try {
+      const result = await (span === undefined ? work() : context.with(trace.setSpan(context.active(), span), work));
+      finish(result.outcome);
+      return result;
+    } catch (error) {
+      finish(outcomeOf(error), errorTypeOf(error));
+      throw error;
+    }
+  }
+
+  /** A batch was committed. Its duration belongs to no single message, and is that of the dispatcher's publish. */
+  batchCommitted(
+    consumer: string,
+    { processed, duplicate }: Readonly<Record<'processed' | 'duplicate', number>>,
+  ): void {
+    this.consumed.add(processed + duplicate, operationOf(consumer));
+    this.messages.add(processed, attributesOf(consumer, 'processed'));
+    this.messages.add(duplicate, attributesOf(consumer, 'duplicate'));
+  }
+
+  /** A message was turned away before it could be processed. */
+  refused(consumer: string, error: unknown): void {
+    this.messages.add(1, attributesOf(consumer, outcomeOf(error)));
+  }
+
+  /** Reports the number that `read` returns until the application closes. */
+  observeIgnored(read: () => number): void {
+    const counter = libraryMeter().createObservableCounter('inbox.ignored.messages', {
+      unit: '{message}',
+      description: 'Broker messages that were skipped because no handler subscribes to their type.',
+    });
+    const observe = (result: ObservableResult): void => result.observe(read());
+    counter.addCallback(observe);
+    this.stopObserving = () => counter.removeCallback(observe);
+  }
+
+  onApplicationShutdown(): void {
+    this.stopObserving?.();
+  }
+
+  reusedSequence(consumer: string): void {
+    this.reusedSequences.add(1, { [ATTRIBUTES.consumer]: consumer });
+  }
+
+  parked(consumer: string): void {
+    this.parkedMessages.add(1, { [ATTRIBUTES.consumer]: consumer });
+  }
+}
+
+function operationOf(consumer: string): Attributes {
+  return {
+    [ATTRIBUTES.system]: SYSTEM,
+    [ATTRIBUTES.operationName]: 'process',
+    [ATTRIBUTES.operationType]: 'process',
+    [ATTRIBUTES.consumer]: consumer,
+  };
+}
+
+function attributesOf(consumer: string, outcome: InboxOutcome): Attributes {
+  return { [ATTRIBUTES.consumer]: consumer, [ATTRIBUTES.inboxOutcome]: outcome };
+}
+
+function outcomeOf(error: unknown): InboxOutcome {
+  if (error instanceof InboxConflictError) return 'conflict';
+  if (error instanceof InboxRefusedError) return 'refused';
+  return error instanceof InboxUnavailableError ? 'unavailable' : 'failed';
+}

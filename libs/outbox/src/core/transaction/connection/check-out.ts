@@ -1,0 +1,119 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { ConnectionError } from '../../support/errors/runtime-errors.js';
+import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
+import { ConnectionState, hasLostConnection } from './connection-state.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
+import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
+
+interface Progress {
+  count: number;
+  /** A wait for a second connection has failed, and the pool's queue has not been empty since. */
+  isExhausted?: boolean;
+  standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
+}
+
+const checkOuts = new WeakMap<PgPool, Progress>();
+
+/**
+ * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
+ * is closed and replaced; otherwise the next COMMIT would include the abandoned work.
+ *
+ * @param begin runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails.
+ * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
+ */
+export async function checkOut(
+  dataSource: DataSource,
+  begin?: (runner: QueryRunner) => Promise<void>,
+): Promise<QueryRunner> {
+  const pool = poolOf(dataSource);
+  for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
+    const runner = dataSource.createQueryRunner();
+    if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource));
+    try {
+      await withWatchdog(runner, async () => {
+        if (!isKnownToBeIdle(runner)) await requireIdle(runner);
+        await begin?.(runner);
+      });
+      return runner;
+    } catch (error) {
+      await runner.release();
+      const cause = libraryErrorBehind(error);
+      if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) throw cause;
+    }
+  }
+}
+
+function isKnownToBeIdle(runner: QueryRunner): boolean {
+  const client = clientOf(runner);
+  const state = client && ConnectionState.of(client);
+  return state?.isLost === false && state.knownStatus === 'I';
+}
+
+async function requireIdle(runner: QueryRunner): Promise<void> {
+  const client = clientOf(runner);
+  // Test libraries make createQueryRunner() return a runner with an open transaction on purpose.
+  if (client === undefined || runner.isTransactionActive) return;
+  const state = ConnectionState.of(client);
+  try {
+    if (state.isLost) throw new ConnectionError('the server closed the connection before its first statement.');
+    if (await state.isIdle()) return;
+    throw new ConnectionError(
+      'the pool returned a connection inside a transaction. Commit or roll back before release().',
+    );
+  } catch (error) {
+    state.isLost = true;
+    await destroyConnection(runner, new ConnectionError('the connection is not idle'));
+    throw error;
+  }
+}
+
+/** The pool serves its queue in order, so the wait continues for as long as that queue moves. */
+async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Promise<void> {
+  const progress = watchCheckOuts(pool);
+  const connected = runner.connect();
+  for (let seen = -1; seen !== progress.count; ) {
+    seen = progress.count;
+    if (await resolvesWithin(timeoutMs, connected)) return;
+  }
+  // The request cannot be withdrawn. Its failure adds nothing to the error below.
+  connected.then(() => runner.release()).catch(() => undefined);
+  throw new DatabaseUnreachableError(
+    `the pool provided no connection for ${timeoutMs} ms. Check that PostgreSQL is reachable, that query runners are released, and that transactions do not wait for a second connection.`,
+  );
+}
+
+/**
+ * Resolves when the pool has handed out no connection for `timeoutMs`. All waiters share the promise, because the first
+ * one to give up frees a connection, which the others would take for progress.
+ */
+export function standstillOf(pool: PgPool, timeoutMs: number): Promise<unknown> {
+  const progress = watchCheckOuts(pool);
+  if (progress.standstill !== undefined) return progress.standstill.reached;
+  let resolveReached: (value?: unknown) => void;
+  const reached = new Promise((resolve) => {
+    resolveReached = resolve;
+  });
+  const timer = setTimeout(() => {
+    progress.standstill = undefined;
+    resolveReached();
+  }, timeoutMs).unref();
+  progress.standstill = { reached, timer };
+  return reached;
+}
+
+export function watchCheckOuts(pool: PgPool): Progress {
+  const known = checkOuts.get(pool);
+  if (known !== undefined) return known;
+  const progress: Progress = { count: 0 };
+  pool.on('acquire', (client: PgClient) => {
+    progress.count += 1;
+    if (pool.waitingCount === 0) progress.isExhausted = false;
+    progress.standstill?.timer.refresh();
+    // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
+    // from the packet that made the connection available, would end the process.
+    ConnectionState.of(client);
+  });
+  checkOuts.set(pool, progress);
+  return progress;
+}

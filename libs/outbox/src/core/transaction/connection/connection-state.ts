@@ -1,0 +1,75 @@
+import type { QueryRunner } from 'typeorm';
+import { ConnectionError } from '../../support/errors/runtime-errors.js';
+import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
+
+const READ_ONLY_TRANSACTION = '25006';
+/** Raised by the WAL functions on a standby. */
+const NOT_IN_PREREQUISITE_STATE = '55000';
+/** `idle_in_transaction_session_timeout` and `transaction_timeout`. */
+const TRANSACTION_TOO_LONG = /^25P0[34]$/;
+
+const states = new WeakMap<PgClient, ConnectionState>();
+const guarded = new WeakSet<QueryRunner>();
+
+/** What the protocol has revealed about a connection, including errors that application code swallowed. */
+export class ConnectionState {
+  isLost = false;
+  isReadOnly = false;
+  hasTimedOut = false;
+  /** Transaction status, for versions of node-postgres that do not expose it. */
+  private status: string | undefined;
+
+  static of(client: PgClient): ConnectionState {
+    return states.get(client) ?? new ConnectionState(client);
+  }
+
+  private constructor(private readonly client: PgClient) {
+    states.set(client, this);
+    client.on('error', () => {
+      this.isLost = true;
+    });
+    client.connection?.prependListener('readyForQuery', ({ status }: { status?: string }) => {
+      this.status = status;
+    });
+    client.connection?.prependListener('errorMessage', ({ code }: { code?: string }) => {
+      if (code === READ_ONLY_TRANSACTION || code === NOT_IN_PREREQUISITE_STATE) this.isReadOnly = true;
+      if (TRANSACTION_TOO_LONG.test(code ?? '')) this.hasTimedOut = true;
+    });
+  }
+
+  /** The transaction status of the protocol; undefined if it is unknown or a statement is in progress. */
+  get knownStatus(): string | undefined {
+    return this.client.readyForQuery === true ? (this.client.getTransactionStatus?.() ?? this.status) : undefined;
+  }
+
+  /** True outside a transaction. Queries the server only if the status is unknown or a statement is in progress. */
+  async isIdle(): Promise<boolean> {
+    if (this.knownStatus !== undefined) return this.knownStatus === 'I';
+    const { rows } = (await this.client.query('select 1 where now() = statement_timestamp()')) as PgResult;
+    return rows.length === 1;
+  }
+}
+
+/** Makes `release()` close a connection that proved read-only, so that the pool reconnects after a failover. */
+export function discardIfReadOnly(runner: QueryRunner, client: PgClient): void {
+  if (guarded.has(runner)) return;
+  guarded.add(runner);
+  const state = ConnectionState.of(client);
+  const { release } = runner;
+  runner.release = () =>
+    state.isReadOnly
+      ? destroyConnection(runner, new ConnectionError('the connection is read-only'))
+      : release.call(runner);
+}
+
+/** True if the runner's connection broke. Also valid after the runner was released. */
+export function hasLostConnection(runner: QueryRunner | undefined): boolean {
+  const client = runner && clientOf(runner);
+  return client !== undefined && states.get(client)?.isLost === true;
+}
+
+/** Like hasLostConnection, but false if the server ended a transaction for taking too long, which a retry may do again. */
+export function isLostToOutage(runner: QueryRunner | undefined): boolean {
+  const client = runner && clientOf(runner);
+  return client !== undefined && hasLostConnection(runner) && !ConnectionState.of(client).hasTimedOut;
+}

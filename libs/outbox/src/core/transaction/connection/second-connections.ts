@@ -1,0 +1,102 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { enclosingEntries } from '../ambient-context.js';
+import type { TrackedTransaction } from '../tracked-transaction.js';
+import { ownLockError, secondConnectionError } from '../transaction-errors.js';
+import { unfinishedRoot } from '../typeorm/runner-hooks.js';
+import { BackendProbe } from './backend-probe.js';
+import { standstillOf, watchCheckOuts } from './check-out.js';
+import { databaseTimeoutMs } from './database-timeout.js';
+import { clientOf, hasState, poolOf } from './pg-client.js';
+
+const QUERY_CANCELED = '57014';
+
+/**
+ * Limits two waits of code that uses a second connection while its transaction holds the first: for the pool, and for a
+ * lock of that transaction. PostgreSQL cannot see these deadlocks, because the transaction is waiting in the application.
+ */
+export function hookSecondConnections(dataSource: DataSource): void {
+  const { driver } = dataSource;
+  const { obtainMasterConnection, createQueryRunner } = driver;
+  driver.obtainMasterConnection = () => limitPoolWait(dataSource, obtainMasterConnection.call(driver));
+  driver.createQueryRunner = (mode) => {
+    const runner = createQueryRunner.call(driver, mode);
+    const { query } = runner;
+    runner.query = function (this: QueryRunner, ...args: unknown[]) {
+      return limitLockWait(dataSource, runner, String(args[0]), Reflect.apply(query, this, args));
+    } as QueryRunner['query']; // the arguments of all overloads pass through unchanged
+    return runner;
+  };
+}
+
+async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, () => void]>): Promise<unknown> {
+  const holders = holdersBeside(dataSource, undefined);
+  const pool = poolOf(dataSource);
+  if (holders.length === 0 || pool === undefined) return request;
+  const timeoutMs = databaseTimeoutMs(dataSource);
+  const progress = watchCheckOuts(pool);
+  // The calls in the queue would exhaust the pool again, and each group would block the application for another timeout.
+  const mayWait = !progress.isExhausted;
+  if (mayWait) {
+    const standstill = standstillOf(pool, timeoutMs);
+    const stalled = await stalledBy(request, holders);
+    const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
+    if (isServed || stalled.every(({ isOver }) => isOver)) return request;
+    progress.isExhausted = true;
+  }
+  // The request cannot be withdrawn. Its failure adds nothing to the error below.
+  request.then(([, release]) => release()).catch(() => undefined);
+  throw secondConnectionError(mayWait ? timeoutMs : undefined);
+}
+
+function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: string, statement: Promise<T>): Promise<T> {
+  const holders = holdersBeside(dataSource, runner);
+  if (holders.length === 0) return statement;
+  let cancellation: Promise<boolean> | undefined;
+  const watch = async (): Promise<void> => {
+    for (let stalled = await stalledBy(statement, holders); stalled.length > 0; ) {
+      cancellation = cancelIfBlocked(dataSource, runner, sql, stalled).catch(() => false); // no client for the probe
+      stalled = (await cancellation) ? [] : await stalledBy(statement, holders);
+    }
+  };
+  void watch();
+  // The connection is not reused while a cancellation may be on its way.
+  return statement
+    .finally(() => cancellation)
+    .catch(async (error: unknown) => {
+      throw hasState(error, QUERY_CANCELED) && (await cancellation) ? ownLockError() : error;
+    });
+}
+
+async function cancelIfBlocked(
+  dataSource: DataSource,
+  runner: QueryRunner,
+  sql: string,
+  holders: readonly TrackedTransaction[],
+): Promise<boolean> {
+  const pool = poolOf(dataSource);
+  const client = clientOf(runner);
+  if (pool === undefined || client === undefined) return false;
+  const probe = new BackendProbe(pool, client, databaseTimeoutMs(dataSource));
+  try {
+    const clients = holders.flatMap((holder) => clientOf(holder.runner) ?? []);
+    return await probe.cancelWaitFor(clients, sql);
+  } finally {
+    probe.close();
+  }
+}
+
+/** The open transactions that the running code was started in, or has left, other than that of `runner`. */
+function holdersBeside(dataSource: DataSource, runner: QueryRunner | undefined): TrackedTransaction[] {
+  return enclosingEntries().flatMap(({ dataSource: owner, openRunner }) => {
+    const isBeside = owner === dataSource && openRunner !== undefined && openRunner !== runner;
+    return (isBeside ? unfinishedRoot(openRunner)?.transaction : undefined) ?? [];
+  });
+}
+
+/** The holders that have stopped making progress. Empty if `work` ends first, or if they all have ended. */
+async function stalledBy(work: Promise<unknown>, holders: TrackedTransaction[]): Promise<TrackedTransaction[]> {
+  if (holders.length === 0) return [];
+  const stalls = Promise.all(holders.map((holder) => holder.stallsBefore(work)));
+  const hasStalled = await Promise.race([Promise.allSettled([work]).then(() => undefined), stalls]);
+  return holders.filter((_, index) => hasStalled?.[index]);
+}

@@ -1,0 +1,130 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { asNotStored } from '../not-stored.js';
+import { swallowedError } from '../transaction-errors.js';
+import { commandsIn } from '../typeorm/transaction-commands.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { withDefaultParsers } from './default-types.js';
+import {
+  clientOf,
+  type PgClient,
+  type PgQuery,
+  type PgQueryClass,
+  type PgQueryConfig,
+  type PgResult,
+  withMethods,
+} from './pg-client.js';
+
+interface Session {
+  readonly runner: QueryRunner;
+  readonly client: PgClient;
+  readonly Query: PgQueryClass;
+}
+
+/** A statement that stores events and is sent in the same round trip as COMMIT. */
+export interface LastStatement {
+  readonly session: Session;
+  readonly statement: PgQueryConfig;
+  readonly onResult: (result: PgResult) => void;
+}
+
+/** Messages of the extended query protocol, as a node-postgres connection sends them. */
+type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush' | 'sync', (message?: object) => void>;
+
+/**
+ * Lets TypeORM send COMMIT, with `last` in front of it. After a failed statement PostgreSQL responds to COMMIT with
+ * ROLLBACK. TypeORM does not pass that on, so the response is read at the client.
+ *
+ * @throws TransactionNotCommittedError if PostgreSQL rolled back.
+ */
+export async function sendCommit<T>(runner: QueryRunner, send: () => Promise<T>, last?: LastStatement): Promise<T> {
+  const client = runner.isReleased ? undefined : clientOf(runner);
+  if (client === undefined) return send();
+  const original = Object.getOwnPropertyDescriptor(client, 'query');
+  const query = client.query.bind(client);
+  let response: unknown;
+  client.query = (...args) => {
+    const [sql] = args;
+    if (typeof sql !== 'string' || !commandsIn(sql).some(({ kind }) => kind === 'commit')) return query(...args);
+    response = last === undefined ? query(...args) : commitAfter(last, args, query);
+    return response;
+  };
+  try {
+    const result = await send();
+    if (wasRolledBack(await response)) throw swallowedError();
+    return result;
+  } finally {
+    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
+    if (original === undefined) delete (client as Partial<PgClient>).query;
+    else Object.defineProperty(client, 'query', original);
+  }
+}
+
+export function canSendWithCommit({ runner, client, Query }: Session): boolean {
+  const { subscribers }: DataSource = runner.manager.dataSource ?? runner.manager.connection;
+  return (
+    '_getRows' in Query.prototype &&
+    client.readyForQuery === true &&
+    client.getTransactionStatus?.() === 'T' &&
+    // This timeout abandons a statement without canceling it, and the COMMIT behind it would still run.
+    !client.connectionParameters?.query_timeout &&
+    // The hook must not run for a transaction whose events are rejected.
+    subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
+  );
+}
+
+/** A text of several statements has one result for each. */
+function wasRolledBack(response: unknown): boolean {
+  const result: unknown = Array.isArray(response) ? response.at(-1) : response;
+  return typeof result === 'object' && result !== null && 'command' in result && result.command === 'ROLLBACK';
+}
+
+async function commitAfter(last: LastStatement, commit: unknown[], query: PgClient['query']): Promise<unknown> {
+  const { session, onResult } = last;
+  const config = withDefaultParsers(last.statement);
+  if (commit[0] === 'COMMIT') {
+    const [result, committed] = await runAndCommit(session, config, query);
+    onResult(result);
+    return committed;
+  }
+  // Instrumentation has changed the text of COMMIT, which is then sent as it is.
+  const stored = withWatchdog(session.runner, async () => (await query(config)) as PgResult);
+  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error, session.runner))));
+  return query(...commit);
+}
+
+function runAndCommit(
+  { runner, Query }: Session,
+  config: PgQueryConfig,
+  send: (query: PgQuery) => void,
+): Promise<[statement: PgResult, commit: PgResult]> {
+  return new Promise((resolve, reject) => {
+    let isCommitting = false;
+    // The lock limit applies to the statement. COMMIT may wait for the application's deferred constraints.
+    const run = (onStatementEnd: () => void): void => {
+      const query = new Query(config, undefined, (error, results) => {
+        onStatementEnd();
+        if (!error)
+          resolve(results as unknown as [PgResult, PgResult]); // node-postgres returns one per command
+        // Only an error from the server proves that COMMIT did not run.
+        else reject(!isCommitting && 'severity' in error ? asNotStored(error, runner) : error);
+      });
+      function handleCommandComplete(this: PgQuery, message: unknown, connection: unknown): void {
+        isCommitting = true;
+        onStatementEnd();
+        Query.prototype.handleCommandComplete.call(this, message, connection);
+      }
+      send(withMethods(query, { _getRows: executeAndCommit, handleCommandComplete }));
+    };
+    withWatchdog(runner, () => new Promise<void>(run)).catch(reject);
+  });
+}
+
+/** Replaces the query's Execute and Sync. After an error PostgreSQL skips every message up to Sync, including COMMIT. */
+function executeAndCommit(connection: Protocol): void {
+  connection.execute();
+  connection.flush();
+  connection.parse({ text: 'COMMIT' });
+  connection.bind();
+  connection.execute();
+  connection.sync();
+}

@@ -1,0 +1,176 @@
+import type { EventEmitter } from 'node:events';
+import type { EntityManager } from 'typeorm';
+import { NoActiveTransactionError, TransactionNotCommittedError } from '../../support/errors/transaction-errors.js';
+import { noteWriteOfOperation } from '../ambient-context.js';
+import type { Scope } from '../scope/scope.js';
+import type { TrackedTransaction } from '../tracked-transaction.js';
+import { endedError, rolledBackError } from '../transaction-errors.js';
+import { joinRunner, scopeOn } from '../typeorm/runner-hooks.js';
+import { withWatchdog } from './connection-watchdog.js';
+import { DEFAULT_TYPES, withDefaultParsers } from './default-types.js';
+import {
+  clientOf,
+  dataSourceOf,
+  hasState,
+  IN_FAILED_TRANSACTION,
+  type PgClient,
+  type PgQuery,
+  type PgQueryConfig,
+  type PgResult,
+  queryClassOf,
+  withMethods,
+} from './pg-client.js';
+import { PreparedSession } from './prepared-session.js';
+import { canSendWithCommit } from './send-with-commit.js';
+
+/** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
+interface Epoch {
+  value: number;
+}
+
+const epochs = new WeakMap<PgClient, Epoch>();
+
+/** Proof of one transaction, taken while it is certainly the right one. */
+export interface TransactionTicket {
+  /**
+   * Runs a statement in that transaction, or does nothing and fails: with TransactionEndedError when it is over, with
+   * TransactionNotCommittedError when an earlier statement failed, so that it cannot commit any more.
+   *
+   * @param build gets the id that the statement has to compare with `pg_current_xact_id_if_assigned()`, doing nothing
+   *   when they differ, or null where the statement needs no check of its own.
+   */
+  query(build: (transactionId: string | null) => PgQueryConfig): Promise<PgResult>;
+  /**
+   * Postpones a statement that stores events to the round trip of COMMIT, which fails if the statement does.
+   *
+   * @returns false if that is not possible; nothing was done then.
+   */
+  sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
+}
+
+/** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
+export function ticketOf(manager: EntityManager, lockLimitMs?: number): TransactionTicket {
+  const runner = manager.queryRunner;
+  const dataSource = dataSourceOf(manager);
+  if (runner && scopeOn(runner)?.standing() === 'rolled-back') throw rolledBackError();
+  if (dataSource === undefined || !runner?.isTransactionActive) {
+    throw new NoActiveTransactionError('this manager has no transaction.');
+  }
+  return takeTicket(joinRunner(dataSource, runner), lockLimitMs);
+}
+
+/**
+ * Takes the ticket of the scope's transaction, for work that the scope waits for. The ticket also checks at the connection,
+ * because a transaction can end in ways that the scope does not see, such as a ROLLBACK that was already in progress.
+ *
+ * @param lockLimitMs see withWatchdog.
+ * @throws NoActiveTransactionError when no transaction is open on the runner.
+ */
+export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicket {
+  const { transaction, part } = scope;
+  const { runner } = transaction;
+  const client = runner.isReleased ? undefined : clientOf(runner);
+  if (client === undefined || !runner.isTransactionActive) {
+    throw new NoActiveTransactionError(
+      'no transaction is active on this query runner. Call startTransaction() and await it first.',
+    );
+  }
+  const ticket = ticketBySubmit(transaction, client) ?? ticketByTransactionId(client);
+  return {
+    sendWithCommit: ticket.sendWithCommit,
+    query(build) {
+      if (part.undone !== undefined) return Promise.reject(rolledBackError());
+      noteWriteOfOperation();
+      return transaction.sendWrite(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs));
+    },
+  };
+}
+
+/**
+ * Checks status and epoch in `submit()`, which node-postgres calls when it is this query's turn, after the answer to
+ * the previous one: there the status is exact. Undefined where the client cannot do it (pg-native, pipelining, old pg).
+ */
+function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): TransactionTicket | undefined {
+  const { runner, dataSource } = transaction;
+  const Query = queryClassOf(dataSource);
+  if (Query === undefined || client.pipeline || !client.connection || !client.getTransactionStatus) return undefined;
+  const epoch = epochOf(client, client.connection);
+  const session = PreparedSession.of(client, client.connection);
+  const ticket = epoch.value;
+
+  function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
+    const status = client.getTransactionStatus?.();
+    if (epoch.value !== ticket || status === 'I' || status === null) return endedError();
+    if (status === 'E') return failedError();
+    if (!session.keepsStatements) this.name = undefined;
+    return Query?.prototype.submit.call(this, connection);
+  }
+
+  return {
+    query: (build) =>
+      new Promise((resolve, reject) => {
+        const statement = withDefaultParsers(build(null));
+        const query = new Query(statement, undefined, (error, result) => {
+          if (error) return reject(error);
+          if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
+          resolve(result);
+        });
+        // A subclass per ticket would give every query a new shape and deoptimize node-postgres.
+        client.query(withMethods(query, { submit }));
+      }),
+    sendWithCommit(statement, onResult) {
+      const isPossible =
+        epoch.value === ticket && session.keepsStatements && canSendWithCommit({ runner, client, Query });
+      if (isPossible) transaction.lastStatement = { session: { runner, client, Query }, statement, onResult };
+      return isPossible;
+    },
+  };
+}
+
+/**
+ * Needs nothing but SQL: reads the transaction's id at once, and the statement itself compares it with the current one.
+ * Costs a round trip for each ticket.
+ */
+function ticketByTransactionId(client: PgClient): TransactionTicket {
+  const owner = sendTo(client, { text: 'select pg_current_xact_id()::text as id', values: [] });
+  owner.catch(() => undefined); // query() reports it; this only keeps an unused ticket from counting as unhandled
+  return {
+    query: async (build) => {
+      try {
+        const id = (await owner).rows[0]?.id;
+        return await sendTo(client, build(String(id)));
+      } catch (error) {
+        throw hasState(error, IN_FAILED_TRANSACTION) ? failedError() : error;
+      }
+    },
+  };
+}
+
+async function sendTo(client: PgClient, statement: PgQueryConfig): Promise<PgResult> {
+  return (await client.query({
+    text: statement.text,
+    values: [...statement.values],
+    types: DEFAULT_TYPES,
+  })) as PgResult;
+}
+
+function epochOf(client: PgClient, connection: EventEmitter): Epoch {
+  const known = epochs.get(client);
+  if (known !== undefined) return known;
+  const epoch: Epoch = { value: 0 };
+  // ROLLBACK does not count: ROLLBACK TO SAVEPOINT has the same tag. The status after a real one does.
+  connection.prependListener('commandComplete', (message: { text?: string }) => {
+    if (/^(COMMIT|BEGIN|START TRANSACTION)$/.test(message.text ?? '')) epoch.value += 1;
+  });
+  connection.prependListener('readyForQuery', (message: { status?: string }) => {
+    if (message.status === 'I') epoch.value += 1;
+  });
+  epochs.set(client, epoch);
+  return epoch;
+}
+
+function failedError(): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate, and check work that was not awaited, such as an @OnEvent listener.',
+  );
+}

@@ -1,0 +1,97 @@
+import type { ModulesContainer } from '@nestjs/core';
+import type { DataSource, EntityManager } from 'typeorm';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ambient, contextOutside } from '../ambient-context.js';
+import { dataSourceOf } from '../connection/pg-client.js';
+import { enlisted, needsHooks } from '../process-state.js';
+import { isOfLeftTransaction } from '../scope/left-transactions.js';
+import { ambientScope } from '../scope/scope.js';
+import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
+
+/** The public members of `TransactionHost` from `@nestjs-cls/transactional` that are used here. */
+interface TransactionHost {
+  readonly tx: unknown;
+  isTransactionActive(): boolean;
+  withTransaction(...args: unknown[]): unknown;
+  withoutTransaction(work: () => unknown): unknown;
+}
+
+/**
+ * Makes the propagation modes of nestjs-cls apply to the ambient transaction, of which it knows nothing. `Required` and
+ * `Nested` need no help: they call `dataSource.transaction()`, which joins.
+ */
+export function connectNestjsCls(modules: ModulesContainer): void {
+  for (const { providers } of modules.values()) {
+    for (const { metatype } of providers.values()) {
+      const prototype: Partial<TransactionHost> | undefined =
+        metatype?.name === 'TransactionHost' ? metatype.prototype : undefined;
+      if (isHost(prototype) && needsHooks(prototype)) hookHost(prototype);
+    }
+  }
+}
+
+function isHost(prototype: Partial<TransactionHost> | undefined): prototype is TransactionHost {
+  return typeof prototype?.withTransaction === 'function' && typeof prototype.withoutTransaction === 'function';
+}
+
+function hookHost(prototype: TransactionHost): void {
+  const { withTransaction, withoutTransaction } = prototype;
+  hideLeftTransactions(prototype);
+  prototype.withoutTransaction = function (this: TransactionHost, work) {
+    return suspending(enlistedDataSourceOf(this.tx), () => withoutTransaction.call(this, work));
+  };
+  prototype.withTransaction = function (this: TransactionHost, ...args) {
+    const proceed = (): unknown => withTransaction.apply(this, args);
+    const dataSource = enlistedDataSourceOf(this.tx);
+    const [propagation] = args;
+    if (propagation === 'REQUIRES_NEW') return suspending(dataSource, proceed);
+    if (dataSource === undefined || this.isTransactionActive()) return proceed();
+    const work = args.find((argument) => typeof argument === 'function');
+    const isInScope = ambientScope(dataSource) !== undefined;
+    if (propagation === 'NEVER' && isInScope) throw neverError(work?.name);
+    // Inside these, `host.tx` is the manager of the DataSource, which takes part in the ambient transaction.
+    if (propagation === 'MANDATORY' && isInScope) return work?.();
+    if (propagation === 'SUPPORTS' && (isInScope || enclosingPlainTransaction(dataSource))) return work?.();
+    return proceed();
+  };
+}
+
+/** Makes `outsideTransaction()` leave the host's transaction too. */
+function hideLeftTransactions(prototype: TransactionHost): void {
+  const { isTransactionActive } = prototype;
+  const currentClient = Object.getOwnPropertyDescriptor(prototype, 'tx')?.get;
+  if (currentClient === undefined) return;
+  prototype.isTransactionActive = function (this: TransactionHost) {
+    return isTransactionActive.call(this) && leftDataSource(currentClient.call(this)) === undefined;
+  };
+  Object.defineProperty(prototype, 'tx', {
+    configurable: true,
+    get(this: TransactionHost): unknown {
+      const client: unknown = currentClient.call(this);
+      return leftDataSource(client)?.manager ?? client;
+    },
+  });
+}
+
+function leftDataSource(client: unknown): DataSource | undefined {
+  const dataSource = enlistedDataSourceOf(client);
+  // A client that has an enlisted DataSource is an EntityManager.
+  return dataSource !== undefined && isOfLeftTransaction(client as EntityManager) ? dataSource : undefined;
+}
+
+/** Undefined outside every transaction, and for the client of another adapter or DataSource. */
+function enlistedDataSourceOf(client: unknown): DataSource | undefined {
+  if (ambient.getStore() === undefined) return undefined;
+  const dataSource = dataSourceOf(Object(client) as EntityManager); // another adapter's client has no DataSource
+  return dataSource !== undefined && enlisted.has(dataSource) ? dataSource : undefined;
+}
+
+function suspending<T>(dataSource: DataSource | undefined, work: () => T): T {
+  return dataSource === undefined ? work() : ambient.run(contextOutside(dataSource), work);
+}
+
+function neverError(method: string | undefined): ConfigurationError {
+  return new ConfigurationError(
+    `${method || 'a function'} has the propagation NEVER, but was called inside a transaction. Call it in outsideTransaction().`,
+  );
+}

@@ -1,0 +1,128 @@
+import { AsyncResource } from 'node:async_hooks';
+import { EventEmitter } from 'node:events';
+import { Logger } from '@nestjs/common';
+import type { DataSource, EntityManager } from 'typeorm';
+import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
+import { enlisted, needsHooks } from '../process-state.js';
+import { isOfLeftTransaction } from '../scope/left-transactions.js';
+import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
+import { HOOKS_KEY, loadPackage, MARK, type Package, type Storage } from './typeorm-transactional-package.js';
+
+/** The synchronous start of one `storage.run()`. */
+interface Run {
+  readonly callback: () => unknown;
+  readonly context: AmbientContext;
+  readonly outer: Run | undefined;
+  /** The callback has made its first use of the storage, which tells what the run is for. */
+  hasStarted: boolean;
+  /** The DataSource of the transactional method. */
+  dataSource?: DataSource;
+  /** The package was told that a transaction is open. */
+  isInTransaction?: boolean;
+}
+
+const connected = new WeakSet<DataSource>();
+
+/** Does nothing unless the application has registered the DataSource with typeorm-transactional. */
+export function connectTypeormTransactional(dataSource: DataSource): void {
+  if (!(MARK in dataSource) || connected.has(dataSource)) return;
+  connected.add(dataSource);
+  const found = loadPackage();
+  if (found === undefined) {
+    new Logger('Outbox').warn(
+      'typeorm-transactional is in use, but is bundled or is not version 0.5. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
+    );
+  } else if (needsHooks(found.storage)) new StorageHooks(found).install();
+}
+
+/**
+ * Makes the propagation modes and hooks of typeorm-transactional apply to the ambient transaction.
+ *
+ * For each transactional method the package calls `run()`, and asks with `get()` for its current manager. Inside a scope,
+ * REQUIRED is told that there is none: it then calls `dataSource.transaction()`, which joins with a savepoint. Every
+ * other mode is told that there is one. To leave it, the package calls `run()` again and stores new hooks with `set()`.
+ */
+class StorageHooks {
+  private readonly original: Storage;
+  private running: Run | undefined;
+  /** Where the package created hooks of its own. */
+  private readonly origins = new WeakMap<object, { readonly scope?: Scope; readonly dataSource?: DataSource }>();
+
+  constructor(private readonly found: Package) {
+    const { storage } = found;
+    this.original = { get: storage.get.bind(storage), set: storage.set.bind(storage), run: storage.run.bind(storage) };
+  }
+
+  install(): void {
+    const { storage } = this.found;
+    storage.run = (callback) => this.run(callback);
+    storage.get = (key) => (key === HOOKS_KEY ? this.hooks() : this.get(key));
+    storage.set = (key, value) => {
+      if (key === HOOKS_KEY) this.leaveTransaction(Object(value));
+      this.original.set(key, value);
+    };
+  }
+
+  private run(callback: () => unknown): unknown {
+    const run: Run = { callback, context: contextWith({}), outer: this.running, hasStarted: false };
+    this.running = run;
+    try {
+      return ambient.run(run.context, () => this.original.run(callback));
+    } finally {
+      this.running = run.outer;
+    }
+  }
+
+  private get(key: string): unknown {
+    const own = this.ownManager(key);
+    const run = this.running;
+    if (run === undefined || run.hasStarted) return own;
+    run.hasStarted = true;
+    run.dataSource = this.found.dataSourceOfKey(key);
+    if (!own && (ambientScope(run.dataSource) === undefined || this.found.isRequired(run.callback))) return own;
+    run.isInTransaction = true;
+    return own || run.dataSource?.createEntityManager();
+  }
+
+  /** Makes `outsideTransaction()` leave the package's transaction too. */
+  private ownManager(key: string): unknown {
+    const own = this.original.get(key);
+    const dataSource = own ? this.found.dataSourceOfKey(key) : undefined;
+    // Under the key of a DataSource, the package stores a manager.
+    return dataSource && enlisted.has(dataSource) && isOfLeftTransaction(own as EntityManager) ? undefined : own;
+  }
+
+  /** REQUIRES_NEW, NESTED and NOT_SUPPORTED. */
+  private leaveTransaction(hooks: object): void {
+    const run = this.running;
+    if (run === undefined) return;
+    run.hasStarted = true;
+    const { dataSource, isInTransaction } = run.outer ?? {};
+    if (dataSource !== undefined && isInTransaction) Object.assign(run.context, contextOutside(dataSource));
+    this.origins.set(hooks, { scope: ambientScope(dataSource), dataSource });
+  }
+
+  /** The emitter on which `runOnTransactionCommit()` and its siblings register. It follows the real outcome. */
+  private hooks(): unknown {
+    const own = this.original.get(HOOKS_KEY);
+    const origin = own ? this.origins.get(own) : undefined;
+    const scope = origin?.dataSource === undefined ? innermostScope() : ambientScope(origin.dataSource);
+    if (scope === undefined || origin?.scope === scope) return own;
+    const hooks = new EventEmitter();
+    const emit = AsyncResource.bind((event: string, ...args: unknown[]) =>
+      outsideTransaction(() => {
+        hooks.emit(event, ...args);
+        hooks.emit('end', args[0]);
+      }),
+    );
+    scope.transaction.onOutcome(scope.part, {
+      onCommit: () => emit('commit'),
+      onRollback: (cause) => emit('rollback', cause),
+    });
+    return hooks;
+  }
+}
+
+function innermostScope(): Scope | undefined {
+  return currentScopes().find((scope) => MARK in scope.dataSource && scope.standing() !== 'committed');
+}

@@ -1,0 +1,39 @@
+import type { EntityManager } from 'typeorm';
+import { clientOf, poolOf } from './connection/pg-client.js';
+import { scopeOn } from './typeorm/runner-hooks.js';
+
+// What the inbox needs to know about a transaction that the application has opened around a handler.
+
+interface Rollback {
+  readonly cause: unknown;
+  readonly hasTriedCommit: boolean;
+}
+
+/** Whether another transaction would give the same results as this unused one of the library, and can start at once. */
+export function isReplaceable({ queryRunner }: EntityManager): boolean {
+  const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
+  const pool = transaction && poolOf(transaction.dataSource);
+  if (!transaction?.isOwned || transaction.order.sent > 0 || pool === undefined) return false;
+  return pool.totalCount - pool.idleCount + pool.waitingCount < Number(pool.options.max);
+}
+
+/** Rejects now if a deferred constraint would make the commit fail. */
+export async function checkDeferredConstraints(manager: EntityManager): Promise<void> {
+  if (manager.queryRunner && clientOf(manager.queryRunner)) await manager.query('set constraints all immediate');
+}
+
+/** Whether a test has wrapped the running code in the transaction, to roll it back. */
+export function isTestTransaction({ queryRunner }: EntityManager): boolean {
+  return (queryRunner && scopeOn(queryRunner)?.transaction.acceptsAnyIsolation) === true;
+}
+
+/** Resolves when the transaction has ended: with the cause if the work of the running code was rolled back. */
+export function rollbackOf({ queryRunner }: EntityManager): Promise<Rollback | undefined> {
+  const scope = queryRunner && scopeOn(queryRunner);
+  if (scope === undefined) return Promise.resolve(undefined);
+  const { transaction, part } = scope;
+  return new Promise((resolve) => {
+    const onRollback = (cause: unknown): void => resolve({ cause, hasTriedCommit: transaction.hasTriedCommit });
+    transaction.onOutcome(part, { onCommit: () => resolve(undefined), onRollback });
+  });
+}

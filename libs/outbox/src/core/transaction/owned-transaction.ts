@@ -1,0 +1,82 @@
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { ConnectionError } from '../support/errors/runtime-errors.js';
+import { checkOut } from './connection/check-out.js';
+import { ConnectionState } from './connection/connection-state.js';
+import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
+import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
+import { inExclusiveTurn } from './scope/exclusive-turn.js';
+import { runInScope } from './scope/scope.js';
+import { leaveToNode } from './scope/unhandled-rejections.js';
+import { unfinishedWorkError } from './transaction-errors.js';
+import { trackTransaction } from './typeorm/runner-hooks.js';
+
+/** A PostgreSQL transaction isolation level. */
+export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
+
+/**
+ * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL answered COMMIT with COMMIT:
+ * an error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
+ */
+export function runOwnTransaction<T>(
+  dataSource: DataSource,
+  isolation: IsolationLevel | undefined,
+  work: (manager: EntityManager) => Promise<T>,
+): Promise<T> {
+  return inExclusiveTurn(dataSource, () => runOnOwnRunner(dataSource, isolation, work));
+}
+
+async function runOnOwnRunner<T>(
+  dataSource: DataSource,
+  isolation: IsolationLevel | undefined,
+  work: (manager: EntityManager) => Promise<T>,
+): Promise<T> {
+  const runner = await checkOut(dataSource, (fresh) => orRollBack(fresh, () => fresh.startTransaction(isolation)));
+  const root = trackTransaction(dataSource, runner, { isOwned: true });
+  const { transaction } = root;
+  const workAndCommit = async (): Promise<T> => {
+    try {
+      const result = await runInScope(root, () => work(runner.manager));
+      await root.close('closing', () => commit(runner));
+      return result;
+    } catch (error) {
+      transaction.abandon(error);
+      await rollBack(runner);
+      leaveToNode(error);
+      throw error;
+    }
+  };
+  try {
+    return await withWatchdog(runner, workAndCommit, NO_LIMIT);
+  } finally {
+    transaction.holdsRunner = false;
+    if (!runner.isReleased) await runner.release();
+  }
+}
+
+function commit(runner: QueryRunner): Promise<void> {
+  if (depthOf(runner) > 1) return Promise.reject(unfinishedWorkError());
+  return runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
+}
+
+async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    await rollBack(runner);
+    throw error;
+  }
+}
+
+/** Ends every level that is still open. A failure here is not reported: the error that led here says more. */
+async function rollBack(runner: QueryRunner): Promise<void> {
+  while (runner.isTransactionActive && !runner.isReleased) {
+    try {
+      await runner.rollbackTransaction();
+    } catch (error) {
+      const client = clientOf(runner);
+      if (client !== undefined) ConnectionState.of(client).isLost = true;
+      await destroyConnection(runner, error instanceof Error ? error : new ConnectionError('rollback failed'));
+      return;
+    }
+  }
+}

@@ -1,0 +1,64 @@
+import type { EntityManager, QueryRunner } from 'typeorm';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
+import { hasSingleConnection } from './exclusive-turn.js';
+import type { Scope } from './scope.js';
+
+/** From the weakest to the strongest. PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */
+const ISOLATION_LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
+
+/** Runs `work` in a savepoint of the open scope, as a call made from `origin`. */
+export function runJoinedCall<T>(open: Scope, origin: Scope, work: (call: Scope) => Promise<T>): Promise<T> {
+  const { runner, isOwned } = open.transaction;
+  const run = (): Promise<T> => open.runCall(work, origin.part);
+  return isOwned ? run() : withWatchdog(runner, run, NO_LIMIT);
+}
+
+/** Runs TypeORM's `transaction()` inside a scope as a joined call, with the events that subscribers expect of it. */
+export async function runNestedTransaction<T>(
+  open: Scope,
+  origin: Scope,
+  { isolation, hasOwnSettings }: { readonly isolation?: string; readonly hasOwnSettings: boolean },
+  work: (manager: EntityManager) => Promise<T>,
+): Promise<T> {
+  const { runner, dataSource, acceptsAnyIsolation } = open.transaction;
+  const checksIsolation = !acceptsAnyIsolation && !hasSingleConnection(dataSource);
+  const { broadcaster } = runner;
+  let hasStarted = false;
+  let result: T;
+  try {
+    result = await runJoinedCall(open, origin, async (call) => {
+      call.hasOwnSettings = hasOwnSettings;
+      if (isolation !== undefined && checksIsolation) await requireIsolation(runner, isolation);
+      await broadcaster.broadcast('BeforeTransactionStart');
+      hasStarted = true;
+      await broadcaster.broadcast('AfterTransactionStart');
+      const value = await work(runner.manager);
+      await broadcaster.broadcast('BeforeTransactionCommit');
+      return value;
+    });
+  } catch (error) {
+    // TypeORM also prefers the error of the work to that of a subscriber.
+    if (hasStarted && !open.transaction.isOver) await broadcastRollback(runner).catch(() => undefined);
+    throw error;
+  }
+  await broadcaster.broadcast('AfterTransactionCommit');
+  return result;
+}
+
+async function broadcastRollback({ broadcaster }: QueryRunner): Promise<void> {
+  await broadcaster.broadcast('BeforeTransactionRollback');
+  await broadcaster.broadcast('AfterTransactionRollback');
+}
+
+/** A savepoint cannot raise the level of its transaction. */
+async function requireIsolation(runner: QueryRunner, requested: string): Promise<void> {
+  const strength = ISOLATION_LEVELS.indexOf(requested);
+  if (strength <= 0) return;
+  const [row]: { transaction_isolation: string }[] = await runner.query('show transaction_isolation');
+  const actual = String(row?.transaction_isolation).toUpperCase();
+  if (ISOLATION_LEVELS.indexOf(actual) >= strength) return;
+  throw new ConfigurationError(
+    `isolation ${requested} was requested inside a transaction that runs at ${actual}. Set it on the outermost transaction, or start a separate one in outsideTransaction().`,
+  );
+}

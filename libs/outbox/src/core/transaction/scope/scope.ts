@@ -1,0 +1,246 @@
+import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
+import type { DataSource, QueryRunner } from 'typeorm';
+import { currentContext, runWith } from '../ambient-context.js';
+import type { TrackedTransaction } from '../tracked-transaction.js';
+import { overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
+import { whenSettled } from '../when-settled.js';
+import type { Savepoint } from './savepoint-stack.js';
+import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
+
+/** A `task` is a statement, or an operation of several statements such as `save()`. */
+type WorkKind = 'call' | 'emit' | 'task';
+
+/** What to do with a piece of work, depending on the standing of the scope that it comes from. */
+export interface Routes<T> {
+  open(scope: Scope): Promise<T>;
+  committed(): Promise<T>;
+  /** Default: reject. */
+  rolledBack?(): Promise<T>;
+}
+
+/**
+ * A transaction, or one call inside it, together with all the work that its async context starts. That work shares the
+ * outcome of the scope, however late it runs.
+ *
+ *   open       The function of the scope is running. All work is admitted.
+ *   closing    The function has returned. The scope waits for the work that was not awaited, and admits what that work
+ *              may need in order to finish. Other new work waits for the outcome, so that it cannot delay it for ever.
+ *   ending     RELEASE or COMMIT is in progress. All new work waits for the outcome.
+ *   succeeded  Later work belongs to the enclosing scope. If there is none, it runs on its own.
+ *
+ * A rollback, of this scope or of one around it, can come in any state. After it, only reads are admitted.
+ */
+export class Scope {
+  private state: 'open' | 'closing' | 'ending' | 'succeeded' = 'open';
+  /** Unfinished work, each piece with the part of the transaction that it was started in. */
+  private readonly pending = new Map<Promise<unknown>, Savepoint>();
+  private pendingCalls = 0;
+  /** The calls inside this scope that have had their turn and not ended. */
+  private readonly runningCalls = new Set<Scope>();
+  /** This call has run at the same time as another call of its parent. */
+  private hasOverlapped = false;
+  /** Errors that keep the scope from succeeding, unless their part is rolled back. */
+  private readonly failures: { readonly error: unknown; readonly part: Savepoint }[] = [];
+  /** Stands for a `dataSource.transaction()`, which would have had a connection and settings of its own. */
+  hasOwnSettings = false;
+  /** Resolves when the next call inside this scope may set its savepoint. */
+  private nextTurn: Promise<unknown> | undefined;
+  private resolveEnded: () => void = () => undefined;
+  private readonly ended: Promise<void>;
+
+  constructor(
+    readonly transaction: TrackedTransaction,
+    readonly savepoint: Savepoint,
+    readonly parent?: Scope,
+  ) {
+    this.ended =
+      parent === undefined
+        ? transaction.ended
+        : new Promise((resolve) => {
+            this.resolveEnded = resolve;
+          });
+  }
+
+  get dataSource(): DataSource {
+    return this.transaction.dataSource;
+  }
+
+  get openRunner(): QueryRunner | undefined {
+    return this.transaction.isOver ? undefined : this.transaction.runner;
+  }
+
+  /** The part whose end also ends the local settings that this scope changes. */
+  get settingsOwner(): Savepoint {
+    return this.hasOwnSettings || this.parent === undefined ? this.savepoint : this.parent.settingsOwner;
+  }
+
+  /** The scope of the whole transaction. */
+  get root(): Scope {
+    return this.parent?.root ?? this;
+  }
+
+  /** The part of the transaction that this scope's work belongs to now. */
+  get part(): Savepoint {
+    return this.transaction.stack.currentPartOf(this.savepoint);
+  }
+
+  /** The unfinished scope that takes this scope's work, or the final outcome. */
+  standing(): Scope | 'committed' | 'rolled-back' {
+    if (this.savepoint.undone !== undefined) return 'rolled-back';
+    if (this.transaction.outcome === 'committed') return 'committed';
+    return this.state === 'succeeded' && this.parent !== undefined ? this.parent.standing() : this;
+  }
+
+  /**
+   * Starts a piece of work, at once or when the outcome is known.
+   *
+   * @param awaitedBy a scope that is already waiting for this work.
+   */
+  admit<T>(kind: WorkKind, routes: Routes<T>, awaitedBy?: Scope): Promise<T> {
+    const scope = this.standing();
+    if (scope === 'rolled-back') return routes.rolledBack?.() ?? Promise.reject(rolledBackError());
+    if (scope === 'committed') return routes.committed();
+    if (scope.state === 'open') return routes.open(scope);
+    if (scope.state === 'closing' && (scope === awaitedBy || scope.admitsWhileClosing(kind))) return routes.open(scope);
+    const open = awaitedBy ?? scope.openAncestor();
+    const result = scope.ended.then(() => this.admit(kind, routes, open));
+    return open === awaitedBy ? result : (open?.track(result, this.part) ?? result);
+  }
+
+  /** Runs a task. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
+  runTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const task = { isRunning: true };
+    return this.track(runWith({ task }, work), part, () => {
+      task.isRunning = false;
+    });
+  }
+
+  /** Makes the scope wait for an emit, and fail with it if the function has returned or the error is not handled. */
+  trackEmit<T>(emit: Promise<T>, part: Savepoint): Promise<T> {
+    emit.catch((error: unknown) => {
+      if (this.state === 'closing') this.fail(error, part);
+      onUnhandled(error, () => {
+        const scope = this.standing();
+        // If the call has rejected with this error, it is the call's promise that nothing handles.
+        if (scope === 'committed' || (scope === 'rolled-back' && (part.undone?.cause ?? error) === error)) return false;
+        if (scope !== 'rolled-back') scope.fail(error, part);
+        logUnawaited(error);
+        return true;
+      });
+      // Node reports unhandled rejections before the next turn.
+      void this.track(nextTurnOfEventLoop(), part);
+    });
+    return this.track(emit, part);
+  }
+
+  /** Makes the scope reject with this error instead of succeeding, unless `part` is rolled back first. */
+  fail(error: unknown, part: Savepoint): void {
+    this.failures.push({ error, part });
+  }
+
+  /**
+   * Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. If
+   * one stalls, the next starts anyway, because the running one may be waiting for it.
+   */
+  runCall<T>(work: (call: Scope) => Promise<T>, part: Savepoint): Promise<T> {
+    const call = new Scope(this.transaction, this.transaction.savepoints.create(part), this);
+    const turn = this.nextTurn ?? Promise.resolve();
+    this.nextTurn = turn.then(() => this.transaction.stallsBefore(call.ended));
+    const result = turn.then(() => {
+      this.runningCalls.add(call);
+      if (this.runningCalls.size > 1) for (const running of this.runningCalls) running.hasOverlapped = true;
+      return call.runInSavepoint(() => work(call));
+    });
+    this.pendingCalls += 1;
+    return this.track(result, part, () => {
+      this.pendingCalls -= 1;
+      this.runningCalls.delete(call);
+      if (call.hasOverlapped && call.savepoint.needsIsolation) this.fail(overlapError(), this.savepoint);
+      call.resolveEnded();
+    });
+  }
+
+  /** Waits for the work that was not awaited, moves to the given state and calls `next`. Rejects if the scope cannot succeed. */
+  close<T>(state: 'closing' | 'ending', next: () => Promise<T>): Promise<T> {
+    this.state = 'closing';
+    if (this.pending.size > 0) {
+      // The extra turn is for an emit that follows the write which has just ended.
+      const finished = this.waitForWorkIn(this.savepoint).then(() => nextTurnOfEventLoop());
+      return finished.then(() => this.close(state, next));
+    }
+    if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
+    const failure = this.failures.find(({ part }) => part.undone === undefined);
+    if (failure !== undefined) return Promise.reject(failure.error);
+    this.state = state;
+    return next();
+  }
+
+  /** Runs a task that TypeORM would roll back as a whole. If it fails after a write, the scope cannot succeed. */
+  runAtomicTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
+    const operation = { writes: 0 };
+    const noteFailure = (error: unknown): never => {
+      if (operation.writes > 0) this.fail(partialWriteError(error), part);
+      throw error;
+    };
+    return this.runTask(() => runWith({ operation }, work).catch(noteFailure), part);
+  }
+
+  /** Waits for the unfinished work that was started in this part of the transaction. */
+  async waitForWorkIn(part: Savepoint): Promise<void> {
+    for (const [work, startedIn] of this.pending) {
+      if (startedIn.undone !== undefined) this.pending.delete(work);
+      else if (part.contains(startedIn)) await this.transaction.waitFor(work);
+    }
+  }
+
+  private openAncestor(): Scope | undefined {
+    return this.parent?.state === 'open' ? this.parent : this.parent?.openAncestor();
+  }
+
+  private admitsWhileClosing(kind: WorkKind): boolean {
+    // An emit is of no use after the commit.
+    if (kind === 'emit' || currentContext().task?.isRunning || this.transaction.order.isInCommand) return true;
+    // An unfinished call may depend on a task from elsewhere, through a mutex or a batching loader.
+    return kind === 'task' && this.pendingCalls > 0;
+  }
+
+  /** @returns a new promise, so that a rejection which the application ignores is still reported as unhandled. */
+  private track<T>(work: Promise<T>, part: Savepoint, onEnd?: () => void): Promise<T> {
+    this.pending.set(work, part);
+    return whenSettled(work, () => {
+      this.pending.delete(work);
+      onEnd?.();
+    });
+  }
+
+  private async runInSavepoint<T>(work: () => Promise<T>): Promise<T> {
+    const { savepoints } = this.transaction;
+    await savepoints.set(this.savepoint);
+    try {
+      const result = await runInScope(this, work);
+      await this.close('ending', () => savepoints.release(this.savepoint));
+      if (this.savepoint.undone !== undefined) throw rolledBackError();
+      this.state = 'succeeded';
+      return result;
+    } catch (error) {
+      await savepoints.undo(this.savepoint, error);
+      throw error;
+    }
+  }
+}
+
+/** The scopes around the running code, innermost first. */
+export function currentScopes(): readonly Scope[] {
+  return currentContext().scopes as readonly Scope[]; // only runInScope() adds entries
+}
+
+/** The innermost scope of this DataSource that is open or was rolled back. */
+export function ambientScope(dataSource: DataSource | undefined): Scope | undefined {
+  return currentScopes().find((scope) => scope.dataSource === dataSource && scope.standing() !== 'committed');
+}
+
+export function runInScope<T>(scope: Scope, work: () => T): T {
+  const stillApplies = (outer: Scope): boolean =>
+    outer.transaction !== scope.transaction && outer.standing() !== 'committed';
+  return runWith({ scopes: [scope, ...currentScopes().filter(stillApplies)], commandOf: undefined }, work);
+}

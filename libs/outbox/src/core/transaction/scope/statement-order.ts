@@ -1,0 +1,46 @@
+import { currentContext, runWith } from '../ambient-context.js';
+import { whenSettled } from '../when-settled.js';
+
+/**
+ * Keeps the commands of one transaction (SAVEPOINT, RELEASE, COMMIT, ROLLBACK) behind the statements that were admitted
+ * before them. TypeORM alone does not: it awaits subscribers between a call of `query()` and the connection.
+ */
+export class StatementOrder {
+  private readonly running = new Set<Promise<unknown>>();
+  /** How many statements were sent. */
+  sent = 0;
+  private lastStep: Promise<unknown> | undefined;
+
+  /** True in a command, and in the subscribers that TypeORM calls around it. Their statements pass unchecked. */
+  get isInCommand(): boolean {
+    return currentContext().commandOf === this;
+  }
+
+  get isBusy(): boolean {
+    return this.running.size > 0;
+  }
+
+  asCommand<T>(work: () => T): T {
+    return this.isInCommand ? work() : runWith({ commandOf: this }, work);
+  }
+
+  sendStatement<T>(send: () => Promise<T>): Promise<T> {
+    const result = send();
+    this.sent += 1;
+    this.running.add(result);
+    return whenSettled(result, () => this.running.delete(result));
+  }
+
+  /** Call it inside `step()`. */
+  sendCommand<T>(send: () => Promise<T>): Promise<T> {
+    if (this.running.size === 0) return this.asCommand(send);
+    return Promise.allSettled(this.running).then(() => this.asCommand(send));
+  }
+
+  /** Runs the steps that change the transaction or its savepoints one after another, whether or not they succeed. */
+  step<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.lastStep?.then(work, work) ?? work();
+    this.lastStep = result;
+    return result;
+  }
+}

@@ -1,0 +1,57 @@
+import { Logger } from '@nestjs/common';
+import { describeError } from '../../support/errors/describe-error.js';
+import { TransactionEndedError } from '../../support/errors/transaction-errors.js';
+import { enclosingEntries } from '../ambient-context.js';
+import { hasHooks, needsHooks, processWide } from '../process-state.js';
+
+/** Returns false to leave the rejection to Node after all. */
+type Handler = () => boolean;
+
+/** In this mode, Node first raises an unhandled rejection as an uncaught exception. */
+const IS_STRICT = /--unhandled-rejections[= ]strict/.test([process.env.NODE_OPTIONS, ...process.execArgv].join(' '));
+
+const handlers = processWide('rejection-handlers', () => new WeakMap<object, Handler>());
+
+/**
+ * Calls `handler` instead of Node's handling if this error becomes an unhandled rejection. The rejected promise is often
+ * the application's, so the library cannot attach a handler to it. A listener for `unhandledRejection` would also keep
+ * all other rejections from ending the process.
+ */
+export function onUnhandled(error: unknown, handler: Handler): void {
+  const earlier = handlers.get(Object(error));
+  handlers.set(Object(error), earlier ? () => handler() || earlier() : handler);
+  // Checked every time, because packages that wrap `emit` may restore the original.
+  const { emit } = process;
+  if (hasHooks(emit)) return;
+  process.emit = function (this: NodeJS.Process, ...args: unknown[]) {
+    return isHandled(args) || Reflect.apply(emit, this, args);
+  } as typeof emit; // the arguments of all overloads pass through unchanged
+  needsHooks(process.emit);
+}
+
+function isHandled([event, reason, origin]: readonly unknown[]): boolean {
+  const isRaised = IS_STRICT && event === 'uncaughtException' && origin === 'unhandledRejection';
+  if (event !== 'unhandledRejection' && !isRaised) return false;
+  if (!handlers.get(Object(reason))?.()) return false;
+  if (isRaised) handlers.set(Object(reason), () => true); // Node emits `unhandledRejection` next
+  return true;
+}
+
+/** Marks an error that the library causes in work that may not be awaited. If it is unhandled, it is logged. */
+export function asRefusal<E extends Error>(error: E): E {
+  onUnhandled(error, () => {
+    logUnawaited(error);
+    return true;
+  });
+  return error;
+}
+
+/** For the error of an outermost transaction. It was awaited there, so a script that does not catch it must still fail. */
+export function leaveToNode(error: unknown): void {
+  const isLateWork = error instanceof TransactionEndedError || enclosingEntries().length > 0;
+  if (!isLateWork) handlers.delete(Object(error));
+}
+
+export function logUnawaited(error: unknown): void {
+  new Logger('Outbox').error(`work that was not awaited has failed: ${describeError(error)}`, Object(error).stack);
+}

@@ -1,0 +1,171 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { outsideTransaction } from './ambient-context.js';
+import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
+import { databaseTimeoutMs, resolvesWithin } from './connection/database-timeout.js';
+import { clientOf } from './connection/pg-client.js';
+import { type LastStatement, sendCommit } from './connection/send-with-commit.js';
+import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
+import { StatementOrder } from './scope/statement-order.js';
+import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
+import { SavepointCommands } from './typeorm/savepoint-commands.js';
+
+/** Callbacks for the final outcome of a piece of work. They run on a later turn of the event loop. */
+export interface OutcomeListener {
+  /** Called once per transaction, however often the same function is registered. */
+  readonly onCommit: () => void;
+  readonly onRollback?: (cause: unknown) => void;
+}
+
+/**
+ * One database transaction that the library has opened or joined. It commits only if no rollback to a savepoint has
+ * removed other work, and it reports success only if the database really committed.
+ */
+export class TrackedTransaction {
+  readonly stack = new SavepointStack();
+  readonly order = new StatementOrder();
+  readonly savepoints: SavepointCommands;
+  outcome: 'committed' | 'rolled-back' | undefined;
+  /** False once the query runner is free for other transactions. */
+  holdsRunner = true;
+  /** A test wraps code in it that would otherwise open its own transactions. */
+  acceptsAnyIsolation = false;
+  /** Tells a commit that failed from a rollback that the owner chose. */
+  hasTriedCommit = false;
+  /** A statement to send together with COMMIT. */
+  lastStatement: LastStatement | undefined;
+  /** Resolves when the emits that have started so far have ended. */
+  emitsEnded: Promise<void> | undefined;
+  /** The parts that have taken or released a session advisory lock, and whether such a statement was refused. */
+  readonly sessionLocks = new Set<Savepoint | 'refused'>();
+  private writes = 0;
+  private resolveEnded: () => void = () => undefined;
+  /** Resolves when the outcome is known. */
+  readonly ended = new Promise<void>((resolve) => {
+    this.resolveEnded = resolve;
+  });
+  private readonly listeners: { readonly part: Savepoint; readonly listener: OutcomeListener }[] = [];
+
+  constructor(
+    readonly dataSource: DataSource,
+    readonly runner: QueryRunner,
+    /** The library opened the transaction and will end it. */
+    readonly isOwned: boolean,
+  ) {
+    this.savepoints = new SavepointCommands(runner, this.stack, this.order);
+  }
+
+  get isOver(): boolean {
+    return this.outcome !== undefined;
+  }
+
+  /** A session lock survives a rollback, while the application's unlock fails or reaches another connection. */
+  get mayLeakSessionLock(): boolean {
+    return [...this.sessionLocks].some((part) => part === 'refused' || part.undone !== undefined);
+  }
+
+  get timeoutMs(): number {
+    return databaseTimeoutMs(this.dataSource);
+  }
+
+  onOutcome(part: Savepoint, listener: OutcomeListener): void {
+    this.listeners.push({ part, listener });
+    if (this.isOver) this.notifyListeners();
+  }
+
+  /** Sends a statement that may write. */
+  sendWrite<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
+    this.stack.noteWrite(part);
+    this.writes += 1;
+    return this.order.sendStatement(send);
+  }
+
+  /** Gives an emit its place. It calls `takeTurn` to wait for the emits before it, whose validation may be slower. */
+  placeEmit<T>(emit: (takeTurn: () => Promise<void>) => Promise<T>): Promise<T> {
+    const earlier = this.emitsEnded;
+    const result = emit(() => this.waitForEmits(earlier));
+    const ended: Promise<void> = Promise.allSettled([earlier, result]).then(() => {
+      if (this.emitsEnded === ended) this.emitsEnded = undefined;
+    });
+    this.emitsEnded = ended;
+    return result;
+  }
+
+  async waitForEmits(ended: Promise<void> | undefined): Promise<void> {
+    if (ended !== undefined && (await this.stallsBefore(ended))) throw stalledEmitError();
+  }
+
+  /**
+   * True if the open transaction makes no progress for a whole timeout before `work` ends. Reads do not count as progress,
+   * because they may be polling for the result of `work`.
+   */
+  async stallsBefore(work: Promise<unknown>): Promise<boolean> {
+    const ended = Promise.allSettled([work]);
+    for (let seen = this.writes; !(await resolvesWithin(this.timeoutMs, ended)) && !this.isOver; seen = this.writes) {
+      if (seen === this.writes && !this.order.isBusy) return true;
+    }
+    return false;
+  }
+
+  /** Waits for work that was not awaited. The timeout does not end a statement that the server is executing. */
+  async waitFor(work: Promise<unknown>): Promise<void> {
+    const ended = Promise.allSettled([work]);
+    while (!(await resolvesWithin(this.timeoutMs, ended))) {
+      const isExecuting = !this.runner.isReleased && clientOf(this.runner)?.readyForQuery === false;
+      if (!isExecuting) throw unfinishedWorkError();
+    }
+  }
+
+  commit<T>(send: () => Promise<T>): Promise<T> {
+    this.hasTriedCommit = true;
+    return this.sendEnd(() => this.commitNow(send));
+  }
+
+  /** Calls that are still running are not waited for: from now on their writes are rejected. */
+  async rollBack<T>(send: () => Promise<T>): Promise<T> {
+    this.abandon(undefined);
+    try {
+      return await this.sendEnd(send);
+    } finally {
+      this.holdsRunner = false;
+    }
+  }
+
+  /** Records that the transaction will not commit. Does nothing if it already has. */
+  abandon(cause: unknown): void {
+    if (this.isOver) return;
+    this.stack.root.markUndone(cause);
+    this.end('rolled-back');
+  }
+
+  private async commitNow<T>(send: () => Promise<T>): Promise<T> {
+    if (this.isOver) throw rolledBackError();
+    const lost = this.stack.lostWork;
+    if (lost !== undefined) throw lostWorkError(lost.cause);
+    const result = await sendCommit(this.runner, send, this.lastStatement);
+    this.end('committed');
+    return result;
+  }
+
+  private sendEnd<T>(send: () => Promise<T>): Promise<T> {
+    const step = (): Promise<T> => this.order.step(() => this.order.sendCommand(send));
+    // An owned transaction has a watchdog throughout. One that no call has joined remains its owner's concern.
+    return this.isOwned || this.savepoints.count === 0 ? step() : withWatchdog(this.runner, step, NO_LIMIT);
+  }
+
+  private end(outcome: 'committed' | 'rolled-back'): void {
+    this.outcome = outcome;
+    this.resolveEnded();
+    this.lastStatement = undefined;
+    this.notifyListeners();
+  }
+
+  private notifyListeners(): void {
+    const callbacks = new Set<() => void>();
+    for (const { part, listener } of this.listeners.splice(0)) {
+      const { undone } = part;
+      if (undone === undefined) callbacks.add(listener.onCommit);
+      else if (listener.onRollback !== undefined) callbacks.add(() => listener.onRollback?.(undone.cause));
+    }
+    for (const callback of callbacks) outsideTransaction(() => setImmediate(callback));
+  }
+}

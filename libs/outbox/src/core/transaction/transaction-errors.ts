@@ -1,0 +1,111 @@
+import { EventNotStoredError } from '../support/errors/event-errors.js';
+import { ConnectionError } from '../support/errors/runtime-errors.js';
+import { ConfigurationError, DatabaseUnreachableError } from '../support/errors/startup-errors.js';
+import { TransactionEndedError, TransactionNotCommittedError } from '../support/errors/transaction-errors.js';
+import { asRefusal } from './scope/unhandled-rejections.js';
+
+export function rolledBackError(): TransactionEndedError {
+  return refusal(
+    'the transaction in which this work was started has been rolled back, so nothing was stored. Await the work inside the transaction, or start it in outsideTransaction() if it must not depend on the outcome.',
+  );
+}
+
+export function committedError(what: string): TransactionEndedError {
+  return refusal(
+    `${what} was used after its transaction had committed, and nothing was stored. Await it inside the decorated method or transaction.`,
+  );
+}
+
+/** For a statement that finds out by itself that its transaction is over. */
+export function endedError(): TransactionEndedError {
+  return refusal(
+    'the transaction of this work has ended, so nothing was stored. Await the work inside the transaction, or give it its own transaction in outsideTransaction().',
+  );
+}
+
+export function unfinishedWorkError(): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'a nested transaction or call was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction().',
+  );
+}
+
+export function lostWorkError(cause: unknown): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'a part of the transaction failed and could not be rolled back separately, so nothing was committed. Do not run other statements of the transaction concurrently with a call whose failure you catch.',
+    cause,
+  );
+}
+
+export function swallowedError(cause?: unknown): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'a database error inside the transaction was swallowed, so PostgreSQL rolls the work back and nothing was stored. Let database errors propagate, or catch them around a nested transaction. The error may come from work that was not awaited, such as an @OnEvent listener.',
+    cause,
+  );
+}
+
+export function abortedError(cause: unknown): TransactionNotCommittedError {
+  return asRefusal(
+    new TransactionNotCommittedError(
+      'the statement was not run, because another statement of its transaction had failed. After an SQL error, PostgreSQL rejects all statements of a call until the failed part is rolled back. Catch the error around a nested transaction, and do not run other statements concurrently with it.',
+      cause,
+    ),
+  );
+}
+
+export function partialWriteError(cause: unknown): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the call was rolled back. Let the error propagate, or catch it around a nested transaction.',
+    cause,
+  );
+}
+
+export function overlapError(): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'a nested transaction or call made no progress for databaseTimeoutMs, so the next one ran at the same time. They share one connection, where locks and settings cannot keep them apart, so they were rolled back. Await one before you start the other, or start them in outsideTransaction().',
+  );
+}
+
+export function replacedSettingError(name: string): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the call was rolled back. Await the nested transaction first.`,
+  );
+}
+
+export function stalledEmitError(): EventNotStoredError {
+  return new EventNotStoredError(
+    'an earlier emit of this transaction did not finish within databaseTimeoutMs, so nothing was stored. Check the asynchronous validators of its event.',
+    { retryable: true, cause: undefined },
+  );
+}
+
+export function secondConnectionError(waitedMs: number | undefined): DatabaseUnreachableError {
+  const what =
+    waitedMs === undefined
+      ? 'was refused a second one, because such a wait has just failed and the pool is still exhausted'
+      : `waited ${waitedMs} ms for a second one, and the pool provided none`;
+  return asRefusal(
+    new DatabaseUnreachableError(
+      `a transaction that holds a connection ${what}. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool. Do that work after the call has ended, or on a separate DataSource.`,
+    ),
+  );
+}
+
+export function ownLockError(): ConfigurationError {
+  return asRefusal(
+    new ConfigurationError(
+      'a statement on a second connection waited for a lock of the transaction that it was started in, and was canceled. An @EmitsEvent method keeps its locks until the enclosing transaction ends. Use the manager of that transaction, or run the statement after it.',
+    ),
+  );
+}
+
+export function connectionLostError(): ConnectionError {
+  return asRefusal(
+    new ConnectionError(
+      'the connection to PostgreSQL was lost during the transaction, so nothing was stored. Run the transaction again.',
+    ),
+  );
+}
+
+function refusal(message: string): TransactionEndedError {
+  return asRefusal(new TransactionEndedError(message));
+}

@@ -1,0 +1,177 @@
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { outsideTransaction } from '../ambient-context.js';
+import { dataSourceOf } from '../connection/pg-client.js';
+import { hookSecondConnections } from '../connection/second-connections.js';
+import { connectTypeormTransactional } from '../libraries/typeorm-transactional.js';
+import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from '../process-state.js';
+import { hasSingleConnection } from '../scope/exclusive-turn.js';
+import { runNestedTransaction } from '../scope/joined-call.js';
+import { readOnlyRunner } from '../scope/late-statements.js';
+import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
+import { committedError, rolledBackError } from '../transaction-errors.js';
+import { hookWritingBuilders } from './builder-hooks.js';
+import { PlainTransaction } from './plain-transaction.js';
+import { hookQueryCache } from './query-cache.js';
+import { scopeOn } from './runner-hooks.js';
+
+/** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
+const OWN_RUNNER = Symbol.for('nestjs-transactional-outbox/own-runner');
+
+type Manager = EntityManager & { [OWN_RUNNER]?: QueryRunner };
+type Method = (this: Manager, ...args: unknown[]) => unknown;
+type Callback = (manager: EntityManager) => Promise<unknown>;
+
+/** Methods that write with several statements, or that would release a runner if the ambient one changed meanwhile. */
+const OPERATIONS = ['save', 'remove', 'softRemove', 'recover', 'clear'];
+/** Methods that must not see the ambient runner, because they would keep it or release it. */
+const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release'];
+
+/**
+ * Makes repositories, managers, query builders, `dataSource.query`, ActiveRecord statics and lazy relations of this
+ * DataSource take part in the ambient transaction. Idempotent. Outside a transaction nothing changes.
+ *
+ * The hooks are on the prototype of EntityManager, because many applications build repositories with
+ * `dataSource.createEntityManager()` before this library is there.
+ */
+export function enlistDataSource(dataSource: DataSource): void {
+  if (isEnlistedByEarlierRelease(dataSource)) {
+    throw new ConfigurationError(
+      'two versions of nestjs-transactional-outbox use the same DataSource, and cannot share its transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
+    );
+  }
+  const prototype = entityManagerPrototype(dataSource.manager);
+  // An earlier release that uses another DataSource in this process has an accessor of its own.
+  const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
+  if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
+  if (needsHooks(prototype)) hookManager(prototype);
+  if (needsHooks(dataSource)) {
+    hookDataSource(dataSource);
+    hookWritingBuilders(dataSource);
+    hookQueryCache(dataSource);
+    if (!hasSingleConnection(dataSource)) hookSecondConnections(dataSource);
+  }
+  enlisted.add(dataSource);
+  connectTypeormTransactional(dataSource);
+}
+
+function defineRunnerAccessor(prototype: EntityManager, previous: (() => QueryRunner | undefined) | undefined): void {
+  function get(this: Manager): QueryRunner | undefined {
+    return this[OWN_RUNNER] ?? previous?.call(this) ?? runnerFor(dataSourceOf(this), undefined);
+  }
+  function set(this: Manager, runner: QueryRunner | undefined): void {
+    Object.defineProperty(this, OWN_RUNNER, { value: runner, configurable: true, writable: true });
+    // As in TypeORM, the manager then lists the property among its own keys.
+    Object.defineProperty(this, 'queryRunner', { get, set, configurable: true, enumerable: true });
+  }
+  needsHooks(get);
+  Object.defineProperty(prototype, 'queryRunner', { get, set, configurable: true });
+}
+
+/** The runner for a statement that starts now, given the one that the caller named, if any. */
+function runnerFor(dataSource: DataSource | undefined, named: QueryRunner | undefined): QueryRunner | undefined {
+  const scope = named ? scopeOn(named) : ambientScope(dataSource);
+  if (scope === undefined) return named;
+  const { transaction } = scope;
+  const standing = scope.standing();
+  if (standing === 'rolled-back') return readOnlyRunner(transaction.dataSource, rolledBackError);
+  if (standing === 'committed') return readOnlyRunner(transaction.dataSource, managerCommittedError);
+  return transaction.runner;
+}
+
+function hookDataSource(dataSource: DataSource): void {
+  const query = dataSource.query;
+  dataSource.query = function (this: DataSource, text: string, parameters?: unknown[], runner?: QueryRunner) {
+    return query.call(this, text, parameters, runnerFor(dataSource, runner));
+  } as DataSource['query'];
+
+  // Lazy relations of entities that were loaded outside come through here too.
+  // The overloads cannot be spelled out once for both major versions; the arguments pass through unchanged.
+  const createQueryBuilder = dataSource.createQueryBuilder as unknown as (...args: unknown[]) => unknown;
+  dataSource.createQueryBuilder = function (this: DataSource, first?: unknown, alias?: unknown, runner?: QueryRunner) {
+    return alias
+      ? createQueryBuilder.call(this, first, alias, runnerFor(dataSource, runner))
+      : createQueryBuilder.call(this, runnerFor(dataSource, first as QueryRunner | undefined));
+  } as DataSource['createQueryBuilder'];
+}
+
+function hookManager(prototype: EntityManager): void {
+  // The methods have different signatures; arguments and results pass through unchanged.
+  const methods = prototype as unknown as Record<string, Method>;
+  const wrap = (name: string, around: (manager: Manager, method: Method, args: unknown[]) => unknown): void => {
+    const method = methods[name];
+    if (method === undefined) return;
+    methods[name] = function (...args) {
+      return around(this, method, args);
+    };
+  };
+  for (const name of WITHOUT_AMBIENT_RUNNER) wrap(name, withoutAmbientRunner);
+  for (const name of OPERATIONS) wrap(name, asOperation);
+  wrap('transaction', asTransaction);
+}
+
+function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[]): unknown {
+  const isUnaffected = manager[OWN_RUNNER] !== undefined || currentScopes().length === 0;
+  return isUnaffected ? method.apply(manager, args) : outsideTransaction(() => method.apply(manager, args));
+}
+
+function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {
+  const scope = scopeOf(manager);
+  if (scope === undefined) return method.apply(manager, args);
+  const work = async (): Promise<unknown> => method.apply(manager, args);
+  const isAtomic = manager[OWN_RUNNER] === undefined && (args.length < 2 || Object(args.at(-1)).transaction !== false);
+  return scope.admit('task', {
+    open: (open) => (isAtomic ? open.runAtomicTask(work, scope.part) : open.runTask(work, scope.part)),
+    committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
+  });
+}
+
+function asTransaction(manager: Manager, method: Method, args: unknown[]): unknown {
+  const dataSource = dataSourceOf(manager);
+  const work = args.find((argument): argument is Callback => typeof argument === 'function');
+  if (work === undefined || dataSource === undefined || !enlisted.has(dataSource)) return method.apply(manager, args);
+  connectTypeormTransactional(dataSource);
+  const scope = scopeOf(manager);
+  // A nested transaction that no call of the library encloses stays TypeORM's, even if the library has joined.
+  if (scope === undefined || ambientScope(dataSource)?.transaction !== scope.transaction) {
+    const transact = async (callback: Callback): Promise<unknown> =>
+      method.apply(
+        manager,
+        args.map((argument) => (argument === work ? callback : argument)),
+      );
+    return new PlainTransaction(dataSource).run(transact, work);
+  }
+  // On the manager of a transaction TypeORM sets a savepoint and ignores the level. Other managers would start afresh.
+  const hasOwnSettings = manager[OWN_RUNNER] === undefined;
+  const isolation = hasOwnSettings && typeof args[0] === 'string' ? args[0] : undefined;
+  return scope.admit('call', {
+    open: (open) => runNestedTransaction(open, scope, { isolation, hasOwnSettings }, work),
+    committed: () => afterCommit(manager, () => asTransaction(manager, method, args)),
+  });
+}
+
+function scopeOf(manager: Manager): Scope | undefined {
+  const own = manager[OWN_RUNNER];
+  return own ? scopeOn(own) : ambientScope(dataSourceOf(manager));
+}
+
+/** The manager of a transaction is of no use after it. Any other manager goes on without that transaction. */
+async function afterCommit(manager: Manager, retry: () => unknown): Promise<unknown> {
+  if (manager[OWN_RUNNER]) throw managerCommittedError();
+  return retry();
+}
+
+function managerCommittedError(): Error {
+  return committedError('the EntityManager');
+}
+
+function entityManagerPrototype(manager: EntityManager): EntityManager {
+  for (
+    let prototype = Object.getPrototypeOf(manager);
+    prototype !== null;
+    prototype = Object.getPrototypeOf(prototype)
+  ) {
+    if (Object.getPrototypeOf(prototype) === Object.prototype) return prototype as EntityManager;
+  }
+  throw new ConfigurationError('dataSource.manager is not an EntityManager. Provide a TypeORM DataSource.');
+}

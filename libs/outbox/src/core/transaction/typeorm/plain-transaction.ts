@@ -1,0 +1,78 @@
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { currentContext, runWith } from '../ambient-context.js';
+import { leaveToNode } from '../scope/unhandled-rejections.js';
+
+/**
+ * A call of TypeORM's `transaction()` outside every scope. It does not affect repositories. It only lets a call of the
+ * library find the transaction or, later, its outcome.
+ *
+ * open: the callback is running. ending: it has resolved, and the commit is in progress.
+ */
+export class PlainTransaction {
+  state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
+  /** A timer that the callback creates keeps this object, so the manager is let go at the end. */
+  private openManager: EntityManager | undefined;
+  private rolledBackManager: WeakRef<EntityManager> | undefined;
+  private readonly waiting: (() => void)[] = [];
+
+  constructor(readonly dataSource: DataSource) {}
+
+  get manager(): EntityManager | undefined {
+    return this.openManager ?? this.rolledBackManager?.deref();
+  }
+
+  get openRunner(): QueryRunner | undefined {
+    return this.openManager?.queryRunner;
+  }
+
+  /** @param transact calls TypeORM's `transaction()` with the given callback. */
+  async run<T>(
+    transact: (callback: (manager: EntityManager) => Promise<T>) => Promise<T>,
+    work: (manager: EntityManager) => Promise<T>,
+  ): Promise<T> {
+    try {
+      const result = await transact((manager) => this.runCallback(manager, work));
+      this.state = 'committed';
+      return result;
+    } catch (error) {
+      this.state = 'rolled-back';
+      this.rolledBackManager = this.openManager && new WeakRef(this.openManager);
+      leaveToNode(error);
+      throw error;
+    } finally {
+      this.openManager = undefined;
+      for (const resume of this.waiting.splice(0)) resume();
+    }
+  }
+
+  /** Waits for the outcome. */
+  async commits(): Promise<boolean> {
+    if (this.state === 'open' || this.state === 'ending')
+      await new Promise<void>((resolve) => this.waiting.push(resolve));
+    return this.state === 'committed';
+  }
+
+  private async runCallback<T>(manager: EntityManager, work: (manager: EntityManager) => Promise<T>): Promise<T> {
+    this.openManager = manager;
+    const enclosing = plainTransactions().filter(
+      ({ dataSource, state }) => state !== 'committed' && (state !== 'rolled-back' || dataSource !== this.dataSource),
+    );
+    try {
+      const result = await runWith({ plain: [this, ...enclosing] }, () => work(manager));
+      this.state = 'ending';
+      return result;
+    } catch (error) {
+      this.state = 'rolled-back';
+      throw error;
+    }
+  }
+}
+
+/** The innermost plain transaction of this DataSource around the running code that has not committed. */
+export function enclosingPlainTransaction(dataSource: DataSource): PlainTransaction | undefined {
+  return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
+}
+
+export function plainTransactions(): readonly PlainTransaction[] {
+  return currentContext().plain as readonly PlainTransaction[]; // only this file adds entries
+}

@@ -1,0 +1,182 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { withWatchdog } from '../connection/connection-watchdog.js';
+import { depthOf, destroyConnection, setDepth } from '../connection/pg-client.js';
+import { sendStatement } from '../connection/send-statement.js';
+import { processWide } from '../process-state.js';
+import { hasSingleConnection } from '../scope/exclusive-turn.js';
+import { queryOnItsOwn, readOnItsOwn } from '../scope/late-statements.js';
+import { currentScopes, Scope } from '../scope/scope.js';
+import { TrackedTransaction } from '../tracked-transaction.js';
+import { committedError, rolledBackError } from '../transaction-errors.js';
+import { commandsIn, type TransactionCommand } from './transaction-commands.js';
+
+type Send = () => Promise<unknown>;
+
+/**
+ * The outermost scope of the latest transaction that the library has used on a runner. It refers back to the runner, so
+ * as the value of a WeakMap it would make garbage collection slower.
+ */
+const ROOT = processWide('root', () => Symbol('root'));
+
+function rootOf(runner: QueryRunner): Scope | undefined {
+  return Object.hasOwn(runner, ROOT) ? Reflect.get(runner, ROOT) : undefined;
+}
+
+/** Starts to track the transaction that is open on the runner. @returns its outermost scope. */
+export function trackTransaction(
+  dataSource: DataSource,
+  runner: QueryRunner,
+  { isOwned }: { readonly isOwned: boolean },
+): Scope {
+  if (rootOf(runner) === undefined) hookRunner(runner);
+  const transaction = new TrackedTransaction(dataSource, runner, isOwned);
+  const root = new Scope(transaction, transaction.stack.root);
+  Reflect.set(runner, ROOT, root);
+  return root;
+}
+
+/**
+ * The scope that the running code's statements on this runner belong to: that of its async context, or else the
+ * outermost one. Undefined if the library has nothing to do with them.
+ */
+export function scopeOn(runner: QueryRunner): Scope | undefined {
+  const root = rootOf(runner);
+  if (root === undefined || root.transaction.order.isInCommand) return undefined;
+  const own = currentScopes().find(({ transaction }) => transaction.runner === runner);
+  // After a commit, the application may use a runner of its own for further work.
+  if (own !== undefined && (runner.isReleased || own.standing() !== 'committed')) return own;
+  const { holdsRunner, isOver, dataSource } = root.transaction;
+  // On a single connection, a statement without a scope comes from unrelated code, which the outcome must not affect.
+  return holdsRunner && !(isOver && hasSingleConnection(dataSource)) ? root : undefined;
+}
+
+/** Like scopeOn, for a runner with an active transaction, which is tracked from now on. */
+export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
+  return scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
+}
+
+export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
+  const root = rootOf(runner);
+  return root?.transaction.isOver === false ? root : undefined;
+}
+
+/** Passes everything that the runner sends through the scope that it comes from. */
+function hookRunner(runner: QueryRunner): void {
+  const { query, startTransaction, commitTransaction, rollbackTransaction, release } = runner;
+  runner.query = (...args: [sql: string, ...rest: unknown[]]) =>
+    // biome-ignore lint/suspicious/noExplicitAny: TypeORM declares the result of query() as any.
+    routeQuery(runner, args, () => Reflect.apply(query, runner, args)) as Promise<any>;
+  runner.startTransaction = (isolation) => start(runner, () => startTransaction.call(runner, isolation));
+  runner.commitTransaction = () => commit(runner, () => commitTransaction.call(runner));
+  runner.rollbackTransaction = () => rollBack(runner, () => rollbackTransaction.call(runner));
+  runner.release = async () => {
+    if (!runner.isReleased && rootOf(runner)?.transaction.mayLeakSessionLock) {
+      const unlock = (): Promise<unknown> => query.call(runner, 'select pg_advisory_unlock_all()');
+      await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
+    }
+    await release.call(runner);
+  };
+}
+
+function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
+  const commands = commandsIn(args[0]);
+  const scope = scopeOn(runner);
+  if (scope === undefined) {
+    const root = commands.some(({ kind }) => kind === 'commit') ? unfinishedRoot(runner) : undefined;
+    return root === undefined ? send() : sendCommitOf(root, send);
+  }
+  if (commands.length > 0) return routeCommands(scope, commands, send);
+  const { dataSource } = scope;
+  return scope.admit('task', {
+    open: (open) => open.runTask(() => sendStatement(open, scope.part, args, send), scope.part),
+    committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
+    rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
+  });
+}
+
+/** Commands that the application sent as SQL, and the savepoints of TypeORM's nested transactions. */
+async function routeCommands(scope: Scope, commands: readonly TransactionCommand[], send: Send): Promise<unknown> {
+  const { transaction } = scope;
+  if (commands.some(({ kind }) => kind === 'rollback') && mayRollBack(scope)) return transaction.rollBack(send);
+  if (commands.some(({ kind }) => kind === 'commit')) {
+    requireOpen(scope);
+    const result = await sendCommitOf(scope.root, send).catch((error: unknown) => {
+      transaction.abandon(error);
+      throw error;
+    });
+    transaction.holdsRunner = false;
+    return result;
+  }
+  return scope.admit('task', {
+    open: () => transaction.savepoints.follow(commands, scope.savepoint, send),
+    committed: () => Promise.reject(committedError('a savepoint')),
+  });
+}
+
+function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
+  return root.close('ending', () => root.transaction.commit(send));
+}
+
+async function start(runner: QueryRunner, startTransaction: () => Promise<void>): Promise<void> {
+  const previous = unfinishedRoot(runner)?.transaction;
+  if (previous !== undefined && !runner.isTransactionActive) {
+    // It was already ending when the library joined it, so the hooks did not see its end.
+    previous.abandon(undefined);
+    previous.holdsRunner = false;
+  }
+  const scope = scopeOn(runner);
+  if (scope !== undefined) requireOpen(scope);
+  await startTransaction();
+}
+
+async function commit(runner: QueryRunner, commitTransaction: () => Promise<void>): Promise<void> {
+  const scope = scopeOn(runner);
+  if (scope === undefined) return commitTransaction();
+  const { transaction, part } = scope;
+  const open = requireOpen(scope);
+  if (depthFor(scope) > 1) {
+    await open.waitForWorkIn(part);
+    return commitTransaction();
+  }
+  try {
+    await scope.root.close('closing', () => transaction.order.asCommand(commitTransaction));
+  } catch (error) {
+    // TypeORM still regards the transaction as active, so its owner rolls back as usual.
+    transaction.abandon(error);
+    throw error;
+  } finally {
+    transaction.holdsRunner = runner.isTransactionActive && transaction.outcome !== 'committed';
+  }
+}
+
+async function rollBack(runner: QueryRunner, rollbackTransaction: () => Promise<void>): Promise<void> {
+  const scope = scopeOn(runner);
+  if (scope === undefined) return rollbackTransaction();
+  if (!mayRollBack(scope)) requireOpen(scope);
+  const depth = depthFor(scope);
+  if (depth > 1 && !scope.transaction.isOver) {
+    setDepth(runner, depth);
+    return rollbackTransaction();
+  }
+  return scope.transaction.rollBack(() => {
+    if (runner.isTransactionActive) setDepth(runner, 1);
+    return rollbackTransaction();
+  });
+}
+
+/** TypeORM's transaction depth for this scope, without the nested transactions that a concurrent call has open. */
+function depthFor({ transaction, part }: Scope): number {
+  return transaction.stack.typeormDepthAt(part) ?? depthOf(transaction.runner);
+}
+
+/** What is left of a failed call must not end the transaction of its caller. */
+function mayRollBack(scope: Scope): boolean {
+  return scope === scope.root ? scope.transaction.holdsRunner : typeof scope.standing() !== 'string';
+}
+
+function requireOpen(scope: Scope): Scope {
+  const standing = scope.standing();
+  if (standing === 'rolled-back') throw rolledBackError();
+  if (standing === 'committed') throw committedError('a query runner');
+  return standing;
+}

@@ -1,0 +1,85 @@
+import { Logger, type OnApplicationShutdown } from '@nestjs/common';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { wallClockMs } from '../core/support/runtime/clock.js';
+import { runDetached } from '../core/support/runtime/detached.js';
+import { logLine } from '../core/support/runtime/log-line.js';
+import { waitFor } from '../core/support/runtime/wait.js';
+import type { DashboardFigures, DestinationFigures } from './dashboard-figures.js';
+
+/** A visible page requests samples every five seconds. */
+const IDLE_AFTER_MS = 12_000;
+const KEPT_MS = 3_600_000;
+/** The curves may show what an open page has counted a moment before. */
+const AS_GOOD_AS_NEW_MS = 1000;
+
+/** One look at all destinations. */
+export interface Sample {
+  readonly atMs: number;
+  /** By destination: deliveries a second since the sample before (null when unknown), and the age of the oldest in ms. */
+  readonly destinations: Readonly<Record<string, readonly [perSecond: number | null, oldestMs: number]>>;
+}
+
+/**
+ * Samples the figures for the charts while a page is open, and keeps the last hour in memory. A failed sample leaves a gap.
+ */
+export class DashboardHistory implements OnApplicationShutdown {
+  private readonly logger = new Logger('OutboxDashboard');
+  private readonly stopping = new AbortController();
+  private readonly samples: Sample[] = [];
+  private counted = new Map<string, { readonly delivered: number; readonly atMs: number }>();
+  private requestedAtMs = 0;
+  private isFailing = false;
+  private running: Promise<void> | undefined;
+
+  constructor(
+    private readonly figures: Pick<DashboardFigures, 'read'>,
+    readonly sampleEveryMs: number,
+  ) {}
+
+  async onApplicationShutdown(): Promise<void> {
+    this.stopping.abort();
+    await this.running;
+  }
+
+  /** Oldest first, those after a time. Starts or prolongs sampling. */
+  since(atMs: number): readonly Sample[] {
+    this.requestedAtMs = wallClockMs();
+    this.running ??= runDetached(() => this.run(this.stopping.signal));
+    return this.samples.filter((sample) => sample.atMs > atMs);
+  }
+
+  private async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted && wallClockMs() - this.requestedAtMs < IDLE_AFTER_MS) {
+      await this.look();
+      await waitFor(this.sampleEveryMs, signal);
+    }
+    this.counted.clear();
+    this.running = undefined;
+  }
+
+  private async look(): Promise<void> {
+    try {
+      this.keep(wallClockMs(), await this.figures.read({ maxAgeMs: AS_GOOD_AS_NEW_MS }));
+      this.isFailing = false;
+    } catch (error) {
+      if (!this.isFailing)
+        this.logger.warn(logLine('could not sample dashboard metrics, retrying', { error: describeError(error) }));
+      this.isFailing = true;
+    }
+  }
+
+  private keep(atMs: number, figures: readonly DestinationFigures[]): void {
+    const destinations = figures.map(({ name, delivered, oldestUndeliveredMs = 0 }) => {
+      const before = this.counted.get(name);
+      const perSecond = before === undefined ? null : rate(delivered - before.delivered, atMs - before.atMs);
+      return [name, [perSecond, Math.round(oldestUndeliveredMs)] as const] as const;
+    });
+    this.counted = new Map(figures.map(({ name, delivered }) => [name, { delivered, atMs }]));
+    this.samples.push({ atMs, destinations: Object.fromEntries(destinations) });
+    while ((this.samples[0]?.atMs ?? atMs) < atMs - KEPT_MS) this.samples.shift();
+  }
+}
+
+function rate(count: number, ms: number): number | null {
+  return ms > 0 ? Math.max(0, Math.round((count * 10_000) / ms) / 10) : null;
+}

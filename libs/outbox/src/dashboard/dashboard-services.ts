@@ -1,0 +1,21 @@
+import type { InboxBacklogService } from '../operations/health/inbox-backlog.service.js';
+import type { OutboxOperations } from '../operations/operations.js';
+import type { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
+
+/** What the dashboard shows and does is done by these; it has no way of its own to the tables. */
+export interface DashboardServices extends OutboxOperations {
+  /** Undefined in an application without an InboxModule. */
+  readonly inbox:
+    | {
+        readonly backlog: InboxBacklogService;
+        readonly parked: ParkedMessageService;
+        readonly dedupeWindowMs: number | undefined;
+      }
+    | undefined;
+  /** Of the consumers of this outbox; undefined if unknown. */
+  readonly dedupeWindowMs: number | undefined;
+}
+
+/** Tokens inside of the module; each dynamic module has its own instances. */
+export const SERVICES = Symbol('OutboxDashboardModule:services');
+export const OPTIONS = Symbol('OutboxDashboardModule:options');

@@ -1,0 +1,105 @@
+import { hash } from 'node:crypto';
+import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
+import type { RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
+import type { DeadLetterDetails } from '../../operations/dead-letters/dead-letter-store.js';
+import { dedupeWarning } from '../../operations/dedupe-warning.js';
+import { DEAD_LETTER_FILTER } from '../../operations/health/conditions.js';
+import { type DashboardServices, SERVICES } from '../dashboard-services.js';
+import { Fields } from './fields.js';
+import { deadLetterFilter } from './filters.js';
+import { CHANGE, Operator } from './operator.js';
+import { Replies } from './replies.js';
+
+const PAGE_SIZE = 50;
+const LARGEST_PAGE = 200;
+const MOST = 1_000_000_000;
+
+/** What was given up. A list holds no payloads; one is sent when it is asked for by its id. */
+export class DeadLetterController {
+  constructor(
+    @Inject(SERVICES) private readonly services: DashboardServices,
+    @Inject(Operator) private readonly operator: Operator,
+    @Inject(Replies) private readonly replies: Replies,
+  ) {}
+
+  @Get()
+  async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.of(query, [...DEAD_LETTER_FILTER, 'after', 'limit']);
+    const limit = fields.wholeNumber('limit', 1, LARGEST_PAGE) ?? PAGE_SIZE;
+    const page = { limit: limit + 1, after: fields.text('after', 20) };
+    const found = await this.services.deadLetters.list(deadLetterFilter(fields), page);
+    const deadLetters = found.slice(0, limit);
+    this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
+  }
+
+  /** What a change with this filter would reach. A body, because a list of ids has no room in an address. */
+  @Post('count')
+  async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
+    const filter = deadLetterFilter(Fields.ofFilter(body, DEAD_LETTER_FILTER));
+    const { deadLetters, dedupeWindowMs } = this.services;
+    const [ids, oldest] = await Promise.all([deadLetters.ids(filter), deadLetters.oldestEmittedAt(filter)]);
+    this.replies.json(response, {
+      count: ids.length,
+      digest: digestOf(ids),
+      warning: dedupeWarning([oldest], dedupeWindowMs),
+    });
+  }
+
+  @Get(':id')
+  async show(@Param('id') id: string, @Res() response: unknown): Promise<void> {
+    const { payload, headers: _headers, ...details } = await this.find(id);
+    this.replies.json(response, { ...details, payloadCharacters: payload?.length });
+  }
+
+  @Get(':id/payload')
+  async payload(@Param('id') id: string, @Res() response: unknown): Promise<void> {
+    const { payload, headers } = await this.find(id);
+    this.replies.json(response, { payload, headers });
+  }
+
+  @Post('redrive')
+  async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest', 'perSecond']);
+    const change = this.operator.changeOf(request, fields);
+    const options = { ...(await this.confirmed(fields)), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
+    const count = await this.services.deadLetters.redrive(deadLetterFilter(fields), change, options);
+    this.replies.json(response, { count: some(count) });
+  }
+
+  @Post('discard')
+  async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest']);
+    const change = this.operator.changeOf(request, fields);
+    const options = await this.confirmed(fields);
+    const count = await this.services.deadLetters.discard(deadLetterFilter(fields), change, options);
+    this.replies.json(response, { count: some(count) });
+  }
+
+  /** The oldest `atMost` matches. With the `digest` of a count, they must be the ones that were counted. */
+  private async confirmed(fields: Fields): Promise<RedriveOptions> {
+    const limit = fields.requiredNumber('atMost', 1, MOST);
+    const digest = fields.text('digest');
+    if (digest === undefined) return { limit };
+    const confirmedIds = (await this.services.deadLetters.ids(deadLetterFilter(fields))).slice(0, limit);
+    if (digestOf(confirmedIds) === digest) return { confirmedIds };
+    throw new ConflictException(
+      'The dead letters have changed since they were counted, so nothing was changed. Refresh the page.',
+    );
+  }
+
+  private async find(id: string): Promise<DeadLetterDetails> {
+    const found = await this.services.deadLetters.show(id);
+    if (found === undefined)
+      throw new NotFoundException(`There is no dead letter ${id}. It may have been redriven or discarded.`);
+    return found;
+  }
+}
+
+function digestOf(ids: readonly string[]): string {
+  return hash('sha256', ids.join(), 'hex');
+}
+
+function some(count: number): number {
+  if (count > 0) return count;
+  throw new ConflictException('Nothing matches any more, so nothing was changed. Refresh the page.');
+}

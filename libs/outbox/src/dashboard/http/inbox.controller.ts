@@ -1,0 +1,113 @@
+import {
+  BadRequestException,
+  Body,
+  ConflictException,
+  Get,
+  Inject,
+  Logger,
+  NotFoundException,
+  Param,
+  Post,
+  Query,
+  Req,
+  Res,
+} from '@nestjs/common';
+import { logLine } from '../../core/support/runtime/log-line.js';
+import { dedupeWarning } from '../../operations/dedupe-warning.js';
+import { type DashboardServices, SERVICES } from '../dashboard-services.js';
+import { Fields } from './fields.js';
+import { CHANGE, Operator } from './operator.js';
+import { Replies } from './replies.js';
+
+const LONGEST_LIST = 100;
+const LARGEST_REDRIVE = 1000;
+
+/** The consuming side of this application. Changes go into the audit log and the application's log. */
+export class InboxController {
+  private readonly logger = new Logger('OutboxDashboard');
+
+  constructor(
+    @Inject(SERVICES) private readonly services: DashboardServices,
+    @Inject(Operator) private readonly operator: Operator,
+    @Inject(Replies) private readonly replies: Replies,
+  ) {}
+
+  @Get()
+  async read(@Query() query: unknown, @Res() response: unknown): Promise<void> {
+    Fields.of(query, []);
+    const { backlog, parked } = this.inbox();
+    const [consumers, found] = await Promise.all([backlog.read(), parked.list({ limit: LONGEST_LIST + 1 })]);
+    this.replies.json(response, {
+      consumers,
+      parked: found.slice(0, LONGEST_LIST).map(({ body, headers: _headers, ...message }) => ({
+        ...message,
+        bodyBytes: body.length,
+      })),
+      hasMore: found.length > LONGEST_LIST,
+    });
+  }
+
+  @Get('parked/:id/body')
+  async body(@Param('id') id: string, @Res() response: unknown): Promise<void> {
+    if (!/^\d{1,18}$/.test(id)) throw new BadRequestException('The id of a parked message must be a number.');
+    const [message] = await this.inbox().parked.list({ ids: [id] });
+    if (message === undefined)
+      throw new NotFoundException(`There is no parked message ${id}. It may have been redriven or discarded.`);
+    this.replies.json(response, { payload: this.inbox().parked.maskedBody(message), headers: message.headers });
+  }
+
+  @Post('preview')
+  async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
+    const fields = Fields.ofFilter(body, ['ids', 'consumer', 'cause']);
+    const { parked, dedupeWindowMs } = this.inbox();
+    const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
+    const messages = await parked.list({ ...filter, limit: LARGEST_REDRIVE });
+    const times = messages.map(({ parkedAt }) => parkedAt);
+    this.replies.json(response, { ids: messages.map(({ id }) => id), warning: dedupeWarning(times, dedupeWindowMs) });
+  }
+
+  @Post('redrive')
+  async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    const { ids, change } = await this.asked(body, request);
+    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change);
+    this.note('parked messages redriven by an operator', change, {
+      processed: processed.length,
+      failed: failed.length,
+    });
+    this.replies.json(response, { count: processed.length, failed: failed.length });
+  }
+
+  @Post('discard')
+  async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    const { ids, change } = await this.asked(body, request);
+    const count = await this.inbox().parked.discard({ ids }, change);
+    this.note('parked messages discarded by an operator', change, { count });
+    this.replies.json(response, { count });
+  }
+
+  private async asked(body: unknown, request: unknown) {
+    const fields = Fields.of(body, ['ids', ...CHANGE]);
+    const ids = parkedIds(fields);
+    if (ids === undefined) throw new BadRequestException('"ids" is missing.');
+    const change = this.operator.changeOf(request, fields);
+    const messages = await this.inbox().parked.list({ ids, limit: 1 });
+    if (messages.length === 0) throw new ConflictException('The messages are no longer parked. Refresh the page.');
+    return { ids, change };
+  }
+
+  private note(phrase: string, change: { by: string; reason: string }, counts: Record<string, number>): void {
+    this.logger.log(logLine(phrase, { ...change, ...counts }));
+  }
+
+  private inbox(): NonNullable<DashboardServices['inbox']> {
+    const { inbox } = this.services;
+    if (inbox === undefined) throw new NotFoundException('This application has no inbox.');
+    return inbox;
+  }
+}
+
+function parkedIds(fields: Fields): readonly string[] | undefined {
+  const ids = fields.ids('ids');
+  if (ids === undefined || ids.every((id) => /^\d+$/.test(id))) return ids;
+  throw new BadRequestException('"ids" must contain the numeric ids of parked messages.');
+}

@@ -1,0 +1,97 @@
+import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
+import { ApplicationConfig } from '@nestjs/core';
+import { outboxToken } from '../core/config/tokens.js';
+import { InboxBacklogService } from '../operations/health/inbox-backlog.service.js';
+import { OPERATOR_SERVICES } from '../operations/operations.js';
+import { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
+import { InboxRetentionService } from '../operations/retention/inbox-retention.service.js';
+import { DashboardFigures } from './dashboard-figures.js';
+import { DashboardHistory } from './dashboard-history.js';
+import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
+import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.js';
+import { controllersAt } from './http/controllers.js';
+import { DashboardEntrance } from './http/dashboard-entrance.js';
+import { Operator } from './http/operator.js';
+import { Replies } from './http/replies.js';
+import { SameOriginGuard } from './http/same-origin.guard.js';
+import { PageFiles } from './page-files.js';
+import { ReplayRun } from './replay-run.js';
+import { resolveDashboardOptions } from './resolve-dashboard-options.js';
+
+/**
+ * Serves the operations dashboard from the application, on Express or Fastify. It requires an OutboxModule, and shows
+ * the inbox if there is one. The page makes no external requests.
+ */
+@Module({})
+// biome-ignore lint/complexity/noStaticOnlyClass: Nest knows a module by its class.
+export class OutboxDashboardModule {
+  /** @throws ConfigurationError without a guard outside of development, and for invalid options. */
+  static forRoot(options: OutboxDashboardOptions): DynamicModule {
+    const resolved = resolveDashboardOptions(options);
+    const controllers = controllersAt(resolved.path, options.guards ?? [], options.decorators ?? []);
+    return {
+      module: OutboxDashboardModule,
+      imports: [...(options.imports ?? [])],
+      controllers,
+      providers: [
+        { provide: OPTIONS, useValue: resolved },
+        servicesOf(options),
+        {
+          provide: DashboardFigures,
+          useFactory: (services: DashboardServices, { laggingAfterMs, stalledAfterMs }: ResolvedDashboardOptions) =>
+            new DashboardFigures(services, { laggingAfterMs, stalledAfterMs }),
+          inject: [SERVICES, OPTIONS],
+        },
+        {
+          provide: DashboardHistory,
+          useFactory: (figures: DashboardFigures) => new DashboardHistory(figures, resolved.sampleEveryMs),
+          inject: [DashboardFigures],
+        },
+        {
+          provide: ReplayRun,
+          useFactory: ({ replays }: DashboardServices) => new ReplayRun(replays),
+          inject: [SERVICES],
+        },
+        {
+          provide: DashboardEntrance,
+          useFactory: (config: ApplicationConfig, replies: Replies) => {
+            const entrance = new DashboardEntrance(controllers, replies, options.login);
+            config.getGlobalGuards().unshift(entrance);
+            return entrance;
+          },
+          inject: [ApplicationConfig, Replies],
+        },
+        PageFiles,
+        Operator,
+        Replies,
+        SameOriginGuard,
+      ],
+    };
+  }
+}
+
+function servicesOf({ dataSource, inboxDataSource = dataSource, dedupeWindowMs }: OutboxDashboardOptions): Provider {
+  const optional = (token: InjectionToken) => ({ token, optional: true });
+  return {
+    provide: SERVICES,
+    useFactory: (
+      backlog: InboxBacklogService | undefined,
+      parked: ParkedMessageService | undefined,
+      retention: InboxRetentionService | undefined,
+      ...services: unknown[]
+    ) => ({
+      ...Object.fromEntries(Object.keys(OPERATOR_SERVICES).map((name, index) => [name, services[index]])),
+      inbox:
+        backlog === undefined || parked === undefined
+          ? undefined
+          : { backlog, parked, dedupeWindowMs: retention?.dedupeWindowMs },
+      dedupeWindowMs: dedupeWindowMs ?? retention?.dedupeWindowMs,
+    }),
+    inject: [
+      optional(outboxToken(InboxBacklogService, inboxDataSource)),
+      optional(outboxToken(ParkedMessageService, inboxDataSource)),
+      optional(outboxToken(InboxRetentionService, inboxDataSource)),
+      ...Object.values(OPERATOR_SERVICES).map((service) => outboxToken(service, dataSource)),
+    ],
+  };
+}

@@ -1,0 +1,102 @@
+// @ts-check
+import { openAction } from './action-dialog.js';
+import { post } from './api.js';
+import { several } from './format.js';
+
+/**
+ * @param {import('../../operations/search/event-views.js').RetryFilter} filter
+ * @param {() => unknown} onDone
+ */
+export function openRetry(filter, onDone) {
+  openAction({
+    title: 'Retry now',
+    verb: 'Retry now',
+    describe: async () => {
+      const { count } = await post('events/retry/count', filter);
+      return {
+        isPossible: count > 0,
+        lines: [
+          `This ends the backoff of ${several(count, 'event')} for ${filter.endpoint ?? filter.destination}.`,
+          'The retry counts as an attempt. An event that fails its last attempt becomes a dead letter.',
+        ],
+      };
+    },
+    perform: async (change) =>
+      `${several((await post('events/retry', { ...filter, ...change })).count, 'event')} due now.`,
+    onDone,
+  });
+}
+
+/**
+ * @param {{ id: string, type: string }} event
+ * @param {string} destination
+ * @param {() => unknown} onDone
+ */
+export function openDiscard({ id, type }, destination, onDone) {
+  openAction({
+    title: 'Discard a pending event',
+    verb: 'Discard',
+    isDangerous: true,
+    describe: async () => ({
+      isPossible: true,
+      lines: [
+        `This discards ${type} ${id} for ${destination}.`,
+        'The event stays in the log. Later events of its aggregate continue without it.',
+      ],
+    }),
+    perform: async (change) => {
+      await post('events/discard', { eventId: id, destination, ...change });
+      return 'Event discarded.';
+    },
+    onDone,
+  });
+}
+
+/**
+ * @param {{ id: string, type: string }} event
+ * @param {() => unknown} onDone
+ */
+export function openCancel({ id, type }, onDone) {
+  openAction({
+    title: 'Cancel a scheduled event',
+    verb: 'Cancel event',
+    isDangerous: true,
+    describe: async () => ({
+      isPossible: true,
+      lines: [`This deletes ${type} ${id}. No destination will receive it.`],
+    }),
+    perform: async (change) => {
+      await post('events/cancel', { eventId: id, ...change });
+      return 'Event canceled.';
+    },
+    onDone,
+  });
+}
+
+/**
+ * @param {{ consumer: string, cause: string, count: number }} group
+ * @param {() => unknown} onDone
+ */
+export function openParkedRedrive({ consumer, cause, count }, onDone) {
+  /** @type {string[]} */
+  let ids = [];
+  openAction({
+    title: 'Redrive parked messages',
+    verb: 'Redrive',
+    describe: async () => {
+      const selected = await post('inbox/preview', { consumer, cause });
+      ids = selected.ids;
+      const rest = ids.length < count ? ' Repeat the redrive for the rest of the group.' : '';
+      return {
+        isPossible: ids.length > 0,
+        warning: selected.warning,
+        lines: [`"${consumer}" processes ${several(ids.length, 'message')} now, in this process.${rest}`],
+      };
+    },
+    perform: async (change) => {
+      const done = await post('inbox/redrive', { ids, ...change });
+      return `${done.count} processed, ${done.failed} failed again.`;
+    },
+    onDone,
+  });
+}

@@ -1,0 +1,87 @@
+// @ts-check
+import { get } from './api.js';
+import { openDeadLetterAction } from './dead-letter-action.js';
+import { button, el } from './dom.js';
+import { openParkedRedrive, openRetry } from './event-actions.js';
+import { endpointLink, eventsLink, stateTag, time } from './event-parts.js';
+import { FilterForm } from './filter-form.js';
+import { count } from './format.js';
+import { nothing, table } from './table.js';
+
+/** @import { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js' */
+/** @import { FailureGroup } from '../../operations/search/event-views.js' */
+/** @typedef {import('./event-parts.js').Json<FailureGroup | ParkedGroup>} Group */
+
+/** Retrying events, dead letters and parked messages, grouped by cause. */
+export class Failures {
+  title = 'Failures';
+  #onDone;
+  #list = el('div', {});
+  #form = new FilterForm([['endpoint', 'Endpoint']], 'Filter', () => this.#onDone());
+
+  /** @param {() => unknown} onDone */
+  constructor(onDone) {
+    this.#onDone = onDone;
+    this.element = el(
+      'div',
+      {},
+      this.#form.element,
+      this.#list,
+      el('div', { class: 'actions' }, button('Refresh', { onclick: onDone })),
+    );
+  }
+
+  async refresh() {
+    const filter = this.#form.read();
+    /** @type {{ groups: Group[], hasMore: boolean }} */
+    const { groups, hasMore } = await get('events/failures', filter);
+    const scope = filter.endpoint === undefined ? '' : ' for this endpoint';
+    const columns = ['State', 'Receiver', 'Cause', { title: 'Events', isNumber: true }, 'Oldest', 'Actions'];
+    this.#list.replaceChildren(
+      groups.length === 0
+        ? nothing('No failures', `Nothing is retrying, dead or parked${scope}.`)
+        : table(
+            'Failures by cause',
+            columns,
+            groups.map((group) => this.#row(group)),
+          ),
+      hasMore ? el('p', { class: 'minor' }, 'Only the largest groups are shown.') : '',
+    );
+  }
+
+  /** @param {Group} group */
+  #row(group) {
+    const { state, pattern, example } = group;
+    return {
+      cells: [
+        stateTag(state),
+        state === 'parked' ? group.consumer : el('div', {}, group.destination, endpointLink(group)),
+        el(
+          'div',
+          {},
+          pattern || 'No error was kept.',
+          example !== pattern && el('div', { class: 'minor error-text' }, `Example: ${example}`),
+        ),
+        state === 'parked'
+          ? el('a', { href: '#inbox' }, count(group.count))
+          : eventsLink(count(group.count), { state, ...filterOf(group) }),
+        time(group.oldest),
+        button(state === 'retrying' ? 'Retry now' : 'Redrive', { onclick: () => this.#act(group) }),
+      ],
+    };
+  }
+
+  /** @param {Group} group */
+  #act(group) {
+    if (group.state === 'parked') return openParkedRedrive(group, this.#onDone);
+    const filter = filterOf(group);
+    return group.state === 'dead'
+      ? openDeadLetterAction('redrive', filter, this.#onDone)
+      : openRetry(filter, this.#onDone);
+  }
+}
+
+/** @param {{ destination: string, endpoint?: string, cause: string }} group */
+function filterOf({ destination, endpoint, cause }) {
+  return { destination, ...(endpoint !== undefined && { endpoint }), cause };
+}

@@ -1,0 +1,37 @@
+import { verify } from '@octokit/webhooks-methods';
+import { memberAt } from '../../core/event/json-object.js';
+import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { parseSourceBody } from '../../formats/json-body.js';
+import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../../formats/sources/source-options.js';
+
+/** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */
+export function githubSource(options: SignedSourceOptions): InboxSource {
+  warnAboutUnknownOptions('githubSource()', options, SIGNED_OPTION_NAMES);
+  const secrets = secretsOf('githubSource', options);
+  return {
+    async verify({ headers, body }) {
+      const signature = headers['x-hub-signature-256'] ?? '';
+      return (await Promise.all(secrets.map((secret) => verify(secret, body, signature)))).includes(true);
+    },
+    read: mapped(options, readDelivery, typeOf),
+  };
+}
+
+function readDelivery(message: SourceMessage): SourceEvent {
+  const { headers, body } = message;
+  const payload = parseSourceBody(
+    body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
+  );
+  return {
+    id: headers['x-github-delivery'],
+    type: typeOf(message),
+    payload,
+    stableContent: [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')],
+    source: 'github',
+  };
+}
+
+function typeOf({ headers }: SourceMessage): unknown {
+  return headers['x-github-event'];
+}

@@ -1,0 +1,74 @@
+import type { INestApplication } from '@nestjs/common';
+import { type AbstractHttpAdapter, MetadataScanner, ModulesContainer } from '@nestjs/core';
+import { methodOf } from '../../core/inbox/nest/attached-messages.js';
+import { findConsumer } from '../../core/inbox/nest/consumer.decorator.js';
+import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { expressRoutes } from './express-routes.js';
+import { fastifyRoutes } from './fastify-routes.js';
+
+/** Token under which each inbox provides its `maxBodyBytes`. */
+export const MAX_BODY_BYTES = Symbol('InboxModule:max-body-bytes');
+
+const ENABLED = new WeakSet<object>();
+
+/**
+ * Gives the HTTP routes of the inbox their own body parser, on Express or Fastify. It keeps and decompresses a body of
+ * any content type, up to `maxBodyBytes`. Other routes keep their parsers and limits.
+ *
+ * @throws ConfigurationError after `app.init()` or `app.listen()`, and on other platforms.
+ */
+export function enableInboxRoutes(app: INestApplication): void {
+  if (Reflect.get(app, 'isInitialized') === true) {
+    throw new ConfigurationError(
+      'enableInboxRoutes() was called after the routes were registered. Call it before app.listen() and app.init().',
+    );
+  }
+  const adapter = app.getHttpAdapter() as AbstractHttpAdapter; // the base class of both platforms
+  const platform = adapter.getType();
+  if (platform !== 'express' && platform !== 'fastify') {
+    throw new ConfigurationError(
+      `enableInboxRoutes() supports Express and Fastify, not "${platform}". Provide the body as a Buffer in request.rawBody instead.`,
+    );
+  }
+  if (hasInboxParser(adapter)) return;
+  ENABLED.add(adapter.getInstance());
+  const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter);
+  const moduleLimit = largestLimit(app);
+  const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.keys()]);
+  // Nest calls these with the final path, including prefix and version, and a handler with the method's metadata.
+  for (const method of ['post', 'put', 'patch', 'all'] as const) {
+    const original = adapter[method];
+    adapter[method] = (...args: unknown[]): unknown => {
+      const [path, handler] = args;
+      const register = (): unknown => Reflect.apply(original, adapter, args);
+      return typeof handler === 'function' && hasInboxInterceptor(handler)
+        ? addRoute(register, routeLimit(handler, controllers) ?? moduleLimit, method, path)
+        : register();
+    };
+  }
+}
+
+export function hasInboxParser(adapter: AbstractHttpAdapter): boolean {
+  return ENABLED.has(adapter.getInstance());
+}
+
+/** Nest passes a handler with the metadata of its method, but not that of its class. The guard enforces the exact limit. */
+function routeLimit(handler: object, controllers: readonly unknown[]): number | undefined {
+  const own = findConsumer(handler);
+  if (own !== undefined) return own.maxBodyBytes;
+  const method = methodOf(handler);
+  const limits = controllers
+    .filter((controller) => typeof controller === 'function')
+    .filter(({ prototype }) =>
+      new MetadataScanner().getAllMethodNames(prototype).some((name) => prototype[name] === method),
+    )
+    .flatMap((controller) => findConsumer(controller)?.maxBodyBytes ?? []);
+  return limits.length === 0 ? undefined : Math.max(...limits);
+}
+
+/** With several inboxes, the guard enforces the smaller limits. */
+function largestLimit(app: INestApplication): number {
+  const modules = [...app.get(ModulesContainer).values()];
+  return Math.max(1, ...modules.map(({ providers }) => Number(providers.get(MAX_BODY_BYTES)?.instance ?? 0)));
+}

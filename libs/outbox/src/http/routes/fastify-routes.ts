@@ -1,0 +1,72 @@
+import type { IncomingMessage } from 'node:http';
+import type { AbstractHttpAdapter } from '@nestjs/core';
+import { quoteRoundedNumbers } from '../../core/event/exact-json.js';
+import type { PlatformResponse } from '../../core/support/runtime/rewrite-status.js';
+import { decodeText } from '../../formats/decode-text.js';
+import { isJson } from '../../formats/media-type.js';
+import { withholdAcknowledgement } from './acknowledgement.js';
+import { decompress } from './decompress.js';
+import { headerOf, type InboundRequest, mediaTypeOfRequest } from './inbound-request.js';
+import { reportLargeBody } from './report-large-body.js';
+
+type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
+type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
+
+interface Fastify {
+  register(plugin: (scope: Fastify) => Promise<void>): unknown;
+  removeAllContentTypeParsers(): void;
+  addContentTypeParser(type: string, options: object, parser: Parser): void;
+  getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): JsonParser;
+  addHook(name: 'onRequest', hook: (request: { readonly raw: IncomingMessage }) => Promise<void>): void;
+  addHook(
+    name: 'onError',
+    hook: (request: { readonly url: string }, reply: PlatformResponse, error: unknown) => Promise<void>,
+  ): void;
+}
+
+const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
+
+/** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
+export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => unknown, bodyLimit: number) => void {
+  const root = adapter.getInstance<Fastify>();
+  const parseJson = root.getDefaultJsonParser('remove', 'remove');
+
+  return (register, bodyLimit) => {
+    const parser = bodyParser(parseJson, bodyLimit);
+    root.register(async (scope) => {
+      scope.removeAllContentTypeParsers();
+      scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, parser);
+      // Fastify responds 415 to a malformed content type before it looks for a parser.
+      scope.addHook('onRequest', async ({ raw: { headers } }) => {
+        if (!MEDIA_TYPE.test(headers['content-type'] ?? '')) delete headers['content-type'];
+      });
+      // Errors of the parser reach the global filters before any guard runs.
+      scope.addHook('onError', async ({ url }, reply, error) => {
+        reportLargeBody(error, url, bodyLimit);
+        withholdAcknowledgement(reply);
+      });
+      adapter.setInstance(scope);
+      try {
+        register();
+      } finally {
+        adapter.setInstance(root);
+      }
+    });
+  };
+}
+
+/** Keeps any body in `rawBody`. It also returns `body`, which the inbox does not read, and never fails because of it. */
+function bodyParser(parseJson: JsonParser, limit: number): Parser {
+  return async (request, bytes) => {
+    const rawBody = await decompress(bytes, headerOf(request, 'content-encoding'), limit);
+    Object.assign(request, { rawBody });
+    if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
+    const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
+    return new Promise((resolve) => {
+      parseJson(request, quoteRoundedNumbers(text), (error, json) => {
+        Object.assign(request, { hasMalformedJson: Boolean(error) });
+        resolve(error ? rawBody : json);
+      });
+    });
+  };
+}

@@ -1,0 +1,89 @@
+import { InboxOutageError } from '../../core/inbox/outage-errors.js';
+import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
+import { isJson, mediaTypeOf } from '../../formats/media-type.js';
+
+/** The members of Express and Fastify requests that the inbox uses. */
+export interface InboundRequest {
+  readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
+  /** The value of `@Body()`. */
+  body?: unknown;
+  /** The bytes of the body, kept by `enableInboxRoutes` or by Nest's option `rawBody`. */
+  readonly rawBody?: unknown;
+  /** Set by the parser of `enableInboxRoutes` if the content type is JSON and the body is not. */
+  readonly hasMalformedJson?: boolean;
+  /** Names and values, alternating. Fastify has them under `raw`. */
+  readonly rawHeaders?: readonly string[];
+  readonly raw?: InboundRequest;
+}
+
+/** Text of a header; undefined when it is absent. The names are lower case. */
+export function headerOf(request: InboundRequest, name: string): string | undefined {
+  const value = request.headers[name];
+  return typeof value === 'string' ? value : value?.join(', ');
+}
+
+/** Each occurrence of a header, which `headers` joins with commas. */
+export function occurrencesOf(request: InboundRequest, name: string): readonly string[] {
+  const { rawHeaders = [] } = request.raw ?? request;
+  return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
+}
+
+/** Media type without parameters, in lower case. */
+export function mediaTypeOfRequest(request: InboundRequest): string {
+  return mediaTypeOf(headerOf(request, 'content-type'));
+}
+
+export interface RawBodyLimits {
+  readonly maxBodyBytes: number;
+  readonly retryAfterSeconds: number;
+}
+
+/**
+ * The bytes that a signature covers. The parsed body is never serialized again, because the result could differ.
+ *
+ * @throws InboxRefusedError 415, 413 or 400; InboxUnavailableError when the application was not set up to keep the
+ *   bytes, because then the message may be fine and must not be lost.
+ */
+export function requireRawBody(
+  request: InboundRequest,
+  platform: string,
+  limits: RawBodyLimits,
+  formats: 'json' | 'any',
+): Buffer {
+  const { rawBody } = request;
+  const mediaType = mediaTypeOfRequest(request);
+  if (hasNoBody(request)) return Buffer.alloc(0);
+  if (formats === 'json' && !isJson(mediaType)) {
+    throw new InboxRefusedError(
+      `content-type is ${JSON.stringify(mediaType)}; send events as application/cloudevents+json, or as application/json with ce- headers.`,
+      415,
+    );
+  }
+  if (!Buffer.isBuffer(rawBody)) {
+    throw new InboxOutageError(howToKeepRawBody(platform, mediaType), limits.retryAfterSeconds);
+  }
+  if (rawBody.length > limits.maxBodyBytes) {
+    throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
+  }
+  if (formats === 'json' && request.hasMalformedJson) throw new InboxRefusedError('the body is not valid JSON.', 400);
+  return rawBody;
+}
+
+function hasNoBody({ headers, rawBody }: InboundRequest): boolean {
+  if (Buffer.isBuffer(rawBody)) return rawBody.length === 0;
+  const announced = headers['content-length'] ?? headers['transfer-encoding'] ?? headers['content-type'];
+  return announced === undefined || announced === '0';
+}
+
+function howToKeepRawBody(platform: string, mediaType: string): string {
+  return `this application does not keep the raw body of ${mediaType || 'untyped'} requests, which is required to verify them. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
+}
+
+function parserFor(platform: string, mediaType: string): string {
+  if (platform !== 'fastify') {
+    if (!isJson(mediaType)) return ` and call app.useBodyParser('raw', { type: () => true }) before it listens`;
+    return ` and call app.useBodyParser('json', { type: ['application/json', 'application/*+json'] }) before it listens`;
+  }
+  // Nest has a parser of its own for this one, which must not be replaced by one that leaves the body unparsed.
+  return mediaType === 'application/json' ? '' : ` and call app.useBodyParser('${mediaType}') before it listens`;
+}

@@ -1,0 +1,191 @@
+import type { LookupFunction } from 'node:net';
+import type { SecureContext } from 'node:tls';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { isolated } from '../../core/support/runtime/detached.js';
+import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
+import { requireSource } from '../../core/transport/source.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { isDead } from '../../formats/encoding/cloud-event-message.js';
+import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { AddressPolicy } from './address-policy.js';
+import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
+import type { CredentialOptions, PerEvent } from './credentials.js';
+import { guardedLookup, systemLookup } from './guarded-lookup.js';
+import { type ProxyServer, requireProxyUrl } from './proxy-connector.js';
+import type { HttpResponseHead } from './response-outcome.js';
+import { requireStaticHeaders } from './static-headers.js';
+import { parseTarget, TargetRefusedError } from './target.js';
+import { WebhookSigner } from './webhook-signer.js';
+
+/** The URL, authentication, limits and response handling of HttpTransport. */
+export interface HttpTransportOptions {
+  /**
+   * The http or https URL to POST to, without credentials (use `headers`).
+   * A function is called whenever the event is claimed, and each URL that it returns is an endpoint.
+   */
+  readonly url: string | ((event: OutgoingEvent) => string | Promise<string>);
+  /**
+   * With a `url` function: the label of the event's endpoint, such as a customer's id. Events with one label share a circuit
+   * breaker, and hooks, errors and operator tools show it. Default: the URL's origin and a digest of the rest.
+   */
+  readonly endpoint?: (event: OutgoingEvent) => string | undefined | Promise<string | undefined>;
+  /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
+  readonly source?: string;
+  /**
+   * Standard Webhooks secret: base64, with or without `whsec_`. For rotation, pass a list, newest first; each
+   * request is signed with all of them. Without a secret, requests are not signed. A function selects the secret per
+   * event; if it returns none, the attempt fails.
+   */
+  readonly secret?: string | readonly string[] | PerEvent<string | readonly string[] | undefined>;
+  /** Sent with every request, for example `authorization`. A function runs per attempt. Values are treated as secrets. */
+  readonly headers?: Readonly<Record<string, string>> | PerEvent<Readonly<Record<string, string>>>;
+  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  readonly encode?: EventEncoder;
+  /** A client certificate and trusted authorities, as file contents. */
+  readonly tls?: HttpTlsOptions;
+  /** URL of an HTTP or HTTPS proxy that supports CONNECT, optionally with credentials. */
+  readonly proxy?: string | undefined;
+  /** Timeout in ms for the whole request: DNS, connect, TLS, request, response head and body. Default 10,000. */
+  readonly timeoutMs?: number;
+  /** Bytes of a response body that are read and discarded before the connection is destroyed. Default 65,536. */
+  readonly maxResponseBytes?: number;
+  /** Upper limit for a `Retry-After` delay; default 3,600,000 ms. */
+  readonly maxRetryAfterMs?: number;
+  /**
+   * With a `url` function: a fixed pause for a host that cannot be reached. Jitter shortens it by up to half. Default: the
+   * destination's `pauseBaseMs`, doubling to `pauseCapMs`.
+   */
+  readonly unreachableDelayMs?: number;
+  /**
+   * Connections per origin; default 32. With a fixed `url`, keep it at or above `concurrency` × `batchesInFlight` of the
+   * destination. With a `url` function, one endpoint gets at most half of them.
+   */
+  readonly connections?: number;
+  /**
+   * Returns a custom outcome for a response, or undefined for the built-in one. `delivered` does not count if the
+   * response breaks off.
+   */
+  readonly classify?: (response: HttpResponseHead) => PublishOutcome | undefined;
+  /**
+   * Rejects every address that is not public unicast. Default: on if `url` is a function, otherwise off. `allow` lists
+   * host names, addresses and CIDR ranges that may be internal.
+   */
+  readonly ssrfGuard?: boolean | { readonly allow: readonly string[] };
+  /** Resolver with the signature of `dns.lookup`, for custom DNS. The guard checks the addresses that it returns. */
+  readonly lookup?: LookupFunction;
+}
+
+const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
+  url: true,
+  endpoint: true,
+  source: true,
+  secret: 'opaque',
+  headers: 'opaque',
+  encode: true,
+  tls: 'opaque',
+  proxy: true,
+  timeoutMs: true,
+  maxResponseBytes: true,
+  maxRetryAfterMs: true,
+  unreachableDelayMs: true,
+  connections: true,
+  classify: true,
+  ssrfGuard: { allow: 'opaque' },
+  lookup: true,
+};
+
+export interface ResolvedHttpOptions extends CredentialOptions {
+  readonly url: URL | ((event: OutgoingEvent) => string | Promise<string>);
+  readonly endpoint: HttpTransportOptions['endpoint'];
+  readonly source: string;
+  readonly encoding: Encoding<CustomMessage>;
+  readonly secureContext: SecureContext | undefined;
+  readonly proxy: ProxyServer | undefined;
+  readonly maxResponseBytes: number;
+  readonly maxRetryAfterMs: number;
+  readonly unreachableDelayMs: number | undefined;
+  readonly connections: number;
+  readonly classify: (response: HttpResponseHead) => PublishOutcome | undefined;
+  /** Undefined: the guard is off. */
+  readonly addressPolicy: AddressPolicy | undefined;
+  readonly lookup: LookupFunction | undefined;
+}
+
+/** Node's timers fire at once above this. */
+const MAX_TIMER_MS = 2_147_483_647;
+
+export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpOptions {
+  warnAboutUnknownOptions('HttpTransport', options, OPTION_NAMES);
+  const addressPolicy = resolvePolicy(options);
+  const isFixed = typeof options.url !== 'function';
+  const lookup = options.lookup && isolated(options.lookup);
+  return {
+    url: typeof options.url === 'function' ? isolated(options.url) : fixedTarget(options.url, addressPolicy),
+    endpoint: resolveEndpoint(options),
+    source: requireSource('HttpTransport', options.source),
+    signer: resolveSigner(options),
+    headers: typeof options.headers === 'function' ? options.headers : requireStaticHeaders(options.headers ?? {}),
+    encoding: resolveEncoding('HttpTransport', options.encode, toHttpMessage),
+    secureContext: options.tls && requireSecureContext(options.tls),
+    proxy:
+      options.proxy === undefined ? undefined : { url: requireProxyUrl(options.proxy), ca: options.tls?.ca, lookup },
+    timeoutMs: wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1),
+    maxResponseBytes: wholeOption('maxResponseBytes', options.maxResponseBytes ?? 65_536, 0),
+    maxRetryAfterMs: wholeOption('maxRetryAfterMs', options.maxRetryAfterMs ?? 3_600_000, 1),
+    unreachableDelayMs:
+      isFixed || options.unreachableDelayMs == null
+        ? undefined
+        : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
+    connections: wholeOption('connections', options.connections ?? 32, 1),
+    classify: options.classify ? isolated(options.classify) : () => undefined,
+    addressPolicy,
+    lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),
+  };
+}
+
+function resolveEndpoint({ url, endpoint }: HttpTransportOptions): ResolvedHttpOptions['endpoint'] {
+  if (endpoint === undefined) return undefined;
+  if (typeof url === 'function' && typeof endpoint === 'function') return isolated(endpoint);
+  throw new ConfigurationError('HttpTransport: "endpoint" must be a function, and requires a "url" function.');
+}
+
+/** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */
+function resolveSigner(options: HttpTransportOptions): CredentialOptions['signer'] {
+  if (typeof options.secret === 'function') return options.secret;
+  if (options.secret !== undefined) return new WebhookSigner(options.secret);
+  if (!('secret' in options)) return undefined;
+  throw new ConfigurationError('HttpTransport: "secret" is undefined. Omit the option to send without a signature.');
+}
+
+function toHttpMessage(result: unknown): CustomMessage | Dead {
+  const message = toCustomMessage(result);
+  try {
+    return isDead(message) ? message : { ...message, headers: requireStaticHeaders(message.headers) };
+  } catch (error) {
+    return { kind: 'dead', error: `the "encode" function returned an invalid header: ${describeError(error)}` };
+  }
+}
+
+function resolvePolicy({ url, ssrfGuard }: HttpTransportOptions): AddressPolicy | undefined {
+  const guard = ssrfGuard ?? typeof url === 'function';
+  if (guard === false) return undefined;
+  return new AddressPolicy(guard === true ? [] : guard.allow);
+}
+
+function fixedTarget(url: string, addressPolicy: AddressPolicy | undefined): URL {
+  try {
+    return parseTarget(url, addressPolicy);
+  } catch (error) {
+    if (!(error instanceof TargetRefusedError)) throw error;
+    throw new ConfigurationError(`HttpTransport: ${error.message}`);
+  }
+}
+
+function wholeOption(name: string, value: number, min: number): number {
+  return requireWhole('HttpTransport', name, value, { min, max: MAX_TIMER_MS });
+}

@@ -1,0 +1,150 @@
+import { setMaxListeners } from 'node:events';
+import type { Agent } from 'undici';
+import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { halfJitterMs } from '../../core/support/runtime/full-jitter.js';
+import { systemRandom } from '../../core/support/runtime/random.js';
+import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
+import type { PreparedEvent } from '../../formats/encoding/custom-message.js';
+import { mayBeCertificateRejection } from './client-tls.js';
+import { type Credentials, loadCredentials } from './credentials.js';
+import { Endpoints } from './endpoints.js';
+import { type ExchangeResult, exchange, isTimeout } from './exchange.js';
+import { exchangeOutcome } from './exchange-outcome.js';
+import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
+import { proxyConnector } from './proxy-connector.js';
+import { TargetRefusedError } from './target.js';
+import { buildConnector, createAgent } from './undici.js';
+
+const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
+
+/**
+ * Publishes each event as one POST of a CloudEvent in structured JSON, signed as Standard Webhooks when there is a
+ * secret. `delivered` means that the receiver returned a complete 2xx response in time. Redirects are never followed,
+ * and neither secrets, URL paths and queries, nor response bodies enter an error text.
+ */
+export class HttpTransport implements Transport {
+  readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
+  /** Set if `url` is a function. */
+  readonly locate: Transport['locate'];
+  readonly #options: ResolvedHttpOptions;
+  readonly #agent: Agent;
+  readonly #target: URL | Endpoints;
+  readonly #closing = new AbortController();
+
+  /** @throws ConfigurationError if an option is missing or invalid. */
+  constructor(options: HttpTransportOptions) {
+    this.#options = resolveHttpOptions(options);
+    const { url, connections, timeoutMs, lookup, secureContext, proxy } = this.#options;
+    const target = url instanceof URL ? url : new Endpoints(url, this.#options);
+    this.#target = target;
+    this.locate = target instanceof URL ? undefined : (event) => target.locate(event);
+    // One listener per socket and exchange is what this signal is for; all of them are removed again.
+    setMaxListeners(0, this.#closing.signal);
+    // `signal` reaches every socket, so that close() also ends those that are still connecting.
+    const connect = {
+      timeout: timeoutMs,
+      signal: this.#closing.signal,
+      ...(lookup && { lookup }),
+      ...(secureContext && { secureContext }),
+    };
+    this.#agent = createAgent({
+      connections,
+      // One deadline covers the whole exchange; these two of undici's would only restart with every byte.
+      headersTimeout: 0,
+      bodyTimeout: 0,
+      connect:
+        proxy === undefined
+          ? connect
+          : proxyConnector(
+              proxy,
+              this.#options,
+              buildConnector({ ...connect, maxCachedSessions: 0 }),
+              this.#closing.signal,
+            ),
+    });
+  }
+
+  /** Rejects only when a function from the options (`url`, `endpoint`, `classify`) throws. */
+  publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    return this.#options.encoding(batch, signal, (events) =>
+      Promise.all(events.map((event) => this.#publishOne(event, signal))),
+    );
+  }
+
+  /** Destroys all connections immediately. Requests in flight return `retry`. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await this.#agent.destroy();
+  }
+
+  async #publishOne(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+    const endpoints = this.#target;
+    if (endpoints instanceof URL) return this.#post(event, endpoints, signal);
+    const isLocated = endpoints.isLocated(event);
+    const target = await untilAborted(endpoints.targetOf(event), signal, () => undefined);
+    if (target === undefined)
+      return isTimeout(signal.reason) ? { kind: 'retry', error: 'the "url" function did not finish in time.' } : held;
+    if (target instanceof TargetRefusedError) return { kind: 'dead', error: target.message };
+    const outcome = await this.#post(event, target, signal);
+    return isLocated ? this.#withChosenDelay(outcome) : this.#forEventOnly(outcome);
+  }
+
+  #withChosenDelay(outcome: PublishOutcome): PublishOutcome {
+    const { unreachableDelayMs } = this.#options;
+    if (outcome.kind !== 'unreachable' || outcome.scope !== 'host' || unreachableDelayMs === undefined) return outcome;
+    return {
+      kind: 'defer',
+      reason: outcome.error,
+      delayMs: Math.ceil(halfJitterMs(unreachableDelayMs, systemRandom)),
+      scope: 'host',
+    };
+  }
+
+  /** If the dispatcher does not know the endpoint, a failure of one receiver would pause all the others. */
+  #forEventOnly(outcome: PublishOutcome): PublishOutcome {
+    const { unreachableDelayMs = DEFAULT_UNREACHABLE_DELAY_MS } = this.#options;
+    if (outcome.kind === 'defer') return { kind: 'defer', reason: outcome.reason, delayMs: outcome.delayMs };
+    if (outcome.kind !== 'unreachable') return outcome;
+    return withCause(
+      { kind: 'defer', reason: outcome.error, delayMs: Math.ceil(halfJitterMs(unreachableDelayMs, systemRandom)) },
+      outcome.cause,
+    );
+  }
+
+  async #post(event: PreparedEvent, target: URL, signal: AbortSignal): Promise<PublishOutcome> {
+    const content = event.custom?.body ?? toStructuredCloudEvent(event, this.#options.source);
+    if (isDead(content)) return content;
+    const body = Buffer.from(content);
+    const signals = [signal, this.#closing.signal];
+    const credentials = await loadCredentials(this.#options, event, signals);
+    if ('kind' in credentials) {
+      return signals.some(({ aborted, reason }) => aborted && !isTimeout(reason)) ? held : credentials;
+    }
+    const request = { url: target, headers: this.#headersOf(event, body, credentials), body };
+    return this.#outcomeOf(target, await exchange(this.#agent, request, this.#options, signals));
+  }
+
+  #outcomeOf(target: URL, result: ExchangeResult): PublishOutcome {
+    const { secureContext, classify } = this.#options;
+    const outcome = exchangeOutcome(result, target.origin, this.#options);
+    if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
+    if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
+    const error = `the client certificate may be missing or rejected: ${outcome.error}`;
+    return withCause({ kind: 'retry', error, mayBeOutage: true }, outcome.cause);
+  }
+
+  #headersOf(event: PreparedEvent, body: Buffer, { headers, signer }: Credentials): Record<string, string> {
+    const { id } = event.envelope;
+    const own = {
+      'outbox-attempt': String(event.attempt),
+      ...event.custom?.headers,
+      ...headers,
+      'content-type': event.custom?.contentType ?? STRUCTURED_TYPE,
+      'webhook-id': id,
+    };
+    return signer === undefined ? own : { ...own, ...signer.sign(id, wallClockMs(), body) };
+  }
+}

@@ -1,0 +1,45 @@
+import { delivered, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import { retryAfterMs } from './retry-after.js';
+
+/** Response headers by lowercase name. A repeated header is an array. */
+export type HttpResponseHeaders = Readonly<Record<string, string | readonly string[] | undefined>>;
+
+/** The status and headers of a response, which determine the outcome. */
+export interface HttpResponseHead {
+  readonly status: number;
+  readonly headers: HttpResponseHeaders;
+}
+
+/** Client errors that do not reject the event: a wrong secret (401, 403), a missing route (404, 410), 408, 425 and 429. */
+const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408, 410, 425, 429]);
+
+/** Statuses that say that the request was not processed. */
+const REFUSALS: ReadonlySet<number> = new Set([429, 503]);
+
+/**
+ * The default verdict: 2xx delivered; 429 and 503 `unreachable`; 401, 403, 404, 408, 410, 425 and other 5xx `retry`; any of
+ * these with a valid `Retry-After` a `defer` of the whole endpoint; 3xx and every other 4xx `dead`.
+ * `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
+ */
+export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
+  const { status, headers } = response;
+  const error = `${origin} responded ${status}`;
+  if (status >= 200 && status < 300) {
+    return headers['inbox-outcome'] === 'duplicate' ? { kind: 'delivered', duplicate: true } : delivered;
+  }
+  // The inbox deferred this one event, so the receiver itself is healthy.
+  const deferredMs = Number(headers['inbox-retry-after-ms']);
+  if (deferredMs >= 1) {
+    return {
+      kind: 'defer',
+      reason: `${error}: the handler asked to retry later.`,
+      delayMs: Math.min(Math.ceil(deferredMs), maxRetryAfterMs),
+    };
+  }
+  if (status < 400) return { kind: 'dead', error: `${error}; redirects are not followed.` };
+  if (status < 500 && !TRANSIENT_CLIENT_ERRORS.has(status)) return { kind: 'dead', error: `${error}.` };
+  const delayMs = retryAfterMs(headers['retry-after'], maxRetryAfterMs);
+  if (delayMs !== undefined) return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs, scope: 'endpoint' };
+  if (REFUSALS.has(status)) return { kind: 'unreachable', error: `${error}.`, mayBeEvent: true };
+  return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
+}

@@ -1,4 +1,0 @@
-export type { ConsumedMessage, MessageContext } from '../../nest/message-server/message-context.js';
-export type { MessageServerHealth } from '../../nest/message-server/message-server.js';
-export { RedisStreamsServer } from './redis-streams-server.js';
-export type { RedisStreamsServerOptions } from './redis-streams-server-options.js';

@@ -1,0 +1,16 @@
+import type { InboxNames } from '../../core/database/table-names.js';
+
+/** The newest entries, at most $1, by primary key. Locks nothing. */
+export function listInboxOperationsSql({ audit }: InboxNames): string {
+  return `select id, at, actor, action, reason, details, affected from ${audit} order by id desc limit $1`;
+}
+
+/** Records a change that is about to start: $1 who, $2 why, $3 action, $4 details. One row. */
+export function beginInboxOperationSql({ audit }: InboxNames): string {
+  return `insert into ${audit} (actor, reason, action, details, affected) values ($1, $2, $3, $4, 0) returning id`;
+}
+
+/** Sets the count $1 and the details $2 of entry $3. Locks that row. */
+export function finishInboxOperationSql({ audit }: InboxNames): string {
+  return `update ${audit} set affected = $1, details = $2 where id = $3 returning id`;
+}

@@ -1,0 +1,82 @@
+import type { DataSource } from 'typeorm';
+import {
+  DatabaseFailedMessageStore,
+  withQuestionMarks,
+} from '../brokers/shared/parking/database-failed-message-store.js';
+import type { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
+import { DataSourceClient } from '../core/database/data-source-client.js';
+import { Turns } from '../core/database/turns.js';
+import type { InboxStore } from '../core/inbox/store/inbox-store.js';
+import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
+import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';
+import { inboxComponent } from '../core/schema/inbox-component.js';
+import { type InboxSchemaOptions, resolveInboxNames, sqliteInbox } from '../core/schema/inbox-schema.js';
+import type { SchemaComponent } from '../core/schema/schema-component.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { InboxAuditLog } from './audit/inbox-audit-log.js';
+import { MessageErasure } from './erasure/message-erasure.js';
+import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-backlog-store.js';
+import { TableRecovery } from './recovery/table-recovery.js';
+import { inboxTables } from './recovery/table-set.js';
+import {
+  type ProcessedEventRetention,
+  postgresProcessedEventRetention,
+  sqliteProcessedEventRetention,
+} from './retention/processed-event-retention.js';
+
+/** The inbox on the database of one DataSource. */
+export interface InboxDatabase {
+  readonly store: InboxStore;
+  readonly component: SchemaComponent;
+  readonly retention: ProcessedEventRetention;
+  readonly failed: FailedMessageStore;
+  readonly audit: InboxAuditLog;
+  readonly erasure: MessageErasure;
+  readonly backlog: InboxBacklogStore;
+  /** Undefined on SQLite, which has neither sequences nor row-level security. */
+  readonly recovery?: TableRecovery;
+  /** Quoted name of the table, by which two inboxes are told apart. */
+  readonly table: string;
+}
+
+const SQLITE_TYPES: ReadonlySet<string> = new Set(['better-sqlite3', 'sqlite', 'sqljs']);
+
+/** @throws ConfigurationError for a database that has no inbox yet, or an option that it has no use for. */
+export function inboxDatabaseOf(
+  dataSource: DataSource,
+  options: InboxSchemaOptions,
+  statements: { readonly preparesStatements: boolean },
+): InboxDatabase {
+  const { type } = dataSource.options;
+  const client = new DataSourceClient(dataSource);
+  if (type === 'postgres') {
+    const names = resolveInboxNames(options);
+    return {
+      store: new PostgresInboxStore(names, statements),
+      component: inboxComponent(names),
+      retention: postgresProcessedEventRetention(new Turns(dataSource, `retention of ${names.processed}`), names),
+      failed: DatabaseFailedMessageStore.onPostgres(client, names),
+      audit: new InboxAuditLog(client, names),
+      erasure: new MessageErasure(names, 'postgres'),
+      backlog: postgresInboxBacklog(client, names),
+      recovery: new TableRecovery(dataSource, inboxTables(names)),
+      table: names.processed,
+    };
+  }
+  if (SQLITE_TYPES.has(type)) {
+    const { names, component } = sqliteInbox(options);
+    return {
+      store: new SqliteInboxStore(names),
+      component,
+      retention: sqliteProcessedEventRetention(client, names),
+      failed: DatabaseFailedMessageStore.onSqlite(client, names),
+      audit: new InboxAuditLog(client, names, withQuestionMarks),
+      erasure: new MessageErasure(names, 'sqlite'),
+      backlog: sqliteInboxBacklog(client, names),
+      table: names.processed,
+    };
+  }
+  throw new ConfigurationError(
+    `the inbox needs PostgreSQL or SQLite, but the DataSource is "${type}". Give InboxModule another "dataSource".`,
+  );
+}

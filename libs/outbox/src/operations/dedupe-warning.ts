@@ -1,0 +1,15 @@
+import { DEFAULT_DEDUPE_WINDOW_MS } from '../core/inbox/resolve-inbox-options.js';
+import { wallClockMs } from '../core/support/runtime/clock.js';
+import { durationInWords } from './doctor/in-words.js';
+
+/** The warning to show before events of these times are sent again, if consumers may no longer recognize one. */
+export function dedupeWarning(
+  times: readonly (Date | undefined)[],
+  knownWindowMs: number | undefined,
+): string | undefined {
+  const nowMs = wallClockMs();
+  const ageMs = times.reduce((oldest, time) => Math.max(oldest, nowMs - (time?.getTime() ?? nowMs)), 0);
+  const windowMs = knownWindowMs ?? DEFAULT_DEDUPE_WINDOW_MS;
+  if (ageMs < windowMs) return undefined;
+  return `Warning: the oldest event is ${durationInWords(ageMs)} old, and the ${knownWindowMs === undefined ? 'default ' : ''}dedupe window is ${durationInWords(windowMs)}. A consumer that has already processed it may apply it again.`;
+}

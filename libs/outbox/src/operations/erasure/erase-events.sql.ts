@@ -1,0 +1,115 @@
+import { DONE } from '../../core/database/delivery-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { isUnread } from '../../core/database/unread.js';
+import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
+
+// Results are text, because the caller's connection may have custom type parsers.
+
+const IS_RECEIVED = "aggregatetype = 'inbox.' || destinations[1]";
+
+/** The ids of the scheduled and logged events of aggregate $1, $2. Uses the search index, or reads the whole log. Locks no row. */
+export function findEmittedSql(names: OutboxNames): string {
+  return scheduledOrLogged(names, 'aggregatetype = $1 and aggregateid = $2');
+}
+
+/** The same for the events that the events $1 caused directly. The expression is that of the search index. */
+export function findCausedSql(names: OutboxNames): string {
+  return scheduledOrLogged(names, "left(headers ->> 'causation-id', 255) = any ($1::text[])");
+}
+
+function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string): string {
+  return `select id::text from ${scheduled} where ${condition} union all select id::text from ${event} where ${condition}`;
+}
+
+/**
+ * The same for events of background routes (inbox/core/stored-event.ts). One that is stored as text is returned in
+ * `json` if it contains $3, and the caller decides: PostgreSQL may be unable to parse it. Reads the whole log.
+ */
+export function findReceivedSql(names: OutboxNames): string {
+  return `select id::text, payload ->> 'json' as json from ${names.event}
+where ${IS_RECEIVED}
+  and (payload ->> 'aggregateType' = $1 and payload ->> 'aggregateId' = $2 or strpos(payload ->> 'json', $3) > 0)`;
+}
+
+/** Counts the events of background routes that name no aggregate. Reads the whole log and locks no row. One row. */
+export function countUnattributedSql(names: OutboxNames): string {
+  const has = (key: string): string => `(payload ->> '${key}' is not null or payload ->> 'json' like '%"${key}":"%')`;
+  return `select count(*)::text as count from ${names.event}
+where ${IS_RECEIVED} and (${has('aggregateType')} and ${has('aggregateId')}) is not true`;
+}
+
+/** Those of the events $1 that are scheduled. Locks no row. */
+export function findScheduledSql(names: OutboxNames): string {
+  return `select id::text from ${names.scheduled} where id = any ($1::uuid[])`;
+}
+
+/**
+ * Deletes those of the events $1 that are scheduled, and frees their dedupe keys. Waits for a dispatcher that is moving one
+ * to the log, so the next statement finds it there. One row for each event.
+ */
+export function eraseScheduledSql(names: OutboxNames): string {
+  return `with erased as (
+  delete from ${names.scheduled} where id = any ($1::uuid[]) returning id, due_at, dedupe_digest
+), ${releaseDedupeKeys(names, 'erased')}
+select id::text from erased`;
+}
+
+/**
+ * Deletes the events $1 by primary key. Returns one row.
+ *
+ * The WAL relay still sees them until the commit, and could queue one that would then be a dead letter without an
+ * event. So each unread event gets finished deliveries, which the relay's insert waits for and then skips. `fences` are
+ * their ids.
+ */
+export function eraseLoggedSql(names: OutboxNames): string {
+  return `with erased as (
+  delete from ${names.event} e where e.id = any ($1::uuid[]) returning e.id, e.destinations, e.wal_xid, e.created_at
+), fenced as (
+  insert into ${names.delivery} (event_id, destination, payload_bytes, status, done_at)
+  select e.id, t.destination, 0, ${DONE}, clock_timestamp()
+  from erased e cross join lateral unnest(e.destinations) as t(destination) where ${isUnread(names, 'e')}
+  on conflict (event_id, destination) do nothing
+  returning id
+)
+select json_build_object('count', (select count(*) from erased), 'fences', array(select id::text from fenced),
+  'destinations', array(select distinct unnest(destinations) from erased))::text as result`;
+}
+
+/**
+ * The deliveries of the events $1, except $2, and those with the ordering key $3 whose event was deleted by other means. Reads
+ * the queue for $3 and locks no row. One row for each delivery.
+ */
+export function findDeliveriesSql(names: OutboxNames): string {
+  return `with found as materialized (
+  select id from ${names.delivery} where event_id = any ($1::uuid[]) and id <> all ($2::bigint[])
+  union
+  select d.id from ${names.delivery} d
+  where d.ordering_key = $3::bigint and not exists (select from ${names.event} e where e.id = d.event_id)
+)
+select d.id::text, d.destination, d.endpoint, (d.status <> ${DONE})::text as is_undelivered,
+  (d.lease_until > clock_timestamp())::text as is_in_flight
+from ${names.delivery} d join found f on f.id = d.id`;
+}
+
+/** The same, and locks them. It is a join, because PostgreSQL would process an array again for each row that was updated. */
+export function lockDeliveriesSql(names: OutboxNames): string {
+  return `${findDeliveriesSql(names)} for update of d`;
+}
+
+/**
+ * Deletes the locked deliveries $1, and the archived ones of the events $2. The delete trigger resumes their aggregates. An
+ * ordered delivery in flight is only emptied, so that no later event overtakes its call: another trigger deletes it when its
+ * lease ends. One row for each archived delivery.
+ */
+export function eraseDeliveriesSql(names: OutboxNames): string {
+  return `with emptied as (
+  update ${names.delivery} set is_erased = true, last_error = null, history = null, endpoint = null, receiver = null
+  where id = any ($1::bigint[]) and ordering_key is not null and lease_until > clock_timestamp()
+  returning id
+), deleted as (
+  delete from ${names.delivery} where id = any ($1::bigint[]) and id not in (select id from emptied)
+), unarchived as (
+  delete from ${names.archive} where event_id = any ($2::uuid[]) returning id
+)
+select id::text from unarchived`;
+}

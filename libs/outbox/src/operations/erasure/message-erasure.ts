@@ -1,0 +1,99 @@
+import type { EntityManager } from 'typeorm';
+import { toRawMessage, withQuestionMarks } from '../../brokers/shared/parking/database-failed-message-store.js';
+import type { RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
+import { rowsOf } from '../../core/database/data-source-client.js';
+import type { SqlRow } from '../../core/database/sql-client.js';
+import type { InboxNames } from '../../core/database/table-names.js';
+import type { ReceivedEvent } from '../../core/event/received-event.js';
+import { aggregateDigest } from '../../core/inbox/store/aggregate-digest.js';
+import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
+import { operationValues } from '../../core/manual-changes/manual-change.js';
+import { requireVisibleRows } from '../recovery/require-visible-rows.js';
+import { inboxTables } from '../recovery/table-set.js';
+import {
+  attributeMessageSql,
+  countErasableSql,
+  eraseFailuresSql,
+  eraseOperationSql,
+  eraseParkedSql,
+  eraseResultsSql,
+  listMessageOperationsSql,
+  listUnattributedSql,
+  recordInboxErasureSql,
+} from './erase-messages.sql.js';
+
+/** What an erasure removed from the tables of an inbox. */
+export interface ErasedMessages {
+  readonly parked: number;
+  /** Kept results. */
+  readonly results: number;
+  /** Parked messages, results, errors and stored events that were left because their aggregate is unknown. */
+  readonly unattributed: number;
+}
+
+type ReadMessage = (message: RawMessage) => ReceivedEvent | undefined;
+type Query = (sql: (names: InboxNames) => string, ...values: unknown[]) => Promise<SqlRow[]>;
+
+/** Removes the parked messages, errors and kept results of one aggregate, in the transaction of a manager. */
+export class MessageErasure {
+  constructor(
+    private readonly names: InboxNames,
+    private readonly database: 'postgres' | 'sqlite',
+  ) {}
+
+  /** @param read finds the aggregate of a message that was parked without a digest, as earlier releases did. */
+  async erase(manager: EntityManager, request: CheckedErasure, read: ReadMessage): Promise<ErasedMessages> {
+    if (this.database === 'postgres') await requireVisibleRows(manager, inboxTables(this.names));
+    const query = this.queryIn(manager);
+    const digest = aggregateDigest(request);
+    const { own, unknown } = await readUnattributed(query, request, read);
+    const [counts] = await query(countErasableSql, digest, digest);
+    const unattributed = unknown + Number(counts?.unattributed);
+    if (request.dryRun)
+      return { parked: own.length + Number(counts?.parked), results: Number(counts?.results), unattributed };
+
+    for (const id of own) await query(attributeMessageSql, digest, id);
+    // Results come first: finding them takes longest, and a message may be parked meanwhile.
+    const results = await query(eraseResultsSql, digest);
+    const failing = await query(eraseFailuresSql, digest);
+    const parked = await query(eraseParkedSql, digest);
+
+    const ids = new Set([...failing, ...results].map((row) => row.message_id ?? row.event_id));
+    for (const entry of await query(listMessageOperationsSql)) {
+      const { messageIds = [] }: { messageIds?: string[] } = JSON.parse(String(entry.details));
+      if (messageIds.some((id) => ids.has(id))) await query(eraseOperationSql, entry.id);
+    }
+
+    const erased = { parked: parked.length, results: results.length, unattributed };
+    const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
+    await query(recordInboxErasureSql, ...entry, erased.parked + erased.results);
+    return erased;
+  }
+
+  private queryIn(manager: EntityManager): Query {
+    return async (sql, ...values) => {
+      if (this.database === 'sqlite') return manager.query(withQuestionMarks(sql(this.names)), values);
+      return rowsOf(await manager.query(sql(this.names), values));
+    };
+  }
+}
+
+/** Among the parked messages without a digest: the ids of the aggregate's, and the number of those that name no aggregate. */
+async function readUnattributed(
+  query: Query,
+  request: CheckedErasure,
+  read: ReadMessage,
+): Promise<{ own: unknown[]; unknown: number }> {
+  const own: unknown[] = [];
+  let unknown = 0;
+  for (let after: unknown = 0; after !== undefined; ) {
+    const rows = await query(listUnattributedSql, after);
+    for (const row of rows) {
+      const digest = aggregateDigest(read(toRawMessage(row)));
+      if (digest === undefined) unknown += 1;
+      else if (digest === aggregateDigest(request)) own.push(row.id);
+    }
+    after = rows.at(-1)?.id;
+  }
+  return { own, unknown };
+}

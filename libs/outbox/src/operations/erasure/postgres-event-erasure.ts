@@ -1,0 +1,118 @@
+import type { EntityManager } from 'typeorm';
+import { rowsOf } from '../../core/database/data-source-client.js';
+import type { SqlRow } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { peekJson } from '../../core/event/exact-json.js';
+import { memberAt } from '../../core/event/json-object.js';
+import { orderingKey } from '../../core/event/ordering-key.js';
+import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
+import type { ErasedEvents, EventErasure, EventOrigin } from '../../core/manual-changes/event-erasure.js';
+import { operationValues } from '../../core/manual-changes/manual-change.js';
+import { requireVisibleRows } from '../recovery/require-visible-rows.js';
+import { outboxTables } from '../recovery/table-set.js';
+import {
+  countUnattributedSql,
+  eraseDeliveriesSql,
+  eraseLoggedSql,
+  eraseScheduledSql,
+  findCausedSql,
+  findDeliveriesSql,
+  findEmittedSql,
+  findReceivedSql,
+  findScheduledSql,
+  lockDeliveriesSql,
+} from './erase-events.sql.js';
+import {
+  ERASE_OPERATIONS,
+  eraseOperationsSql,
+  eraseQuotesSql,
+  eraseReceiverErrorsSql,
+  recordErasureSql,
+} from './erase-traces.sql.js';
+import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
+import { type Selection, withCaused } from './with-caused.js';
+
+type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
+
+interface ErasedLog {
+  readonly count: number;
+  readonly fences: readonly string[];
+  readonly destinations: readonly string[];
+}
+
+/**
+ * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
+ * ordered aggregate stays, so later events continue its sequence.
+ *
+ * The statements follow the way of an event: schedule, log, queue. Each has a new snapshot, so an event that moves on
+ * meanwhile is found by the next. Rows that other aggregates share are locked last, after the scan of the log.
+ */
+export class PostgresEventErasure implements EventErasure {
+  constructor(private readonly names: OutboxNames) {}
+
+  async erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
+    const query: Query = async (sql, values) => rowsOf(await manager.query(sql(this.names), [...values]));
+    const { aggregateType, aggregateId } = request;
+    const isEmitted = origin === 'emitted';
+    await requireVisibleRows(manager, outboxTables(this.names));
+    const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
+    // The inbox records its own erasure, and most have stored nothing here.
+    if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
+
+    const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
+    const scheduledSql = request.dryRun ? findScheduledSql : eraseScheduledSql;
+    const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
+    if (request.dryRun) {
+      const deliveries = await query(findDeliveriesSql, [ids, [], key]);
+      return { events: ids.length - scheduled, scheduled, ...countsOf(deliveries), ...counts };
+    }
+
+    await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
+    await query(eraseQuotesSql, [ids]);
+    const [logged] = await query(eraseLoggedSql, [ids]);
+    const log: ErasedLog = JSON.parse(String(logged?.result));
+    const deliveries = await query(lockDeliveriesSql, [ids, log.fences, key]);
+    const archived = await query(eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
+
+    const endpoints = columnOf(deliveries, 'endpoint');
+    const deliveryIds = columnOf([...deliveries, ...archived], 'id');
+    await query(eraseReceiverErrorsSql, [[...log.destinations, ...columnOf(deliveries, 'destination')], endpoints]);
+    await query(
+      eraseOperationsSql,
+      ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
+    );
+
+    const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
+    const entry = operationValues(request, { aggregateType, ...erased });
+    await query(recordErasureSql, [...entry, erased.events + erased.scheduled]);
+    return erased;
+  }
+}
+
+async function findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
+  const own = columnOf(await query(findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
+  return withCaused(request, own, async (ids) => columnOf(await query(findCausedSql, [ids]), 'id'));
+}
+
+async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<Selection> {
+  const rows = await query(findReceivedSql, [aggregateType, aggregateId, JSON.stringify(aggregateId)]);
+  const own = rows.filter(({ json }) => {
+    if (json === null) return true;
+    const event = peekJson(String(json));
+    return memberAt(event, 'aggregateType') === aggregateType && memberAt(event, 'aggregateId') === aggregateId;
+  });
+  const [unattributed] = await query(countUnattributedSql, []);
+  return { ids: columnOf(own, 'id'), counts: { unattributed: Number(unattributed?.count) } };
+}
+
+function countsOf(deliveries: readonly SqlRow[]): Pick<ErasedEvents, 'undelivered' | 'inFlight'> {
+  return {
+    undelivered: deliveries.filter((row) => row.is_undelivered === 'true').length,
+    inFlight: deliveries.filter((row) => row.is_in_flight === 'true').length,
+  };
+}
+
+/** The distinct values of a column, without null. */
+function columnOf(rows: readonly SqlRow[], column: string): string[] {
+  return [...new Set(rows.flatMap((row) => (row[column] === null ? [] : [String(row[column])])))];
+}

@@ -1,0 +1,71 @@
+import { wholeNumber } from '../../core/config/number-option.js';
+import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
+import type { RelayControl } from '../../wal/control/relay-control.js';
+import { type RelayHealth, relayHealthOf } from '../../wal/relay-health.js';
+import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
+import type { DestinationBacklog } from './backlog-store.js';
+import {
+  DEFAULT_THRESHOLDS,
+  type DestinationHealth,
+  type HealthStatus,
+  type HealthThresholds,
+  judgeDestination,
+  worstOf,
+} from './health-verdict.js';
+import type { VitalSignsStore } from './vital-signs-store.js';
+
+const DAY_MS = 86_400_000;
+
+/** The health of the outbox and each of its destinations. */
+export interface OutboxHealth {
+  /** The worst status of all destinations, the WAL relay and the database. */
+  readonly status: HealthStatus;
+  readonly destinations: readonly DestinationHealth[];
+  /** The health of the WAL relay; undefined in `poll` mode. */
+  readonly relay: RelayHealth | undefined;
+  /** What keeps every destination from being served, such as row-level security, and its fix; undefined if nothing does. */
+  readonly database?: string;
+}
+
+/**
+ * Reports whether events are being delivered. It reads the database, so it also works in a process without a
+ * dispatcher. Its cost does not grow with the backlog.
+ */
+export class OutboxHealthService {
+  private readonly unknownThresholds = new UnknownOptions<HealthThresholds>('The outbox health check', {
+    stalledAfterMs: true,
+    laggingAfterMs: true,
+  });
+
+  constructor(
+    private readonly store: VitalSignsStore,
+    /** Names from the configuration of this application. */
+    private readonly configured: readonly string[],
+    /** Asked only when events come by the WAL. */
+    private readonly relay: Pick<RelayControl, 'read'>,
+    private readonly findObstacles: () => Promise<readonly Obstacle[]> = async () => [],
+  ) {}
+
+  /**
+   * @param backlog a result of `BacklogService.read()`, whose exact counts then replace the sampled ones.
+   * @throws the database's error if the query fails.
+   */
+  async check(thresholds: HealthThresholds = {}, backlog: readonly DestinationBacklog[] = []): Promise<OutboxHealth> {
+    this.unknownThresholds.warnAbout(thresholds);
+    const { stalledAfterMs, laggingAfterMs } = DEFAULT_THRESHOLDS;
+    const limits = {
+      stalledAfterMs: wholeNumber('stalledAfterMs', thresholds.stalledAfterMs, stalledAfterMs, 1000, DAY_MS),
+      laggingAfterMs: wholeNumber('laggingAfterMs', thresholds.laggingAfterMs, laggingAfterMs, 1000, 7 * DAY_MS),
+    };
+    const signs = await this.store.readVitalSigns([...this.configured, ...backlog.map((one) => one.destination)]);
+    const obstacles = await this.findObstacles();
+    const destinations = signs.map((one) => judgeDestination(one, limits, backlog, obstacles));
+    const relay = signs.some(({ isReadFromWal }) => isReadFromWal) ? relayHealthOf(await this.relay.read()) : undefined;
+    return {
+      status: worstOf([...destinations, ...obstacles, ...(relay === undefined ? [] : [relay])]),
+      destinations,
+      relay,
+      ...(obstacles.length > 0 && { database: obstacles.map(describeObstacle).join(' ') }),
+    };
+  }
+}

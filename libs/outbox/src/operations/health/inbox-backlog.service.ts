@@ -1,0 +1,19 @@
+import { wholeNumber } from '../../core/config/number-option.js';
+import type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
+
+const DAY_MS = 86_400_000;
+const FIVE_MINUTES_MS = 300_000;
+
+/** Reports the throughput, failures and parked messages of each consumer. */
+export class InboxBacklogService {
+  constructor(private readonly store: InboxBacklogStore) {}
+
+  /**
+   * Returns one entry for each consumer with recently processed events or failed messages.
+   *
+   * @param options.windowMs how far back processed events are counted, in ms; 1 to a day, default 5 minutes.
+   */
+  async read(options: { readonly windowMs?: number } = {}): Promise<readonly ConsumerBacklog[]> {
+    return this.store.read(wholeNumber('windowMs', options.windowMs, FIVE_MINUTES_MS, 1, DAY_MS));
+  }
+}

@@ -1,0 +1,67 @@
+import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import type { BacklogFigures } from '../../core/telemetry/backlog-gauges.js';
+import type { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
+import type { RelayFigures } from '../../core/telemetry/relay-gauges.js';
+import type { RelayControl } from '../../wal/control/relay-control.js';
+import { relayHealthOf } from '../../wal/relay-health.js';
+import type { Backlog, BacklogStore } from './backlog-store.js';
+
+/** Lets the application's metrics show the backlog for as long as it runs. It is read when somebody collects, not before. */
+export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
+  private endings: readonly (() => void)[] = [];
+  /** One collection asks for both at once, and the queue is counted once. */
+  private reading: Promise<Backlog> | undefined;
+
+  constructor(
+    private readonly backlog: BacklogStore,
+    /** Asked only when events come by the WAL. */
+    private readonly relay: Pick<RelayControl, 'read'>,
+    private readonly destinations: readonly string[],
+    private readonly telemetry: OutboxTelemetry,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    this.endings = [
+      this.telemetry.observeBacklog(() => this.readBacklog()),
+      this.telemetry.observeRelay(() => this.readRelay()),
+    ];
+  }
+
+  onModuleDestroy(): void {
+    for (const end of this.endings) end();
+    this.endings = [];
+  }
+
+  /** A destination without a backlog has figures, too: a curve that ends says nothing. */
+  private async readBacklog(): Promise<readonly BacklogFigures[]> {
+    const { destinations: backlogs } = await this.read();
+    const busy = new Set(backlogs.map(({ destination }) => destination));
+    return [...backlogs, ...this.destinations.filter((name) => !busy.has(name)).map(nothingWaits)];
+  }
+
+  private async readRelay(): Promise<RelayFigures | undefined> {
+    const { isReadFromWal } = await this.read();
+    if (!isReadFromWal) return undefined;
+    const { status, unreadBytes, retainedBytes } = relayHealthOf(await this.relay.read());
+    return { isRead: status === 'up', unreadBytes, retainedBytes };
+  }
+
+  private read(): Promise<Backlog> {
+    this.reading ??= this.backlog.read().finally(() => {
+      this.reading = undefined;
+    });
+    return this.reading;
+  }
+}
+
+function nothingWaits(destination: string): BacklogFigures {
+  return {
+    destination,
+    oldestUndeliveredMs: undefined,
+    pending: 0,
+    processing: 0,
+    expiredLeases: 0,
+    dead: 0,
+    attempts: new Map(),
+  };
+}

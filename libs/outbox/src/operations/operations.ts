@@ -1,0 +1,115 @@
+import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../core/database/data-source-client.js';
+import type { OutboxNames } from '../core/database/table-names.js';
+import { Turns } from '../core/database/turns.js';
+import type { Signal } from '../core/support/runtime/signal.js';
+import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
+import { RelayService } from '../wal/relay.service.js';
+import { OperationLogService } from './audit/operation-log.service.js';
+import { PostgresOperationStore } from './audit/operation-store.js';
+import { BlockedKeyService } from './dead-letters/blocked-key.service.js';
+import { DeadLetterService } from './dead-letters/dead-letter.service.js';
+import { PostgresBlockedKeyStore } from './dead-letters/postgres-blocked-key-store.js';
+import { PostgresDeadLetterStore } from './dead-letters/postgres-dead-letter-store.js';
+import { DestinationService } from './destinations/destination.service.js';
+import { PostgresDestinationStore } from './destinations/postgres-destination-store.js';
+import { BetweenErasuresClient } from './erasure/erasure-lock.js';
+import { BacklogService } from './health/backlog.service.js';
+import { OutboxHealthService } from './health/health.service.js';
+import { PostgresBacklogStore } from './health/postgres-backlog-store.js';
+import { PartitionService } from './partitions/partition.service.js';
+import { PostgresLogConversion } from './partitions/postgres-log-conversion.js';
+import { PostgresPartitionStore } from './partitions/postgres-partition-store.js';
+import { obstaclesOf } from './recovery/obstacles.js';
+import { TableRecovery } from './recovery/table-recovery.js';
+import { outboxTables } from './recovery/table-set.js';
+import { PostgresReplayStore } from './replay/postgres-replay-store.js';
+import { ReplayService } from './replay/replay.service.js';
+import { PostgresRetentionStore } from './retention/postgres-retention-store.js';
+import { RetentionService } from './retention/retention.service.js';
+import { EventLogService } from './search/event-log.service.js';
+import { PostgresSearchStore } from './search/postgres-search-store.js';
+import { SearchIndex } from './search/search-index.js';
+
+/** The operator services. The module derives its providers from this map, and the dashboard its injections. */
+export const OPERATOR_SERVICES = {
+  backlog: BacklogService,
+  blockedKeys: BlockedKeyService,
+  deadLetters: DeadLetterService,
+  destinations: DestinationService,
+  events: EventLogService,
+  operations: OperationLogService,
+  health: OutboxHealthService,
+  partitions: PartitionService,
+  relay: RelayService,
+  replays: ReplayService,
+  retention: RetentionService,
+} as const;
+
+export type OutboxOperations = {
+  readonly [Name in keyof typeof OPERATOR_SERVICES]: InstanceType<(typeof OPERATOR_SERVICES)[Name]>;
+};
+
+interface OperatedOutbox {
+  readonly dataSource: DataSource;
+  readonly names: OutboxNames;
+  readonly destinations: readonly string[];
+  /** Raised with the name of a destination that has new work. */
+  readonly emitted: Signal<string>;
+  /** Whether this process has a dispatcher, which cannot work on a standby; undefined for the CLI. */
+  readonly dispatches?: boolean;
+}
+
+/**
+ * Constructs the operator services of one outbox. Applications and the CLI both call it, so they take the same
+ * advisory locks for maintenance.
+ *
+ * @param partitions passed by the module, so that retention uses an overridden provider.
+ */
+export function createOutboxOperations(
+  { dataSource, names, destinations, emitted, dispatches }: OperatedOutbox,
+  partitions: PartitionService = createPartitionService(dataSource, names),
+): OutboxOperations {
+  const client = new DataSourceClient(dataSource);
+  const backlog = new PostgresBacklogStore(client, names);
+  const relay = new PostgresRelayControl(dataSource, names);
+  // A concurrent build waits for every open transaction, and blocks no writer meanwhile.
+  const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
+  const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
+  const recovery = new TableRecovery(dataSource, outboxTables(names));
+  return {
+    backlog: new BacklogService(backlog),
+    blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
+    deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
+    destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
+    events: new EventLogService(
+      new PostgresSearchStore(dataSource, names),
+      new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
+      emitted,
+    ),
+    health: new OutboxHealthService(backlog, destinations, relay, async () =>
+      obstaclesOf(await recovery.read(), { dispatches }),
+    ),
+    operations: new OperationLogService(new PostgresOperationStore(client, names)),
+    partitions,
+    relay: new RelayService(relay, relay, emitted),
+    replays: new ReplayService(
+      new PostgresReplayStore(client, names, new BetweenErasuresClient(dataSource, names)),
+      emitted,
+    ),
+    retention: new RetentionService(new PostgresRetentionStore(client, names, retentionTurns), partitions),
+  };
+}
+
+export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {
+  const client = new DataSourceClient(dataSource);
+  const turns = partitionTurns(dataSource, names);
+  return new PartitionService(
+    new PostgresPartitionStore(client, names, turns),
+    new PostgresLogConversion(client, names, turns),
+  );
+}
+
+function partitionTurns(dataSource: DataSource, names: OutboxNames): Turns {
+  return new Turns(dataSource, `partitions of ${names.event}`);
+}

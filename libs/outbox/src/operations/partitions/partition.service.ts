@@ -1,0 +1,244 @@
+import { wholeNumber } from '../../core/config/number-option.js';
+import { isLockTimeout } from '../../core/database/sql-state.js';
+import type { Turn } from '../../core/database/turns.js';
+import { UpkeepPostponedError } from '../../core/support/errors/upkeep-errors.js';
+import { fullJitterMs } from '../../core/support/runtime/full-jitter.js';
+import { systemRandom } from '../../core/support/runtime/random.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { ageMs, lockTimeoutMs } from '../upkeep-bounds.js';
+import { DAY_MS, startOfDay } from './event-day.js';
+import { coversDay, type LogLayout, type LogPartition } from './log-layout.js';
+import type { LogConversion, PartitionContents, PartitionStore } from './partition-store.js';
+
+/**
+ * The promise that nothing of later days is in the log must hold until it is swapped, or nothing could be stored: as a
+ * process may die in between, there is a week in which the next upkeep takes the promise back.
+ */
+const LEGACY_DAYS = 7;
+const PAUSE_BASE_MS = 50;
+const PAUSE_CAP_MS = 2000;
+const DEFAULT_AHEAD_DAYS = 7;
+
+/** The lock timeout for maintenance. */
+export interface LockOptions {
+  /**
+   * Maximum wait for a lock in ms, which also limits how long other transactions queue behind the request; 1 to 60,000,
+   * default 200.
+   */
+  readonly lockTimeoutMs?: number;
+}
+
+/** Options for converting the event log to a partitioned table. */
+export interface PartitionOptions extends LockOptions {
+  /**
+   * Maximum attempts for a step that cannot lock the event log, with a random delay of up to 2 s between them; 1 to
+   * 10,000, default 50.
+   */
+  readonly attempts?: number;
+}
+
+/** Options for creating and dropping daily partitions. */
+export interface MaintainOptions extends LockOptions {
+  /** Number of future days to create partitions for; 1 to 60, default 7. */
+  readonly aheadDays?: number;
+  /** Age in ms at which a fully delivered partition is dropped. If omitted, no partition is dropped. */
+  readonly deliveredForMs?: number;
+}
+
+/** A partition that could not be dropped or created, with the reason. */
+export interface KeptPartition {
+  readonly name: string;
+  readonly reason: string;
+  /** The rows that prevent it from being dropped. */
+  readonly contents?: PartitionContents;
+}
+
+/** The result of partition maintenance. */
+export interface MaintainedPartitions {
+  readonly isPartitioned: boolean;
+  /** Names of the created partitions. */
+  readonly made: readonly string[];
+  readonly dropped: readonly string[];
+  /** Number of events moved from the default partition to a daily one. */
+  readonly moved: number;
+  /** Partitions that need an operator's attention, for example because of dead letters. */
+  readonly kept: readonly KeptPartition[];
+  /** Partitions that could not be locked in time. The next run tries again. */
+  readonly postponed: readonly KeptPartition[];
+  /** True if the run stopped because another process holds the maintenance lock. */
+  readonly yielded: boolean;
+}
+
+/**
+ * Manages daily partitions of the event log, so that retention can drop tables instead of deleting rows. A partition is
+ * dropped only if it has no undelivered events, dead letters, retained deliveries or events within the retention
+ * period. A default partition accepts events that have no daily partition.
+ */
+export class PartitionService {
+  constructor(
+    private readonly store: PartitionStore,
+    private readonly conversion: LogConversion,
+  ) {}
+
+  /** Lists the partitions, oldest first. The list is empty if the event log is not partitioned. */
+  async list(): Promise<readonly LogPartition[]> {
+    return (await this.store.layout()).partitions;
+  }
+
+  /**
+   * Converts the event log to a partitioned table while emits continue. Existing events, and those of today and the
+   * next six days (UTC), share one partition; later days each have their own. It is safe to repeat after a failure or a
+   * crash.
+   *
+   * @param signal stops between two attempts.
+   * @returns `already` if the event log was already partitioned.
+   * @throws ConfigurationError before any change, listing every obstacle, such as ids that are not version 7 UUIDs.
+   */
+  async partition(options: PartitionOptions = {}, signal?: AbortSignal): Promise<'partitioned' | 'already'> {
+    const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
+    const attempts = wholeNumber('attempts', options.attempts, 50, 1, 10_000);
+    const { isPartitioned, nowMs } = await this.store.layout();
+    if (isPartitioned) return 'already';
+    await this.conversion.requirePossible();
+    const untilMs = startOfDay(nowMs) + LEGACY_DAYS * DAY_MS;
+    const patiently = <T>(step: () => Promise<Turn<T>>): Promise<T> => repeat(step, attempts, signal);
+    let isSwapped = false;
+    try {
+      for (;;) {
+        if ((await patiently(() => this.conversion.promise(untilMs, timeoutMs))) === 'partitioned already') break;
+        await patiently(() => this.conversion.prove(timeoutMs));
+        const swap = await patiently(() => this.conversion.swap(untilMs, timeoutMs));
+        if (swap === 'not prepared') continue; // another process replaced the promise by its own
+        isSwapped = swap === 'partitioned';
+        break;
+      }
+    } catch (error) {
+      await repeat(() => this.conversion.withdraw(timeoutMs), attempts).catch(() => {
+        throw new UpkeepPostponedError(
+          'partitioning the event log failed and left a temporary check constraint. Run maintain() within six days to remove it, or inserts will fail.',
+          error,
+        );
+      });
+      throw error;
+    }
+    await this.maintain({ lockTimeoutMs: timeoutMs });
+    return isSwapped ? 'partitioned' : 'already';
+  }
+
+  /**
+   * Creates future partitions and drops expired ones that are fully delivered. Concurrent calls are safe: one process
+   * does the work and the others return.
+   */
+  async maintain(options: MaintainOptions = {}, signal?: AbortSignal): Promise<MaintainedPartitions> {
+    const aheadDays = wholeNumber('aheadDays', options.aheadDays, DEFAULT_AHEAD_DAYS, 1, 60);
+    const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
+    const layout = await this.store.layout();
+    const report = new Report(layout.isPartitioned);
+    if (!layout.isPartitioned) {
+      await report.take('the log', () => this.conversion.withdraw(timeoutMs));
+      return report;
+    }
+    const today = startOfDay(layout.nowMs);
+    for (let day = 0; day <= aheadDays && report.mayGoOn(signal); day += 1) {
+      // All of them need the default partition: who holds it for the one holds it for the next.
+      if (report.postponed.length > 0) break;
+      await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
+    }
+    if (options.deliveredForMs === undefined) return report;
+    const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
+    for (const partition of layout.partitions) {
+      if (!report.mayGoOn(signal)) break;
+      const { to } = partition;
+      if (to === undefined || to.getTime() > layout.nowMs - deliveredForMs) continue;
+      await this.drop(partition, deliveredForMs, timeoutMs, report);
+    }
+    return report;
+  }
+
+  private async makeDay(startMs: number, { partitions }: LogLayout, timeoutMs: number, report: Report): Promise<void> {
+    if (partitions.some((partition) => coversDay(partition, startMs))) return;
+    const name = new Date(startMs).toISOString().slice(0, 10);
+    const day = await report.take(name, () => this.store.makeDay(startMs, timeoutMs));
+    if (day?.outcome === 'crowded') {
+      const reason = `at least ${day.atLeast} events of that day are in the default partition, too many to move: they stay there until retention removes them`;
+      report.kept.push({ name, reason });
+    } else if (day?.outcome === 'made') {
+      report.made.push(day.name);
+      report.moved += day.moved;
+    }
+  }
+
+  private async drop(partition: LogPartition, ageMs: number, timeoutMs: number, report: Report): Promise<void> {
+    const { name } = partition;
+    const drop = await report.take(name, () => this.store.drop(partition, ageMs, timeoutMs));
+    if (drop?.outcome === 'dropped') report.dropped.push(name);
+    else if (drop?.outcome === 'in use') report.postponed.push({ name, reason: `in use by ${drop.by}` });
+    else if (drop?.outcome === 'kept')
+      report.kept.push({ name, reason: reasonOf(drop.contents), contents: drop.contents });
+  }
+}
+
+class Report implements MaintainedPartitions {
+  readonly made: string[] = [];
+  readonly dropped: string[] = [];
+  readonly kept: KeptPartition[] = [];
+  readonly postponed: KeptPartition[] = [];
+  moved = 0;
+  yielded = false;
+
+  constructor(readonly isPartitioned: boolean) {}
+
+  mayGoOn(signal: AbortSignal | undefined): boolean {
+    return !this.yielded && signal?.aborted !== true;
+  }
+
+  /** What a turn came to; undefined when it was another's, or did not get its locks. */
+  async take<T>(name: string, turn: () => Promise<Turn<T>>): Promise<T | undefined> {
+    try {
+      const taken = await turn();
+      if (taken.isOurs) return taken.result;
+      this.yielded = true;
+    } catch (error) {
+      if (!isLockTimeout(error)) throw error;
+      this.postponed.push({ name, reason: 'lock timeout exceeded' });
+    }
+    return undefined;
+  }
+}
+
+/**
+ * Tries again while another process has its turn, or others hold the locks.
+ *
+ * @throws UpkeepPostponedError when that was so each time.
+ */
+async function repeat<T>(step: () => Promise<Turn<T>>, attempts: number, signal?: AbortSignal): Promise<T> {
+  const pause = signal ?? new AbortController().signal;
+  let cause: unknown;
+  for (let attempt = 1; attempt <= attempts; attempt += 1) {
+    try {
+      const turn = await step();
+      if (turn.isOurs && turn.result !== 'in use') return turn.result;
+    } catch (error) {
+      if (!isLockTimeout(error)) throw error;
+      cause = error;
+    }
+    await waitFor(fullJitterMs(attempt, PAUSE_BASE_MS, PAUSE_CAP_MS, systemRandom), pause);
+    signal?.throwIfAborted();
+  }
+  throw new UpkeepPostponedError(
+    `could not lock an outbox table after ${attempts} attempts, because of long transactions or maintenance by another process. Try again when they have finished.`,
+    cause,
+  );
+}
+
+function reasonOf({ undelivered, deadLetters, kept, young }: PartitionContents): string {
+  return [
+    [undelivered, 'undelivered'],
+    [deadLetters, 'dead letters'],
+    [kept, 'delivered and kept'],
+    [young, 'within the retention period'],
+  ]
+    .filter(([count]) => count !== 0)
+    .map(([count, what]) => `${count} ${what}`)
+    .join(', ');
+}

@@ -1,0 +1,73 @@
+import type { TableState, TablesState } from './table-recovery.js';
+
+/** Something that another tool has done to the tables, and that the queue itself does not show. */
+export interface Obstacle {
+  /** `down`: events are not delivered, or not in order. `degraded`: that may be so, or a feature fails. */
+  readonly status: 'down' | 'degraded';
+  readonly found: string;
+  readonly advice: string;
+}
+
+export const REPAIR_ADVICE = 'Run `outbox repair` as the owner of the tables.';
+
+const READ_ONLY: Obstacle = {
+  status: 'down',
+  found: 'the connection is read-only, as on a standby, so this process cannot deliver events',
+  advice: 'Connect the application to the primary.',
+};
+
+const LOST_RELAY_MODE: Obstacle = {
+  status: 'down',
+  found: 'the mode of the WAL relay was not copied with the tables, so new events overtake unread ones',
+  advice: REPAIR_ADVICE,
+};
+
+/**
+ * The one list behind health, `outbox status`, the dashboard, `doctor` and the startup checks.
+ *
+ * @param dispatches whether this connection is a dispatcher's; undefined if that is not known. What is hidden from a process
+ * without a dispatcher may be visible to the one that delivers.
+ */
+export function obstaclesOf(
+  { role, isReadOnly, hasLostRelayMode, tables }: TablesState,
+  { dispatches }: { readonly dispatches?: boolean | undefined } = {},
+): Obstacle[] {
+  const allowRole = `For each table, run: create policy outbox on <table> to ${role} using (true), or disable row-level security on it.`;
+  const missing = tables.filter(({ isMissing }) => isMissing);
+  const hidden = tables.filter(({ hiddenRows }) => hiddenRows === 'all');
+  const filtered = tables.filter(({ hiddenRows }) => hiddenRows === 'some');
+  const behind = tables.filter(({ isBehind }) => isBehind);
+  const denied = tables.filter(({ isDenied }) => dispatches && isDenied);
+  const hiddenStatus = dispatches === false ? 'degraded' : undefined;
+  return [
+    ...(dispatches && isReadOnly ? [READ_ONLY] : []),
+    ...(hasLostRelayMode ? [LOST_RELAY_MODE] : []),
+    ...ofTables(
+      denied,
+      `role ${role} lacks privileges that the dispatcher needs`,
+      'Grant select, insert, update and delete on them.',
+    ),
+    ...ofTables(missing, 'tables are missing', 'Run the migrations, or restore the tables from a backup.'),
+    ...ofTables(hidden, `row-level security hides every row from role ${role}`, allowRole, hiddenStatus),
+    ...ofTables(filtered, `a row-level security policy may hide rows from role ${role}`, allowRole, 'degraded'),
+    ...ofTables(
+      behind,
+      'sequences are behind the rows, as after logical replication, so new rows fail or overtake older ones',
+      REPAIR_ADVICE,
+    ),
+  ];
+}
+
+export function describeObstacle({ found, advice }: Obstacle): string {
+  return `${found}. ${advice}`;
+}
+
+function ofTables(
+  tables: readonly TableState[],
+  what: string,
+  advice: string,
+  status: Obstacle['status'] = tables.some(({ isEssential }) => isEssential) ? 'down' : 'degraded',
+): Obstacle[] {
+  if (tables.length === 0) return [];
+  return [{ status, found: `${what}: ${tables.map(({ name }) => name).join(', ')}`, advice }];
+}

@@ -1,0 +1,180 @@
+import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../../core/database/data-source-client.js';
+import type { SqlClient } from '../../core/database/sql-client.js';
+import { Turns } from '../../core/database/turns.js';
+import { pause } from '../../core/support/runtime/wait.js';
+import { advanceSql, type Identity, isBehindSql, isUnusedSql, lockSql } from './identities.js';
+import { findLostRelayModeSql, restoreRelayModeSql } from './lost-relay-mode.sql.js';
+import { countOvertakingSql, countReusedIdsSql, restoreOrderSql } from './queue-order.sql.js';
+import { READ_TABLE_STATES_SQL } from './read-table-states.sql.js';
+import type { StateTable, TableSet } from './table-set.js';
+
+/** The longest wait for open transactions, and so the longest that other writers wait behind a repair that has not begun. */
+const LOCK_TIMEOUT_MS = 3000;
+const TURN_RETRY_MS = 100;
+const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
+
+export interface TableState extends StateTable {
+  readonly isMissing: boolean;
+  /** The rows that row-level security hides from this role; `some` if a policy has a condition. */
+  readonly hiddenRows: (typeof HIDDEN_ROWS)[number];
+  /** The sequence of its identity column is behind its rows. */
+  readonly isBehind: boolean;
+  /** This role lacks the privilege `dispatcherNeeds`. */
+  readonly isDenied: boolean;
+}
+
+export interface TablesState {
+  /** Quoted. */
+  readonly role: string;
+  /** The connection is to a standby, or to a database that is set to read-only. */
+  readonly isReadOnly: boolean;
+  /** The tables were copied from a server whose WAL was read, and emitters no longer leave events to the reader. */
+  readonly hasLostRelayMode: boolean;
+  readonly tables: readonly TableState[];
+}
+
+export interface Repaired {
+  /** The tables whose sequences were advanced. */
+  readonly advanced: readonly string[];
+  /** Deliveries that were moved to the end of the queue. */
+  readonly reordered: number;
+}
+
+/** `quick` reads only the catalog and the ends of primary keys. `thorough` also reads the queue and the scheduled events. */
+type Depth = 'quick' | 'thorough';
+
+interface StateRow {
+  readonly name: string;
+  readonly role: string;
+  readonly hidden: 0 | 1 | 2;
+  readonly identity_column: string | null;
+  readonly is_sequence_readable: boolean | null;
+  readonly is_readable: boolean;
+  readonly denied: readonly string[];
+  readonly is_read_only: boolean;
+}
+
+/** Finds what other tools have done to the tables, and repairs what a copy without sequences leaves behind. */
+export class TableRecovery {
+  private readonly client: SqlClient;
+  private readonly turns: Turns;
+
+  constructor(
+    dataSource: DataSource,
+    private readonly set: TableSet,
+  ) {
+    this.client = new DataSourceClient(dataSource);
+    this.turns = new Turns(dataSource, `repair of ${set.tables[0]?.name}`);
+  }
+
+  async read(): Promise<TablesState> {
+    const rows = await this.readCatalog();
+    const behind = await this.findBehind(this.identitiesIn(rows), 'quick');
+    const tables = this.set.tables.map((table): TableState => {
+      const row = rows.find(({ name }) => name === table.name);
+      const isBehind = behind.some((identity) => identity.table === table.name);
+      const isDenied = row?.denied.some((privilege) => privilege === table.dispatcherNeeds) ?? false;
+      return { ...table, isMissing: row === undefined, hiddenRows: HIDDEN_ROWS[row?.hidden ?? 0], isBehind, isDenied };
+    });
+    const hasLostRelayMode = await this.hasLostRelayMode(rows);
+    return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, hasLostRelayMode, tables };
+  }
+
+  /** The tables with a sequence in which a repair by this role would find nothing, whatever their state. */
+  async findUnexaminable(): Promise<string[]> {
+    const isExaminable = (row: StateRow): boolean =>
+      row.is_readable && row.is_sequence_readable === true && HIDDEN_ROWS[row.hidden] === 'none';
+    const rows = await this.readCatalog();
+    return rows.filter((row) => row.identity_column !== null && !isExaminable(row)).map(({ name }) => name);
+  }
+
+  /** How many queued events would overtake older ones of their aggregate. */
+  async countOvertaking(): Promise<number> {
+    if (this.set.outbox === undefined) return 0;
+    const { rows } = await this.client.query(countOvertakingSql(this.set.outbox), []);
+    return Number(rows[0]?.count);
+  }
+
+  /** How many queued events have an id that the archive has. */
+  async countReusedIds(): Promise<number> {
+    const { outbox } = this.set;
+    if (outbox === undefined || !isReadable(await this.readCatalog(), outbox.archive)) return 0;
+    const { rows } = await this.client.query(countReusedIdsSql(outbox), []);
+    return Number(rows[0]?.count);
+  }
+
+  /**
+   * Locks nothing unless there is something to repair. Dispatchers wait for the lock, so none sees the advanced sequence
+   * without the restored order.
+   *
+   * @throws the database's error without UPDATE on the sequences, or if open transactions keep the tables for too long.
+   */
+  async repair(): Promise<Repaired> {
+    const rows = await this.readCatalog();
+    const identities = this.identitiesIn(rows);
+    const behind = await this.findBehind(identities, 'thorough');
+    const { outbox } = this.set;
+    const advanced = behind.map(({ table }) => table);
+    if (outbox !== undefined && (await this.hasLostRelayMode(rows))) {
+      await this.inTurn((client) => client.query(restoreRelayModeSql(outbox), [outbox.relayMode]));
+      advanced.push(outbox.relay);
+    }
+    const hasWrongIds = (await this.countOvertaking()) > 0 || (await this.countReusedIds()) > 0;
+    if (behind.length === 0 && !hasWrongIds) return { advanced, reordered: 0 };
+
+    const reordered = await this.inTurn(async (client) => {
+      for (const identity of identities) await client.query(lockSql(identity), []);
+      for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
+      if (outbox === undefined) return 0;
+      return Number((await client.query(restoreOrderSql(outbox), [])).rows[0]?.count);
+    });
+    return { advanced, reordered };
+  }
+
+  /** Waits for the repair of another process, whose turn has time limits of its own. */
+  private async inTurn<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+    for (;;) {
+      const turn = await this.turns.take(LOCK_TIMEOUT_MS, work);
+      if (turn.isOurs) return turn.result;
+      await pause(TURN_RETRY_MS);
+    }
+  }
+
+  private async hasLostRelayMode(rows: readonly StateRow[]): Promise<boolean> {
+    const { outbox } = this.set;
+    if (outbox === undefined || !isReadable(rows, outbox.relay)) return false;
+    return (await this.client.query(findLostRelayModeSql(outbox), [])).rows.length > 0;
+  }
+
+  private async readCatalog(): Promise<readonly StateRow[]> {
+    const { rows } = await this.client.query(READ_TABLE_STATES_SQL, [this.set.tables.map(({ name }) => name)]);
+    // The columns are those of the statement.
+    return rows as unknown as readonly StateRow[];
+  }
+
+  /** Those that this role can examine. */
+  private identitiesIn(rows: readonly StateRow[]): Identity[] {
+    return this.set.tables.flatMap(({ name, archive }) => {
+      const row = rows.find((one) => one.name === name);
+      if (row?.identity_column == null || !row.is_sequence_readable || !row.is_readable) return [];
+      const storedIn = archive !== undefined && isReadable(rows, archive) ? [name, archive] : [name];
+      return { table: name, column: row.identity_column, storedIn };
+    });
+  }
+
+  private async findBehind(identities: readonly Identity[], depth: Depth): Promise<Identity[]> {
+    const behind: Identity[] = [];
+    for (const identity of identities) {
+      const isIndexed = identity.column === 'id';
+      const sql = depth === 'quick' && !isIndexed ? isUnusedSql(identity) : isBehindSql(identity);
+      const { rows } = await this.client.query(sql, [identity.table]);
+      if (rows[0]?.is_behind === true) behind.push(identity);
+    }
+    return behind;
+  }
+}
+
+function isReadable(rows: readonly StateRow[], table: string): boolean {
+  return rows.some((row) => row.name === table && row.is_readable);
+}

@@ -1,0 +1,40 @@
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
+
+export interface StateTable {
+  /** Quoted and qualified. */
+  readonly name: string;
+  /** Whether no event can be delivered or applied without it. */
+  readonly isEssential: boolean;
+  /** Another table that stores the ids which this one has generated. */
+  readonly archive?: string;
+  /** A privilege without which a dispatcher delivers nothing, although health can still read the queue. */
+  readonly dispatcherNeeds?: 'select' | 'update';
+}
+
+/** The tables of an outbox or an inbox. */
+export interface TableSet {
+  readonly tables: readonly StateTable[];
+  /** Undefined for an inbox, which has no queue. */
+  readonly outbox?: OutboxNames;
+}
+
+const essential = (name: string): StateTable => ({ name, isEssential: true });
+const other = (name: string): StateTable => ({ name, isEssential: false });
+
+export function outboxTables(names: OutboxNames): TableSet {
+  return {
+    outbox: names,
+    tables: [
+      { ...essential(names.delivery), archive: names.archive, dispatcherNeeds: 'update' },
+      { ...essential(names.event), dispatcherNeeds: 'select' },
+      { ...essential(names.destination), dispatcherNeeds: 'update' },
+      essential(names.lane),
+      ...[names.scheduled, names.aggregate, names.dedupe, names.receiver].map(other),
+      ...[names.archive, names.operation, names.relay].map(other),
+    ],
+  };
+}
+
+export function inboxTables(names: InboxNames): TableSet {
+  return { tables: [essential(names.processed), ...[names.failed, names.sequence, names.audit].map(other)] };
+}

@@ -1,0 +1,91 @@
+import { wholeNumber } from '../../core/config/number-option.js';
+import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import type { Signal } from '../../core/support/runtime/signal.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { checkChange, checkFilter } from '../check-change.js';
+import { REPLAY_FILTER } from '../health/conditions.js';
+import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from './replay-store.js';
+
+const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
+const DEFAULT_AT_MOST = 100_000;
+const MAX_AT_MOST = 1_000_000;
+const QUEUED_AT_ONCE = 500;
+
+/** Limits the size and rate of a replay. */
+export interface ReplayOptions {
+  /** Deliveries queued per second; 1 to 10,000, default unlimited. */
+  readonly perSecond?: number;
+  /**
+   * Rejects a filter that selects more deliveries; 1 to 1,000,000, default 100,000. Each uses about 200 bytes of
+   * memory.
+   */
+  readonly atMost?: number;
+  /** Called after each batch with the queued and total counts. */
+  readonly onProgress?: (queued: number, total: number) => void;
+  /** Stops after the current batch. Deliveries that are already queued are still sent. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Sends delivered events from the event log again. They keep their ids, so an inbox skips those within its dedupe
+ * window. An aggregate's events are queued in order, behind its undelivered events.
+ */
+export class ReplayService {
+  constructor(
+    private readonly store: ReplayStore,
+    /** Told the name of a destination that has work again. */
+    private readonly emitted: Signal<string>,
+  ) {}
+
+  /**
+   * Returns what a replay would send, without changing anything.
+   *
+   * @throws ConfigurationError for an empty or invalid filter.
+   */
+  async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
+    return this.store.preview(checkFilter('preview', filter, FILTER));
+  }
+
+  /**
+   * Queues the matching events again. If the process crashes, those queued so far are sent, and the audit log has their
+   * number.
+   *
+   * @returns the number of queued deliveries. Undelivered events and dead letters are skipped.
+   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, more than `atMost` matches, or a
+   * change without a name or a reason.
+   */
+  async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
+    const checked = checkFilter('replay', filter, FILTER);
+    checkChange('replay', change);
+    const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
+    const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
+    const selected = await this.store.select(checked, atMost + 1);
+    if (selected.length > atMost) {
+      throw new ConfigurationError(
+        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
+      );
+    }
+    if (selected.length === 0) return 0;
+    return this.queueAll(selected, checked, change, { ...options, perSecond });
+  }
+
+  private async queueAll(
+    selected: readonly ReplayedDelivery[],
+    filter: ReplayFilter,
+    change: ManualChange,
+    { perSecond, onProgress, signal = new AbortController().signal }: ReplayOptions & { readonly perSecond: number },
+  ): Promise<number> {
+    const operation = await this.store.begin(filter, change);
+    const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
+    let queued = 0;
+    for (let from = 0; from < selected.length && !signal.aborted; from += size) {
+      const step = selected.slice(from, from + size);
+      queued += await this.store.queue(operation, change.by, step);
+      for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
+      onProgress?.(queued, selected.length);
+      if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
+    }
+    return queued;
+  }
+}

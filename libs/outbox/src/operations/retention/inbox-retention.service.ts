@@ -1,0 +1,52 @@
+import { wholeNumber } from '../../core/config/number-option.js';
+import type { ProcessedEventRetention } from './processed-event-retention.js';
+
+/** What pruning the inbox removed. */
+export interface InboxPrunedRows {
+  /** Records of processed events. */
+  readonly records: number;
+  /** Failure counters of messages that were not parked. */
+  readonly failures: number;
+  /** True when it stopped because another process was pruning. */
+  readonly yielded: boolean;
+}
+
+/** The batch size and lock timeout for pruning. */
+export interface InboxPruneOptions {
+  /** Rows of each table removed by one transaction; 1 to 100,000, default 1,000. */
+  readonly batchSize?: number;
+  /** Longest wait for a lock in ms; 1 to 60,000, default 200. SQLite uses its busy timeout. */
+  readonly lockTimeoutMs?: number;
+}
+
+/** Deletes inbox records and failure counters older than the deduplication window, in batches. Parked messages are kept. */
+export class InboxRetentionService {
+  constructor(
+    private readonly retention: ProcessedEventRetention,
+    /** How long this inbox recognizes a processed event. */
+    readonly dedupeWindowMs: number,
+  ) {}
+
+  /**
+   * Deletes all expired records. If several processes call it concurrently, only one prunes.
+   *
+   * @param signal stops after the current batch.
+   * @throws database errors, including lock timeouts. Earlier batches stay committed.
+   */
+  async prune(options: InboxPruneOptions = {}, signal?: AbortSignal): Promise<InboxPrunedRows> {
+    const request = {
+      olderThanMs: this.dedupeWindowMs,
+      batchSize: wholeNumber('batchSize', options.batchSize, 1000, 1, 100_000),
+      lockTimeoutMs: wholeNumber('lockTimeoutMs', options.lockTimeoutMs, 200, 1, 60_000),
+    };
+    let total: InboxPrunedRows = { records: 0, failures: 0, yielded: false };
+    while (!signal?.aborted) {
+      const turn = await this.retention.prune(request);
+      if (!turn.isOurs) return { ...total, yielded: true };
+      const { records, failures } = turn.result;
+      if (records === 0 && failures === 0) break;
+      total = { records: total.records + records, failures: total.failures + failures, yielded: false };
+    }
+    return total;
+  }
+}

@@ -1,0 +1,129 @@
+import { isCanceled, isInaccessible } from '../../core/database/sql-state.js';
+import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { cursorBefore, timeOfCursor } from './cursor.js';
+import type { EventFilter, EventPage } from './event-views.js';
+import { type InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
+import { type FoundRow, type PostgresSearchStore, type SearchRequest, startOf } from './postgres-search-store.js';
+import { scanBackwards } from './scan-backwards.js';
+import type { SearchIndex } from './search-index.js';
+
+/** The audit log of an application that cancels little is read in a few milliseconds, whatever the budget is. */
+const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
+
+export interface PageRequest {
+  readonly limit: number;
+  readonly after?: string;
+  /** Undefined to read the whole range, however long that takes. */
+  readonly timeBudgetMs?: number;
+}
+
+interface Matches {
+  readonly rows: readonly FoundRow[];
+  /** What could not be searched. */
+  readonly note?: string;
+  readonly stoppedAt?: Date;
+}
+
+/** Merges scheduled, canceled and logged events into one page, and adds what consumers did with them. */
+export class EventSearch {
+  constructor(
+    private readonly store: PostgresSearchStore,
+    private readonly index: SearchIndex,
+  ) {}
+
+  /** The notes do not mention `searchedFrom`, because what it means to the reader depends on the caller. */
+  async page(filter: EventFilter, { limit, after, timeBudgetMs }: PageRequest): Promise<EventPage> {
+    const inboxes = await this.store.inboxes();
+    const parkedIds = filter.state === 'parked' ? await inboxes.parkedEventIds() : undefined;
+    const request = { limit: limit + 1, after, parkedIds };
+
+    // In the order in which an event moves, so that one that moves meanwhile is still found.
+    const scheduled = await this.scheduled(filter, request);
+    const logged = await this.logged(filter, request, timeBudgetMs);
+    const isFound = filter.eventId !== undefined && scheduled.rows.length + logged.rows.length > 0;
+    const canceled = isFound ? { rows: [] } : await this.canceled(filter, request, timeBudgetMs);
+
+    const { stoppedAt } = logged;
+    const stop = stoppedAt && cursorBefore(stoppedAt);
+    // Rows beyond the stop belong to a later page.
+    const rows = newestFirst([...scheduled.rows, ...logged.rows, ...canceled.rows]).filter(
+      ({ cursor }) => stop === undefined || cursor > stop,
+    );
+    const isFull = rows.length > limit;
+    const events = rows.slice(0, limit).map(({ event }) => event);
+    const outcomes = await inboxes.of(events.map(({ id }) => id));
+    return {
+      events: events.map((event) => (outcomes.has(event.id) ? { ...event, consumers: outcomes.get(event.id) } : event)),
+      next: isFull ? rows[limit - 1]?.cursor : stop,
+      searchedFrom: isFull ? undefined : stoppedAt,
+      notes: [scheduled.note, canceled.note, ...inboxNotes(inboxes)].filter((note) => note !== undefined),
+    };
+  }
+
+  private async scheduled(filter: EventFilter, request: SearchRequest): Promise<Matches> {
+    if (!canMatch(filter, 'scheduled')) return { rows: [] };
+    const { isGranted, isUsed } = await this.store.scheduledAccess();
+    if (isGranted) return { rows: await this.store.search('scheduled', filter, request) };
+    if (!isUsed) return { rows: [] };
+    return { rows: [], note: 'Scheduled events were not searched: this database role has no grant on them.' };
+  }
+
+  private async canceled(filter: EventFilter, request: SearchRequest, timeBudgetMs?: number): Promise<Matches> {
+    if (!canMatch(filter, 'canceled')) return { rows: [] };
+    const isBounded = timeBudgetMs !== undefined && (filter.state ?? filter.eventId) === undefined;
+    const timeoutMs = isBounded ? Math.max(SHORTEST_AUDIT_TIMEOUT_MS, Math.floor(timeBudgetMs / 2)) : undefined;
+    try {
+      return { rows: await this.store.search('canceled', filter, { ...request, timeoutMs }) };
+    } catch (error) {
+      if (isInaccessible(error))
+        return { rows: [], note: 'Canceled events were not searched: this database role cannot read the audit log.' };
+      if (!isBounded || !isCanceled(error)) throw error;
+      return { rows: [], note: 'The search for canceled events ran out of time. Filter by the state "canceled".' };
+    }
+  }
+
+  private async logged(filter: EventFilter, request: SearchRequest, timeBudgetMs?: number): Promise<Matches> {
+    const start = startOf(filter);
+    if (start === 'scheduled' || start === 'canceled') return { rows: [] };
+    const isScan = start === 'log' && filter.eventId === undefined && !(hasKey(filter) && (await this.index.exists()));
+    if (!isScan || timeBudgetMs === undefined) return { rows: await this.store.search(start, filter, request) };
+
+    const ends = [filter.emittedBefore, request.after === undefined ? undefined : timeOfCursor(request.after)];
+    return scanBackwards({
+      endMs: Math.min(wallClockMs(), ...ends.flatMap((end) => end?.getTime() ?? [])),
+      limit: request.limit,
+      timeBudgetMs,
+      read: ({ from, before, timeoutMs }) => {
+        const after = before === undefined ? request.after : cursorBefore(before);
+        return this.store.search('log', filter, { ...request, from, after, timeoutMs }).catch((error: unknown) => {
+          if (timeoutMs !== undefined && isCanceled(error)) return undefined;
+          throw error;
+        });
+      },
+    });
+  }
+}
+
+/** Whether the search index would serve the filter. */
+export function hasKey({ aggregateId, correlationId, causationId }: EventFilter): boolean {
+  return (aggregateId ?? correlationId ?? causationId) !== undefined;
+}
+
+/** Causes and endpoints are known only for deliveries in the queue. */
+function canMatch({ state, cause, endpoint }: EventFilter, own: 'scheduled' | 'canceled'): boolean {
+  return (state ?? own) === own && (cause ?? endpoint) === undefined;
+}
+
+/** Of an event that was found twice, the later row stays. Cursors sort as text. */
+function newestFirst(rows: readonly FoundRow[]): FoundRow[] {
+  const byId = new Map(rows.map((row) => [row.event.id, row]));
+  return [...byId.values()].sort((one, other) => (one.cursor < other.cursor ? 1 : -1));
+}
+
+function inboxNotes({ denied, hasMore }: InboxOutcomes): string[] {
+  const notes: string[] = [];
+  if (denied.length > 0)
+    notes.push(`A delivered event may still be parked: this database role cannot read the inbox ${denied.join(', ')}.`);
+  if (hasMore) notes.push(`Only ${MOST_INBOXES} of the inboxes in this database were read.`);
+  return notes;
+}

@@ -1,0 +1,18 @@
+import { DEAD, DONE } from '../../core/database/delivery-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { headOf } from '../../core/dispatch/queue/ordered-rows.js';
+
+/** An expression: the state of the delivery `d`. A redrive keeps the last error, but has not failed yet. */
+export function queueState(names: OutboxNames): string {
+  return `case when d.status = ${DEAD} then 'dead' when d.status = ${DONE} then 'delivered'
+    when d.lease_until > now() then 'in-flight'
+    when d.ordering_key is not null and ${headOf(names, 'd.ordering_key', 'd.destination')} < d.id then 'waiting'
+    when d.is_postponed then 'pending'
+    when d.last_error is not null and (d.attempts > 0 or d.history -> -1 -> 'redrivenBy' is null) then 'retrying'
+    else 'pending' end`;
+}
+
+/** An expression: the index key of a header. A prefix, because an oversized index entry would fail the emit. */
+export function headerKey(header: string): string {
+  return `left(headers ->> '${header}', 255)`;
+}

@@ -1,0 +1,90 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import { isLockTimeout } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import type { Turns } from '../../core/database/turns.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { headerKey } from './expressions.js';
+import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-index.sql.js';
+
+interface IndexPart {
+  readonly definition: string;
+  /** Matches what `pg_get_indexdef` returns for it. */
+  readonly pattern: string;
+}
+
+const PARTS: readonly IndexPart[] = [
+  { definition: '(aggregateid, created_at)', pattern: '% USING btree (aggregateid, created_at)' },
+  ...['correlation-id', 'causation-id'].map((header) => ({
+    definition: `(${headerKey(header)}) where ${headerKey(header)} is not null`,
+    pattern: `% USING btree ("left"((headers ->> '${header}'::text), 255)) WHERE %`,
+  })),
+];
+
+const LOCK_TIMEOUT_MS = 50;
+const LOCK_ATTEMPTS = 120;
+const LOCK_PAUSE_MS = 500;
+
+/** The optional indexes of the event log: by aggregate id, correlation id and causation id. */
+export class SearchIndex {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    /** Shared with partition maintenance. */
+    private readonly turns: Turns,
+  ) {}
+
+  async exists(): Promise<boolean> {
+    const { rows } = await this.client.query(HAS_INDEXES_SQL, [this.names.event, PARTS.map(({ pattern }) => pattern)]);
+    return rows[0]?.is_present === true;
+  }
+
+  async create(): Promise<void> {
+    for (const part of PARTS) await this.createPart(part);
+  }
+
+  /** Reads the catalog before each step, because partitions come and go during a long build. */
+  private async createPart(part: IndexPart): Promise<void> {
+    for (let attempts = 0; attempts < LOCK_ATTEMPTS; ) {
+      const [table] = (await this.client.query(LACKING_INDEX_SQL, [this.names.event, part.pattern])).rows;
+      if (table === undefined) return;
+      if (table.is_building) {
+        throw new ConfigurationError(
+          `Another session is building an index on ${table.name}. Try again when it has finished.`,
+        );
+      }
+      if (table.is_parent) {
+        attempts += 1;
+        if (!(await this.attach(part))) await waitFor(LOCK_PAUSE_MS, new AbortController().signal);
+      } else if (table.invalid) await this.client.query(`drop index concurrently ${table.invalid}`, []);
+      else await this.build(String(table.name), part);
+    }
+    throw new ConfigurationError(
+      `Could not lock ${this.names.event} after ${LOCK_ATTEMPTS} attempts, because of a long transaction or a vacuum. Try again; finished partitions keep their index.`,
+    );
+  }
+
+  private async build(table: string, { definition, pattern }: IndexPart): Promise<void> {
+    await this.client.query(`create index concurrently on ${table} ${definition}`, []);
+    const { rows } = await this.client.query(HAS_INDEXES_SQL, [table, [pattern]]);
+    if (rows[0]?.is_present === true) return;
+    // Continuing would build the same index forever.
+    throw new ConfigurationError(
+      `The new index on ${table} was not recognized. Check that quote_all_identifiers is off.`,
+    );
+  }
+
+  /** The parent's index adopts those of the partitions without reading rows. Future partitions copy it. */
+  private async attach({ definition, pattern }: IndexPart): Promise<boolean> {
+    try {
+      const { isOurs } = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+        const [table] = (await client.query(LACKING_INDEX_SQL, [this.names.event, pattern])).rows;
+        if (table?.is_parent) await client.query(`create index on ${this.names.event} ${definition}`, []);
+      });
+      return isOurs;
+    } catch (error) {
+      if (isLockTimeout(error)) return false;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,140 @@
+import type { OptionNames } from '../../core/support/errors/option-names.js';
+import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { isolated } from '../../core/support/runtime/detached.js';
+import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { isRetryControl, outcomeOfThrown } from '../../core/transport/outcome-of-thrown.js';
+import { delivered, held, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import { orderedKey } from '../../formats/encoding/ordered-key.js';
+import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
+
+/** Controls the outcomes that MemoryTransport returns. */
+export interface MemoryTransportOptions {
+  /**
+   * Returns the outcome of each event; default: delivered. A NonRetryableError, RetryLaterError or
+   * DestinationUnavailableError chooses the outcome of its event. Any other error makes the whole `publish` call reject,
+   * as a broken transport would.
+   *
+   * @param attempt The event's attempt number, from 1.
+   */
+  readonly respond?: (event: OutgoingEvent, attempt: number) => PublishOutcome | Promise<PublishOutcome>;
+}
+
+const OPTION_NAMES: OptionNames<MemoryTransportOptions> = { respond: true };
+
+/**
+ * A test transport that records events and returns configurable outcomes. It publishes sequentially; when an ordered
+ * event is not delivered, the later ordered events of its aggregate in the same call are `held`.
+ */
+export class MemoryTransport implements Transport {
+  readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: true, deduplicates: false };
+  readonly #respond: MemoryTransportOptions['respond'];
+  readonly #waiting = new Set<Waiting>();
+  #received: OutgoingEvent[] = [];
+  #accepted: OutgoingEvent[] = [];
+
+  constructor(options: MemoryTransportOptions = {}) {
+    warnAboutUnknownOptions('MemoryTransport', options, OPTION_NAMES);
+    this.#respond = options.respond && isolated(options.respond);
+  }
+
+  /** Every published event in order, once per attempt, regardless of outcome. Held events are excluded. */
+  get received(): readonly OutgoingEvent[] {
+    return this.#received;
+  }
+
+  /** The events of `received` with the outcome `delivered`, in order of completion. */
+  get accepted(): readonly OutgoingEvent[] {
+    return this.#accepted;
+  }
+
+  async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
+    if (this.#respond !== undefined) return this.#askEach(batch, this.#respond, signal);
+    return signal.aborted ? batch.map(() => held) : this.#acceptAll(batch);
+  }
+
+  /**
+   * Resolves with the accepted events as soon as there are at least `count`, counted since the last `clear()`.
+   *
+   * @param timeoutMs Milliseconds.
+   * @throws MemoryWaitTimedOutError on timeout.
+   */
+  async waitForCount(count: number, timeoutMs: number): Promise<readonly OutgoingEvent[]> {
+    const waiting: Waiting = { count, reached: new AbortController() };
+    this.#waiting.add(waiting);
+    this.#wakeWaiting();
+    await waitFor(timeoutMs, waiting.reached.signal);
+    this.#waiting.delete(waiting);
+    if (waiting.reached.signal.aborted) return this.#accepted;
+    throw new MemoryWaitTimedOutError(
+      `${this.#accepted.length} of ${count} events were accepted within ${timeoutMs} ms (${this.#received.length} received). Check the outcomes that "respond" returns, or increase the timeout.`,
+    );
+  }
+
+  /** Clears the recorded events. Arrays obtained earlier are no longer updated. */
+  clear(): void {
+    this.#received = [];
+    this.#accepted = [];
+  }
+
+  /** Nothing is there to be waited for, so nothing waits: measurements of the dispatcher are to be about the dispatcher. */
+  #acceptAll(batch: readonly OutgoingEvent[]): PublishOutcome[] {
+    for (const event of batch) {
+      this.#received.push(event);
+      this.#accepted.push(event);
+    }
+    this.#wakeWaiting();
+    return batch.map(() => delivered);
+  }
+
+  async #askEach(batch: readonly OutgoingEvent[], respond: Respond, signal: AbortSignal): Promise<PublishOutcome[]> {
+    const blockedKeys = new Set<string>();
+    const outcomes: PublishOutcome[] = [];
+    for (const event of batch) {
+      const key = orderedKey(event);
+      const isHeld = signal.aborted || (key !== undefined && blockedKeys.has(key));
+      const outcome = isHeld ? held : await this.#ask(event, respond, signal);
+      if (key !== undefined && outcome.kind !== 'delivered') blockedKeys.add(key);
+      outcomes.push(outcome);
+    }
+    return outcomes;
+  }
+
+  async #ask(event: OutgoingEvent, respond: Respond, signal: AbortSignal): Promise<PublishOutcome> {
+    this.#received.push(event);
+    const outcome = await untilAborted(outcomeOf(respond, event), signal, unanswered);
+    if (outcome.kind === 'delivered') {
+      this.#accepted.push(event);
+      this.#wakeWaiting();
+    }
+    return outcome;
+  }
+
+  #wakeWaiting(): void {
+    for (const { count, reached } of this.#waiting) {
+      if (this.#accepted.length >= count) reached.abort();
+    }
+  }
+}
+
+type Respond = NonNullable<MemoryTransportOptions['respond']>;
+
+interface Waiting {
+  readonly count: number;
+  readonly reached: AbortController;
+}
+
+async function outcomeOf(respond: Respond, event: OutgoingEvent): Promise<PublishOutcome> {
+  try {
+    return await respond(event, event.attempt);
+  } catch (error) {
+    if (!isRetryControl(error)) throw error;
+    return outcomeOfThrown(error, 'the "respond" function threw');
+  }
+}
+
+/** An answer that never comes must not outlive the call. */
+function unanswered(): PublishOutcome {
+  return { kind: 'retry', error: 'the call was aborted before "respond" returned.' };
+}

@@ -1,0 +1,104 @@
+import type { Answer } from '../../cli/answer.js';
+import { approved, changeBy, type RecordedChangeOptions } from '../../cli/approve.js';
+import { durationMs } from '../../cli/arguments.js';
+import { UsageError } from '../../cli/cli-error.js';
+import { addCommand, type Call, type Shelf, withRecordedChange } from '../../cli/command.js';
+import { facts, table } from '../../cli/print/table.js';
+import { when } from '../../cli/print/when.js';
+import type { Relay } from '../../core/config/module-options.js';
+import { bytesInWords } from '../../operations/doctor/in-words.js';
+import { lsnText } from '../lsn.js';
+import type { RelaySwitchReport } from '../relay.service.js';
+import { relayHealthOf } from '../relay-health.js';
+import type { RelayState } from '../relay-state.js';
+import { WAL_ONLY_DEPRECATION } from '../wal-only-deprecation.js';
+
+interface SwitchOptions extends RecordedChangeOptions {
+  readonly catchUp: number;
+  readonly readerWithin: number;
+}
+
+export function addRelay(shelf: Shelf): void {
+  const group = shelf.program.command('relay').description('inspect or switch the relay mode');
+  addCommand(shelf, group, 'status', 'show the WAL reader, its lag and its replication slot', status);
+  withRecordedChange(
+    addCommand(
+      shelf,
+      group,
+      'switch <relay>',
+      'switch to "poll", "wal" or the deprecated "wal-only" while applications run',
+      switchRelay,
+    ),
+  )
+    .option('--catch-up <duration>', 'maximum time to block emits', durationMs, 5000)
+    .option('--reader-within <duration>', 'maximum wait for a WAL reader', durationMs, 20_000);
+}
+
+async function status({ session }: Call<object>): Promise<Answer> {
+  const { relay } = await session.outbox();
+  const state = await relay.status();
+  const isWrong = state.slot !== undefined && relayHealthOf(state).status === 'down';
+  const position = state.position === undefined ? undefined : lsnText(state.position);
+  return { data: { isWrong, ...state, position }, text: inWords(state), isWrong };
+}
+
+function inWords(state: RelayState): string {
+  return facts([
+    ['relay', state.relay],
+    ['switched', when(state.switchedAt)],
+    ['slot', state.slot && `${state.slot}, ${state.lost === undefined ? state.slotState : `lost: ${state.lost}`}`],
+    ['reader', state.slot && (state.reader ?? 'none')],
+    ['unread WAL', state.unreadBytes === undefined ? undefined : bytesInWords(state.unreadBytes)],
+    ['retained WAL', state.retainedBytes === undefined ? undefined : bytesInWords(state.retainedBytes)],
+    ['error', state.error],
+  ]);
+}
+
+async function switchRelay({ session, options, args, terminal }: Call<SwitchOptions>): Promise<Answer> {
+  const change = changeBy(options);
+  const relay = relayNamed(args[0]);
+  if (relay === 'wal-only') terminal.say(`Warning: ${WAL_ONLY_DEPRECATION}`);
+  const { relay: service } = await session.outbox();
+  const says = PLANS[relay];
+  return approved({ says, data: { relay } }, options, terminal, async () => {
+    const report = await service.switchTo(relay, change, {
+      catchUpMs: options.catchUp,
+      readerWithinMs: options.readerWithin,
+    });
+    return { data: report, text: reportInWords(report) };
+  });
+}
+
+const PLANS: Readonly<Record<Relay, string>> = {
+  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL.',
+  wal: 'Switch to the WAL relay. The server will retain WAL until it is read.',
+  'wal-only':
+    'Store events only in the WAL until they are read. If the slot is lost, unread events are lost permanently. Emits are blocked until the reader reaches the end of the WAL.',
+};
+
+function relayNamed(name: string | undefined): Relay {
+  if (name === 'poll' || name === 'wal' || name === 'wal-only') return name;
+  throw new UsageError(`"${name}" is not a relay mode. Use "poll", "wal" or "wal-only".`);
+}
+
+function reportInWords(report: RelaySwitchReport): string {
+  const { from, to, isChanged, reader, pausedMs, queued, lost, since, tallies } = report;
+  if (!isChanged) return `The relay mode is already ${to}.`;
+  const lines = [
+    `Switched from ${from} to ${to}.${reader === undefined ? '' : ` ${reader} reads the WAL.`}`,
+    `Emits were blocked for ${pausedMs} ms. Queued from the log as possibly unread: ${queued}.`,
+  ];
+  if (lost !== undefined)
+    lines.push('Events stored only in the WAL may be lost; see `outbox operations` for the range.');
+  if (tallies.length === 0) return lines.join('\n');
+  const shown = table(tallies, [
+    ['destination', ({ destination }) => destination],
+    ['committed', ({ committed }) => committed],
+    ['delivered', ({ delivered }) => delivered],
+    ['pending', ({ pending }) => pending],
+    ['dead', ({ dead }) => dead],
+    ['discarded', ({ discarded }) => discarded],
+    ['unread', ({ unread }) => unread],
+  ]);
+  return [...lines, '', `Events since ${when(since)}:`, shown].join('\n');
+}

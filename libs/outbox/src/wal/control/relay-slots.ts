@@ -1,0 +1,117 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { RelayNotChangedError } from '../../core/support/errors/upkeep-errors.js';
+import { monotonicMs } from '../../core/support/runtime/clock.js';
+import { pause } from '../../core/support/runtime/wait.js';
+import { findPublicationSql } from './find-publication.sql.js';
+import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
+import { replicationObstacles } from './replication-obstacles.js';
+import {
+  BOUND_WAITS_SQL,
+  DROP_SLOT_SQL,
+  END_SENDER_SQL,
+  FIND_SENDER_SQL,
+  NAME_SLOT_SQL,
+  READ_REPLICATION_SETTINGS_SQL,
+} from './replication-slot.sql.js';
+
+/** Longest wait for the transactions that had written when a slot was asked for. */
+const SLOT_TIMEOUT_MS = 60_000;
+const SENDER_ENDS_WITHIN_MS = 5000;
+const LOOK_EVERY_MS = 20;
+const QUERY_CANCELED = '57014';
+
+/** Makes and drops what the WAL is read by: a replication slot, and a publication of the same name. */
+export class RelaySlots {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  /** @throws RelayNotChangedError when the server or the role does not allow the WAL to be read. */
+  async requirePossible(): Promise<void> {
+    const { rows } = await this.client.query(READ_REPLICATION_SETTINGS_SQL, []);
+    const [row] = rows;
+    const problems = replicationObstacles({
+      walLevel: String(row?.wal_level),
+      mayReplicate: row?.may_replicate === true,
+      slots: Number(row?.slots),
+      maxSlots: Number(row?.max_slots),
+    });
+    if (problems.length === 0) return;
+    throw new RelayNotChangedError(
+      `the events cannot be read from the WAL of this server: ${problems.join('; ')}. Polling continues; nothing was changed.`,
+    );
+  }
+
+  /** The name that the slot of this outbox has, whenever it is made. */
+  async name(): Promise<string> {
+    const { rows } = await this.client.query(NAME_SLOT_SQL, [this.names.event]);
+    return String(rows[0]?.name);
+  }
+
+  /** @throws RelayNotChangedError when there is none that tells of every event, and the role may not make one. */
+  async requirePublication(name: string): Promise<void> {
+    const { rows } = await this.client.query(findPublicationSql(this.names), [name]);
+    if (rows[0]?.is_whole === true) return;
+    try {
+      // One that passes over events is of no use to anybody.
+      await this.client.query(dropPublicationSql(name), []);
+      await this.client.query(createPublicationSql(this.names, name), []);
+    } catch (error) {
+      throw new RelayNotChangedError(
+        `the publication ${name} could not be created (${describeError(error)}). The role must own ${this.names.event} and have CREATE on the database. Alternatively, run as the owner: ${dropPublicationSql(name)}; ${createPublicationSql(this.names, name)}.`,
+        error,
+      );
+    }
+  }
+
+  /**
+   * In the transaction of `client`, whose waits for locks it bounds from then on.
+   *
+   * @returns where it begins: all transactions whose commits begin later are read from it, as a whole.
+   * @throws RelayNotChangedError when a transaction that has written does not end in time.
+   */
+  async create(client: SqlClient, slot: string, lockTimeoutMs: number): Promise<string> {
+    const { rows: settings } = await client.query(READ_REPLICATION_SETTINGS_SQL, []);
+    const copiesSlots = settings[0]?.copies_slots === true;
+    // The waits for transactions count as waits for locks.
+    await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, '0']);
+    try {
+      const { rows } = await client.query(createSlotSql({ copiesSlots }), [slot]);
+      await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, `${lockTimeoutMs}ms`]);
+      return String(rows[0]?.lsn);
+    } catch (error) {
+      if (sqlStateOf(error) !== QUERY_CANCELED) throw error;
+      throw new RelayNotChangedError(
+        `the replication slot ${slot} was not created within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for all open write transactions in every database of the server. End the oldest one (pg_stat_activity, pg_prepared_xacts) and try again. Nothing was changed.`,
+        error,
+      );
+    }
+  }
+
+  /** Nobody reads it any more: a connection that still does is that of a reader which was fenced off. */
+  async drop(slot: string): Promise<void> {
+    const giveUpAt = monotonicMs() + SENDER_ENDS_WITHIN_MS;
+    for (;;) {
+      const { rows } = await this.client.query(FIND_SENDER_SQL, [slot]);
+      if (rows.length === 0) return;
+      const pid = rows[0]?.active_pid;
+      if (pid != null) await this.endSender(Number(pid));
+      await this.client.query(DROP_SLOT_SQL, [slot]);
+      if (monotonicMs() > giveUpAt) {
+        throw new RelayNotChangedError(
+          `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: select pg_drop_replication_slot('${slot}').`,
+        );
+      }
+      if (pid != null) await pause(LOOK_EVERY_MS);
+    }
+  }
+
+  /** Ends the connection of a reader that does not hold the lease any more. */
+  async endSender(pid: number): Promise<void> {
+    await this.client.query(END_SENDER_SQL, [pid]);
+  }
+}

@@ -1,0 +1,41 @@
+import type { OutboxNames } from '../core/database/table-names.js';
+import { isPublished } from './control/publication.js';
+
+/**
+ * How events get into the queue, who reads the WAL and how far, and what its slot holds. One row, also for an empty table. `retained_bytes` is the
+ * WAL that the server keeps for the slot, `unread_bytes` what was written since the position; both null without a slot.
+ * Reads the statistics of nobody: it is cheap.
+ *
+ * WAL functions are called only for a slot on this server: they fail on a standby, and on Aurora unless `wal_level` is
+ * `logical`. A standby cannot see the slots of its primary.
+ */
+export function readRelaySql(names: OutboxNames): string {
+  return `select (select last_value from ${names.relayMode})::int as mode, r.slot, r.epoch::text, r.owner, r.position::text,
+  extract(epoch from r.lease_until - clock_timestamp()) * 1000 as lease_ms, r.switched_at, r.last_error,
+  r.horizon_at, s.slot_name is not null as has_slot, coalesce(s.active, false) as is_active, s.wal_status, s.active_pid,
+  coalesce(s.confirmed_flush_lsn > r.position, false) as is_ahead,
+  pg_is_in_recovery() as is_standby,
+  case when r.slot is not null
+    then r.system_id is not distinct from (select system_identifier from pg_control_system())::text end as is_same_server,
+  ${isPublished(names)} as is_published,
+  case when s.slot_name is not null then pg_wal_lsn_diff(pg_current_wal_lsn(), s.restart_lsn)::float8 end as retained_bytes,
+  case when s.slot_name is not null then pg_wal_lsn_diff(pg_current_wal_lsn(), r.position)::float8 end as unread_bytes
+from (select) as always
+left join ${names.relay} r on true
+left join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database() and not pg_is_in_recovery()`;
+}
+
+/** Returns the only row of the relay, unless another tool has deleted it. */
+export function findRelayRowSql(names: OutboxNames): string {
+  return `select from ${names.relay}`;
+}
+
+/** Restores that row. It has no horizon, so every event that was left to the relay counts as unread. */
+export function restoreRelayRowSql(names: OutboxNames): string {
+  return `insert into ${names.relay} default values on conflict do nothing`;
+}
+
+/** Returns one row with the `mode`. Every role may read the sequence. */
+export function readRelayModeSql(names: OutboxNames): string {
+  return `select last_value::int as mode from ${names.relayMode}`;
+}

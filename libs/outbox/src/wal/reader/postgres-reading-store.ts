@@ -1,0 +1,148 @@
+import type { SqlClient, SqlSteps, Statement } from '../../core/database/sql-client.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { describeError, storableText } from '../../core/support/errors/describe-error.js';
+import type { EventMessage } from '../event-message.js';
+import { lsnText, parseLsn } from '../lsn.js';
+import { queueReadEventsSql } from './queue-read-events.sql.js';
+import { CHECK_SENT_EVENT_SQL, queueSentEventsSql } from './queue-sent-events.sql.js';
+import type { QueueAnswer, Reading, ReadingStore, ReadProgress } from './reading-store.js';
+import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from './take-reading.sql.js';
+
+/** How long a reader may be without a connection to its slot before another takes its place. */
+const LONGEST_UNCONNECTED_MS = 5000;
+
+/** The only column of the one row that both statements answer. */
+interface ProgressFacts {
+  readonly isVisible: boolean;
+  readonly isPublished: boolean | null;
+  readonly isHeld: boolean;
+  readonly destinations: readonly string[];
+  readonly gone?: readonly string[] | null;
+  readonly doubles?: readonly string[];
+  readonly newestAt?: string | null;
+}
+
+export class PostgresReadingStore implements ReadingStore {
+  private readonly queueingRead: Statement;
+  private readonly queueingSent: Statement;
+  /** The time of the last ordered event that was stored from a message. */
+  private newestAt = '-infinity';
+
+  constructor(
+    private readonly client: SqlClient & SqlSteps,
+    private readonly names: OutboxNames,
+    /** How long a reading is another's only after it has been renewed. */
+    private readonly leaseMs: number,
+  ) {
+    this.queueingRead = { name: 'outbox-queue-read', text: queueReadEventsSql(names) };
+    this.queueingSent = { name: 'outbox-queue-sent', text: queueSentEventsSql(names) };
+  }
+
+  async begin(owner: string): Promise<Reading | undefined> {
+    const values = [owner, this.leaseMs, Math.min(LONGEST_UNCONNECTED_MS, this.leaseMs)];
+    const { rows } = await this.client.query(takeReadingSql(this.names), values);
+    const [row] = rows;
+    if (row === undefined) return undefined;
+    return {
+      epoch: String(row.epoch),
+      slot: String(row.slot),
+      position: parseLsn(String(row.position)),
+      part:
+        row.part_lsn === null
+          ? undefined
+          : { commitLsn: parseLsn(String(row.part_lsn)), taken: Number(row.part_taken) },
+    };
+  }
+
+  async queue(reading: Reading, progress: ReadProgress): Promise<QueueAnswer> {
+    if (progress.messages.length > 0) return this.queueSent(reading, progress);
+    const rows = progress.events.map(({ id, xid, orderingKey }, place) => ({
+      place,
+      id,
+      xid,
+      ordering_key: orderingKey,
+    }));
+    return toAnswer(await this.progress(this.queueingRead, reading, progress, [JSON.stringify(rows)]), []);
+  }
+
+  private async queueSent(reading: Reading, progress: ReadProgress): Promise<QueueAnswer> {
+    const { messages } = progress;
+    const sent = messages.flatMap((message) => (message.kind === 'sent' ? [message.text] : []));
+    const unreadable = messages.flatMap((message) => (message.kind === 'unreadable' ? [message] : []));
+    try {
+      const facts = await this.progress(this.queueingSent, reading, progress, [
+        `[${sent.join(',')}]`,
+        JSON.stringify(
+          unreadable.map(({ problem, content }) => ({ problem, content: Buffer.from(content).toString('base64') })),
+        ),
+        this.newestAt,
+      ]);
+      this.newestAt = facts.newestAt ?? this.newestAt;
+      const problems = unreadable.map(({ problem }) => problem);
+      return toAnswer(facts, problems);
+    } catch (error) {
+      if (!isOfItsData(error)) throw error;
+      const checked = await Promise.all(messages.map((message) => this.check(message)));
+      if (checked.every((message, place) => message === messages[place])) throw error;
+      return this.queueSent(reading, { ...progress, messages: checked });
+    }
+  }
+
+  private async check(message: EventMessage): Promise<EventMessage> {
+    if (message.kind === 'unreadable') return message;
+    try {
+      await this.client.query(CHECK_SENT_EVENT_SQL, [message.text]);
+      return message;
+    } catch (error) {
+      if (!isOfItsData(error)) throw error;
+      return { kind: 'unreadable', problem: storableText(describeError(error)), content: Buffer.from(message.text) };
+    }
+  }
+
+  private async progress(
+    statement: Statement,
+    { epoch }: Reading,
+    { position, part, isForGood }: ReadProgress,
+    content: readonly string[],
+  ): Promise<ProgressFacts> {
+    const values = [
+      epoch,
+      position === undefined ? null : lsnText(position),
+      part === undefined ? null : lsnText(part.commitLsn),
+      part?.taken ?? 0,
+      this.leaseMs,
+      isForGood,
+      ...content,
+    ];
+    const [result] = await this.client.execute([{ statement, values }]);
+    return JSON.parse(result?.rows[0]?.[0] ?? '{}') as ProgressFacts;
+  }
+
+  async noteError({ epoch }: Reading, error: string): Promise<boolean> {
+    const { rows } = await this.client.query(noteReadingErrorSql(this.names), [epoch, error]);
+    return rows.length > 0;
+  }
+
+  async giveBack({ epoch }: Reading): Promise<void> {
+    await this.client.query(giveReadingBackSql(this.names), [epoch]);
+  }
+}
+
+function toAnswer(facts: ProgressFacts, problems: readonly string[]): QueueAnswer {
+  if (!facts.isVisible) return { kind: 'not visible yet' };
+  if (facts.isPublished === false) return { kind: 'publication changed' };
+  if (!facts.isHeld) return { kind: 'fenced off' };
+  const { destinations, gone, doubles = [] } = facts;
+  return {
+    kind: 'queued',
+    destinations,
+    gone: gone ?? [],
+    problems: [...problems, ...doubles.map((id) => `its id ${id} is already in the event log`)],
+  };
+}
+
+/** Classes 22 and 54 of the SQLSTATEs: a value that cannot be what it is to be, or is too deep or too large for it. */
+function isOfItsData(error: unknown): boolean {
+  return /^(22|54)/.test(sqlStateOf(error) ?? '');
+}

@@ -1,0 +1,47 @@
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { isUnread } from '../../core/database/unread.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+
+/** What is committed by now: a snapshot, and a time that no event which it shows was written after. */
+export const READ_SNAPSHOT_SQL = 'select pg_current_snapshot()::text as snapshot, clock_timestamp()::text as at';
+
+/**
+ * Events that may not have been read from the WAL, in the order in which they go into the queue: of an ordered aggregate by its
+ * sequence. With $1 only those that this snapshot shows; with null all, to be asked while nobody emits.
+ *
+ * Rides the BRIN indexes on wal_xid and created_at, so that it need not read what was read long ago; the first two conditions say less than
+ * the third, in words that an index understands.
+ */
+export function findUnreadEventsSql(names: OutboxNames): string {
+  return `select e.id::text, e.aggregatetype, e.aggregateid, e.sequence is not null as is_ordered
+from ${names.event} e where (
+    (e.wal_xid::text::bigint) >= coalesce((select pg_snapshot_xmin(r.horizon)::text::bigint from ${names.relay} r), 0)
+    or e.created_at > (select r.horizon_at from ${names.relay} r))
+  and ${isUnread(names, 'e')}
+  and ($1::pg_snapshot is null or pg_visible_in_snapshot(e.wal_xid, $1::pg_snapshot))
+order by e.sequence nulls first, e.id`;
+}
+
+/** Queues the events $1 (JSON: place, id, ordering_key), in their order. Answers `queued`: deliveries that were not there yet. */
+export function queueUnreadEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'e.id',
+    destination: 'd.destination',
+    ordering_key: 'i.ordering_key',
+    payload_bytes: 'coalesce(octet_length(e.payload::text), 0)',
+  });
+  return `with queued as (
+  ${insert}
+  from json_to_recordset($1::json) as i(place int, id uuid, ordering_key bigint)
+  join ${names.event} e on e.id = i.id cross join lateral unnest(e.destinations) as d(destination)
+  order by i.place
+  on conflict (event_id, destination) do nothing
+  returning destination
+)
+select destination::text, count(*)::int as count from queued group by destination`;
+}
+
+/** Counts everything as read that the snapshot $1 shows, taken at $2. Locks the row of the relay. */
+export function moveHorizonSql(names: OutboxNames): string {
+  return `update ${names.relay} set horizon = $1::pg_snapshot, horizon_at = $2::timestamptz, next_horizon = null, next_horizon_at = null, next_lsn = null`;
+}

@@ -1,0 +1,52 @@
+import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { orderingKey } from '../../core/event/ordering-key.js';
+import type { RelayChange } from '../control/relay-control.js';
+import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.js';
+import { moveHorizonSql, queueUnreadEventsSql, READ_SNAPSHOT_SQL } from './queue-unread-events.sql.js';
+
+/** What a change of the relay has put into the queue itself. */
+export type QueuedNow = Pick<Extract<RelayChange, { kind: 'changed' }>, 'queued' | 'destinations'>;
+
+export const NOTHING_QUEUED: QueuedNow = { queued: 0, destinations: [] };
+
+/**
+ * Everything in the log that nobody can be sure of is put into the queue, unless it is there; in pieces, so memory is bounded.
+ * In a transaction, while nobody emits; or with a snapshot, which leaves out what it does not show.
+ */
+export async function queueUnread(client: SqlClient, names: OutboxNames, snapshot?: string): Promise<QueuedNow> {
+  await client.query(openUnreadSql(names), [snapshot ?? null]);
+  let sum = NOTHING_QUEUED;
+  for (;;) {
+    const { rows } = await client.query(NEXT_UNREAD_SQL, []);
+    if (rows.length === 0) break;
+    const { rows: queued } = await client.query(queueUnreadEventsSql(names), [JSON.stringify(rows.map(toPlace))]);
+    sum = together(sum, {
+      queued: queued.reduce((count, row) => count + Number(row.count), 0),
+      destinations: queued.map(({ destination }) => String(destination)),
+    });
+  }
+  await client.query(CLOSE_UNREAD_SQL, []);
+  return sum;
+}
+
+/** The same for what is committed by now, while others emit. It counts as read when the transaction ends. Only when nobody reads. */
+export async function queueUnreadSoFar(client: SqlClient, names: OutboxNames): Promise<QueuedNow> {
+  const { rows } = await client.query(READ_SNAPSHOT_SQL, []);
+  const snapshot = String(rows[0]?.snapshot);
+  const queued = await queueUnread(client, names, snapshot);
+  await client.query(moveHorizonSql(names), [snapshot, rows[0]?.at]);
+  return queued;
+}
+
+export function together(one: QueuedNow, other: QueuedNow): QueuedNow {
+  return {
+    queued: one.queued + other.queued,
+    destinations: [...new Set([...one.destinations, ...other.destinations])],
+  };
+}
+
+function toPlace({ id, aggregatetype, aggregateid, is_ordered }: SqlRow, place: number): object {
+  const key = is_ordered === true ? orderingKey(String(aggregatetype), String(aggregateid)) : undefined;
+  return { place, id, ordering_key: key };
+}

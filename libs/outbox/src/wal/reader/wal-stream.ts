@@ -1,0 +1,242 @@
+import type { DataSource } from 'typeorm';
+import { sqlStateOf } from '../../core/database/sql-state.js';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { ConnectionError } from '../../core/support/errors/runtime-errors.js';
+import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { waitFor } from '../../core/support/runtime/wait.js';
+import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
+import { type Lsn, lsnText, parseLsn } from '../lsn.js';
+import { onClientError } from './client-errors.js';
+import { type ClientOptions, walConnectionOf } from './wal-connection.js';
+
+/** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
+export type WalChange =
+  | { readonly kind: 'begin'; readonly commitLsn: Lsn }
+  | { readonly kind: 'insert'; readonly row: Readonly<Record<string, unknown>> }
+  | { readonly kind: 'message'; readonly lsn: Lsn; readonly prefix: string; readonly content: Uint8Array }
+  | { readonly kind: 'commit'; readonly commitLsn: Lsn; readonly endLsn: Lsn };
+
+export interface WalListener {
+  /** Told one after the other; the next is not read before this has resolved. Must not reject. */
+  readonly onChange: (change: WalChange, state: { readonly isLast: boolean }) => Promise<void>;
+  /** All commits that begin before this have been told. */
+  readonly onIdle: (lsn: Lsn) => void;
+}
+
+export interface WalStreamOptions {
+  readonly slot: string;
+  /** From where; what was confirmed is never sent again. */
+  readonly position: Lsn;
+  /** Of a connection that reaches PostgreSQL itself, when that of the DataSource does not. */
+  readonly connection: string | undefined;
+  /** The connection counts as dead when the server sends nothing for this long. */
+  readonly timeoutMs: number;
+}
+
+type Packet = typeof import('pg-logical-replication');
+type Service = InstanceType<Packet['LogicalReplicationService']>;
+
+/** Each ping requests a reply, so a working connection is never silent for long. */
+const PING_EVERY_MS = 5000;
+const PINGS_PER_TIMEOUT = 6;
+const CLOSE_WITHIN_MS = 2000;
+const PROTOCOL_VIOLATION = '08P01';
+const FEATURE_NOT_SUPPORTED = '0A000';
+const UNDEFINED_OBJECT = '42704';
+
+/** One connection to a replication slot: opened once, lost or closed once, then of no use. */
+export class WalStream {
+  /** Resolves with the reason when the connection ends, whoever ended it. */
+  readonly ended: Promise<unknown>;
+
+  private confirmed: Lsn;
+  private received = 0;
+  private told = 0;
+  private silentMs = 0;
+  private end: (reason: unknown) => void = () => undefined;
+  private pings: NodeJS.Timeout | undefined;
+
+  private constructor(
+    private readonly service: Service,
+    { slot, position }: WalStreamOptions,
+  ) {
+    this.confirmed = position;
+    this.ended = new Promise((resolve) => {
+      this.end = (reason) => resolve(explained(reason, slot));
+    });
+  }
+
+  /**
+   * Resolves when the server has begun to send.
+   *
+   * @throws ConfigurationError when the package `pg-logical-replication` is not installed.
+   * @throws the server's error, for a slot that is in use or cannot be read any more.
+   */
+  static async open(dataSource: DataSource, options: WalStreamOptions, listener: WalListener): Promise<WalStream> {
+    const { preferred, fallback } = walConnectionOf(dataSource, options.connection);
+    try {
+      return await WalStream.connect(preferred, options, listener);
+    } catch (error) {
+      if (fallback === undefined || !isLoginFailure(error)) throw error;
+      return WalStream.connect(fallback, options, listener).catch((second: unknown) => {
+        throw isLoginFailure(second) ? error : second;
+      });
+    }
+  }
+
+  private static async connect(
+    login: ClientOptions,
+    options: WalStreamOptions,
+    listener: WalListener,
+  ): Promise<WalStream> {
+    const { LogicalReplicationService, PgoutputPlugin } = await importClient();
+    const { timeoutMs } = options;
+    const connection = { ...login, connectionTimeoutMillis: timeoutMs };
+    const service = new LogicalReplicationService(connection, {
+      // Confirmed is what is in the queue, and nothing else; the package would confirm what it has received.
+      acknowledge: { auto: false, timeoutSeconds: 0 },
+      flowControl: { enabled: true },
+    });
+    const stream = new WalStream(service, options);
+    const plugin = new PgoutputPlugin({ protoVersion: 1, publicationNames: [options.slot], messages: true });
+    const parse = plugin.parse.bind(plugin);
+    // Counted where it comes in: the package tells of a heartbeat while changes that came before it still wait. What it makes
+    // of a message lies in the buffer of the connection, which is written to again while that message waits.
+    plugin.parse = (buffer: Buffer) => {
+      stream.received += 1;
+      stream.silentMs = 0;
+      const message = parse(buffer);
+      // The plugin keeps this description for later rows, and has filled it with the application's global parsers.
+      if (message.tag === 'relation') {
+        for (const column of message.columns) column.parser = DEFAULT_TYPES.getTypeParser(column.typeOid);
+      }
+      return message.tag === 'message' ? { ...message, content: Uint8Array.from(message.content) } : message;
+    };
+    const start = plugin.start.bind(plugin);
+    // While it decodes a large transaction, the server replies only once in half of its own timeout.
+    plugin.start = async (client, slot, lsn) => {
+      await client.query(`set wal_sender_timeout = ${timeoutMs}`);
+      return start(client, slot, lsn);
+    };
+    stream.listen(listener);
+    stream.watch(timeoutMs);
+    const started = new Promise<void>((resolve) => service.once('start', () => resolve()));
+    const subscription = service.subscribe(plugin, options.slot, lsnText(options.position)).then(
+      () => new ConnectionError('the server ended the replication stream'),
+      (error: unknown) => error,
+    );
+    void subscription.then((reason) => stream.end(reason));
+    const failure = await Promise.race([started, stream.ended]);
+    if (failure !== undefined) {
+      await stream.close();
+      throw failure;
+    }
+    return stream;
+  }
+
+  /** The server may forget the WAL up to here. */
+  confirm(lsn: Lsn): void {
+    this.confirmed = lsn;
+    this.report();
+  }
+
+  /** Never rejects. */
+  async close(): Promise<void> {
+    clearInterval(this.pings);
+    this.end(undefined);
+    const closed = new AbortController();
+    const stopWaiting = (): void => closed.abort();
+    this.service.destroy().then(stopWaiting, stopWaiting);
+    await waitFor(CLOSE_WITHIN_MS, closed.signal);
+  }
+
+  /** Counts intervals instead of reading the clock, so that a blocked event loop is not mistaken for silence. */
+  private watch(timeoutMs: number): void {
+    const intervalMs = Math.min(PING_EVERY_MS, Math.ceil(timeoutMs / PINGS_PER_TIMEOUT));
+    this.pings = setInterval(() => {
+      // The socket is paused while changes wait for the listener.
+      this.silentMs = this.received === this.told ? this.silentMs + intervalMs : 0;
+      if (this.silentMs < timeoutMs) this.report({ requestsReply: true });
+      else this.end(new ConnectionError(`the replication connection received nothing for ${timeoutMs} ms`));
+    }, intervalMs);
+  }
+
+  private listen({ onChange, onIdle }: WalListener): void {
+    this.service.on('error', (error: unknown) => this.end(error));
+    onClientError(this.service, (error) => this.end(error));
+    this.service.on('data', async (_lsn: string, message: Message) => {
+      const change = changeIn(message);
+      const isLast = this.received === this.told + 1;
+      if (change !== undefined) await onChange(change, { isLast });
+      this.told += 1;
+    });
+    this.service.on('heartbeat', (lsn: string, _time: number, shouldRespond: boolean) => {
+      this.silentMs = 0;
+      if (this.received === this.told) onIdle(parseLsn(lsn));
+      if (shouldRespond) this.report();
+    });
+  }
+
+  /** The package adds one, because it thinks of the last byte that was read. A commit that begins at the position was not. */
+  private report({ requestsReply = false } = {}): void {
+    if (this.confirmed > 0n) void this.service.acknowledge(lsnText(this.confirmed - 1n), requestsReply);
+  }
+}
+
+type Message = ReturnType<InstanceType<Packet['PgoutputPlugin']>['parse']>;
+
+function changeIn(message: Message): WalChange | undefined {
+  switch (message.tag) {
+    case 'begin':
+      return { kind: 'begin', commitLsn: lsnIn(message.commitLsn) };
+    case 'insert':
+      return { kind: 'insert', row: message.new };
+    case 'message':
+      return { kind: 'message', lsn: lsnIn(message.messageLsn), prefix: message.prefix, content: message.content };
+    case 'commit':
+      return { kind: 'commit', commitLsn: lsnIn(message.commitLsn), endLsn: lsnIn(message.commitEndLsn) };
+    default:
+      return undefined;
+  }
+}
+
+function lsnIn(text: string | null): Lsn {
+  return parseLsn(text ?? '0/0');
+}
+
+function explained(failure: unknown, slot: string): unknown {
+  switch (sqlStateOf(failure)) {
+    // A pooler does not know the parameter by which a connection says that it wants the WAL.
+    case PROTOCOL_VIOLATION:
+    case FEATURE_NOT_SUPPORTED:
+      return new ConfigurationError(
+        `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer or RDS Proxy. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
+        failure,
+      );
+    // PostgreSQL 18 goes on without a publication. There may also be no such slot.
+    case UNDEFINED_OBJECT:
+      if (!describeError(failure).includes('publication')) return failure;
+      return new ConfigurationError(
+        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`select pg_drop_replication_slot('${slot}')\`.`,
+        failure,
+      );
+    default:
+      return failure;
+  }
+}
+
+async function importClient(): Promise<Packet> {
+  try {
+    return await import('pg-logical-replication');
+  } catch (error) {
+    throw new ConfigurationError(
+      'the WAL cannot be read: the package "pg-logical-replication" is not installed. Run `npm install pg-logical-replication`, or use polling (`relay: \'poll\'`).',
+      error,
+    );
+  }
+}
+
+/** True for a failure of TLS or authentication. Any other error of the server shows that both succeeded. */
+function isLoginFailure(failure: unknown): boolean {
+  return !(failure instanceof ConfigurationError) && (sqlStateOf(failure) ?? '28').startsWith('28');
+}

@@ -1,0 +1,135 @@
+import type { Logger } from '@nestjs/common';
+import type { ResolvedOptions } from '../core/config/resolved-options.js';
+import { byTheRelay } from '../core/manual-changes/manual-change.js';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { monotonicMs } from '../core/support/runtime/clock.js';
+import { logLine } from '../core/support/runtime/log-line.js';
+import type { RelayChange, RelayControl } from './control/relay-control.js';
+import { lsnText } from './lsn.js';
+import type { RestoredEvents } from './reader/restored-events.js';
+import type { RelayState } from './relay-state.js';
+
+/** How often a switch to the WAL that the server did not allow is tried again. */
+const BEGIN_AGAIN_MS = 30_000;
+/** When a slot is given up, the reader may come to the end of the WAL, or what is unread is queued from the log. */
+const FIRST_CHOICE = 'initial mode from the "relay" option';
+const HOLD = { lockTimeoutMs: 3000, catchUpMs: 2000 };
+/** The reader's lease is not renewed meanwhile. */
+const MARK_RESTORED_FOR_MS = 500;
+
+/**
+ * Sees to it that there is something to read from: begins where nobody ever chose, replaces a slot that is lost, warns of one that
+ * holds much WAL back, and gives it up at the limit.
+ */
+export class RelayUpkeep {
+  private isWarned = false;
+  private beginAgainAt = 0;
+  /** Begun by this process, which wants more: emitters write no rows once somebody reads. */
+  private isToSendOnly = false;
+  /** The time of the switch after which restored events were last looked for. */
+  private markedAfterMs: number | undefined;
+
+  constructor(
+    private readonly control: RelayControl,
+    private readonly restored: RestoredEvents,
+    private readonly options: Pick<ResolvedOptions, 'relay' | 'wal'>,
+    private readonly logger: Logger,
+    private readonly onQueued: (destinations: readonly string[]) => void,
+  ) {}
+
+  async look(): Promise<void> {
+    const state = await this.control.read();
+    if (state.isEnding) return;
+    if (state.slotState === 'lost') return this.replace(state);
+    if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
+    await this.markRestoredEvents(state);
+    const { retainedBytes = 0 } = state;
+    if (this.isToSendOnly && state.reader !== undefined) await this.sendOnly();
+    const { warnRetainedBytes, giveUpRetainedBytes } = this.options.wal;
+    const isGivenUp =
+      state.relay !== 'wal-only' && giveUpRetainedBytes !== undefined && retainedBytes >= giveUpRetainedBytes;
+    if (isGivenUp) return this.giveUp(state);
+    if (retainedBytes >= warnRetainedBytes && !this.isWarned) {
+      this.logger.warn(
+        logLine('the replication slot retains a large amount of WAL', {
+          slot: state.slot,
+          retainedBytes,
+          warnRetainedBytes,
+        }),
+      );
+    }
+    this.isWarned = retainedBytes >= warnRetainedBytes;
+  }
+
+  /** The events are polled meanwhile. */
+  private async begin(): Promise<void> {
+    if (monotonicMs() < this.beginAgainAt) return;
+    this.beginAgainAt = monotonicMs() + BEGIN_AGAIN_MS;
+    try {
+      const change = await this.control.beginReading(byTheRelay(FIRST_CHOICE));
+      if (change.kind !== 'changed') {
+        this.beginAgainAt = 0;
+        return;
+      }
+      this.logger.log('switched to the WAL relay');
+      this.isToSendOnly = this.options.relay === 'wal-only';
+    } catch (error) {
+      this.logger.error(logLine('cannot switch to the WAL relay, polling continues', { error: describeError(error) }));
+    }
+  }
+
+  private async sendOnly(): Promise<void> {
+    const change = await this.control.sendOnly(byTheRelay(FIRST_CHOICE), HOLD);
+    if (change.kind === 'changed') this.logger.log('switched to wal-only mode');
+    this.isToSendOnly = change.kind !== 'changed' && change.kind !== 'it was so';
+  }
+
+  private async replace({ relay, slot, lost, isRestored }: RelayState): Promise<void> {
+    const change = await this.control.replaceLostSlot(byTheRelay(`the replication slot was lost: ${lost}`));
+    this.tell(change, 'the replication slot was lost, possibly unread events were queued from the event log', {
+      slot,
+      lost,
+    });
+    // The mode is a sequence, which logical replication does not copy.
+    if (change.kind === 'changed' && isRestored && relay === 'poll') await this.begin();
+  }
+
+  private async markRestoredEvents({ switchedAt }: RelayState): Promise<void> {
+    if (this.markedAfterMs === switchedAt?.getTime()) return;
+    try {
+      const { isDone } = await this.restored.markRead(MARK_RESTORED_FOR_MS);
+      if (!isDone) return;
+    } catch (error) {
+      const fields = { error: describeError(error), advice: 'Run `outbox repair` as the owner of the tables.' };
+      this.logger.warn(logLine('restored events could not be marked as read', fields));
+    }
+    this.markedAfterMs = switchedAt?.getTime();
+  }
+
+  private async giveUp({ slot, retainedBytes }: RelayState): Promise<void> {
+    const reason = `the slot retained ${retainedBytes} bytes of WAL, the limit is ${this.options.wal.giveUpRetainedBytes}`;
+    const change = await this.control.endReading(byTheRelay(reason), HOLD);
+    this.tell(change, 'the replication slot was dropped, switched to polling', { slot, retainedBytes });
+  }
+
+  private tell(
+    change: RelayChange,
+    phrase: string,
+    facts: Readonly<Record<string, string | number | undefined>>,
+  ): void {
+    if (change.kind !== 'changed') return;
+    this.logger.error(logLine(phrase, { ...facts, queued: change.queued }));
+    if (change.lost !== undefined) {
+      const { fromPosition, toPosition, since, until } = change.lost;
+      this.logger.error(
+        logLine('events may be lost, they were stored only in the WAL', {
+          from: fromPosition === undefined ? undefined : lsnText(fromPosition),
+          to: lsnText(toPosition),
+          since: since?.toISOString(),
+          until: until.toISOString(),
+        }),
+      );
+    }
+    this.onQueued(change.destinations);
+  }
+}

@@ -1,0 +1,181 @@
+import type { Relay } from '../core/config/module-options.js';
+import { checkChange } from '../core/manual-changes/check-change.js';
+import type { ManualChange } from '../core/manual-changes/manual-change.js';
+import { RelayNotChangedError } from '../core/support/errors/upkeep-errors.js';
+import { monotonicMs, wallClockMs } from '../core/support/runtime/clock.js';
+import type { Signal } from '../core/support/runtime/signal.js';
+import { pause } from '../core/support/runtime/wait.js';
+import type {
+  DestinationTally,
+  HoldBounds,
+  LostEvents,
+  RelayChange,
+  RelayControl,
+  RelayTallies,
+} from './control/relay-control.js';
+import type { RelayState } from './relay-state.js';
+
+/** The result of `switchTo()`. */
+export interface RelaySwitchReport {
+  readonly from: Relay;
+  readonly to: Relay;
+  /** False if the requested mode was already active. */
+  readonly isChanged: boolean;
+  /** How long emits were blocked, in ms. */
+  readonly pausedMs: number;
+  /**
+   * Deliveries queued from the event log because they may not have been read. Any that were already delivered arrive as
+   * duplicates. It is 0 if the reader had reached the end of the WAL.
+   */
+  readonly queued: number;
+  /** The range of `wal-only` events that may have been lost with the slot; undefined if none can have been lost. */
+  readonly lost: LostEvents | undefined;
+  /** The current WAL reader. */
+  readonly reader: string | undefined;
+  /** Events emitted since the `since` option, counted as delivered, pending, dead, discarded or unread. */
+  readonly since: Date;
+  readonly tallies: readonly DestinationTally[];
+}
+
+/** Timeouts of `switchTo()` in ms, and the period that its report covers. */
+export interface RelaySwitchOptions {
+  /** Maximum wait for the reader to reach the end of the WAL while emits are blocked; default 5,000 ms. */
+  readonly catchUpMs?: number;
+  /**
+   * Maximum wait for emitting transactions to end while new emits are blocked, for each of five attempts; default 3,000
+   * ms.
+   */
+  readonly lockTimeoutMs?: number;
+  /** Maximum wait for a WAL reader to start; default 20,000 ms. */
+  readonly readerWithinMs?: number;
+  /** Start of the period that the report covers; default an hour ago. */
+  readonly since?: Date;
+}
+
+const LOOK_EVERY_MS = 100;
+const RETRY_BASE_MS = 50;
+const HOUR_MS = 3_600_000;
+/** Times that a change is tried while transactions hold the log, or another process changes the relay. */
+const ATTEMPTS = 5;
+
+/** Reports and switches the relay mode while applications are running. */
+export class RelayService {
+  constructor(
+    private readonly control: RelayControl,
+    private readonly tallies: RelayTallies,
+    /** Told the name of a destination that has work again. */
+    private readonly emitted: Signal<string>,
+  ) {}
+
+  /** Returns the relay mode, the WAL reader, its lag and the state of the replication slot. */
+  status(): Promise<RelayState> {
+    return this.control.read();
+  }
+
+  /**
+   * Switches the relay mode without losing or reordering events.
+   *
+   * @deprecated `wal-only` loses unread events if the replication slot is lost. Use `poll` or `wal`.
+   */
+  switchTo(relay: 'wal-only', change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
+  /**
+   * Switches the relay mode without losing or reordering events. At most `queued` deliveries of the report are
+   * duplicated. A switch to polling blocks emits until the reader reaches the end of the WAL. A switch to the WAL needs
+   * a process with `relay: 'wal'`, and is reverted if no reader starts in time.
+   *
+   * @throws RelayNotChangedError if the server does not support the mode, no reader starts, or the event log cannot be
+   * locked.
+   * @throws ConfigurationError for a change without a name or a reason.
+   */
+  switchTo(relay: Relay, change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
+  async switchTo(relay: Relay, change: ManualChange, options: RelaySwitchOptions = {}): Promise<RelaySwitchReport> {
+    checkChange('switchTo', change);
+    const {
+      catchUpMs = 5000,
+      lockTimeoutMs = 3000,
+      readerWithinMs = 20_000,
+      since = new Date(wallClockMs() - HOUR_MS),
+    } = options;
+    const before = await this.control.read();
+    const result = await this.change(before, relay, change, { lockTimeoutMs, catchUpMs }, readerWithinMs);
+    for (const destination of result.destinations) this.emitted.announce(destination);
+    const after = await this.control.read();
+    return {
+      from: before.relay,
+      to: after.relay,
+      isChanged: result.isChanged,
+      pausedMs: Math.round(result.pausedMs),
+      queued: result.queued,
+      lost: result.lost,
+      reader: after.reader,
+      since,
+      tallies: await this.tallies.tally(since),
+    };
+  }
+
+  private async change(
+    before: RelayState,
+    relay: Relay,
+    change: ManualChange,
+    bounds: HoldBounds,
+    readerWithinMs: number,
+  ): Promise<Changed> {
+    if (relay === 'poll') return this.endReading(change, bounds);
+    const isSent = before.relay === 'wal-only' && before.slotState !== 'lost';
+    if (isSent)
+      return relay === 'wal' ? this.insistently(() => this.control.storeAgain(change, bounds)) : NOTHING_CHANGED;
+    const begun = await this.insistently(() => this.control.beginReading(change));
+    if (begun.isChanged) await this.requireReader(change, readerWithinMs, bounds.lockTimeoutMs);
+    if (relay === 'wal') return begun;
+    const sent = await this.insistently(() => this.control.sendOnly(change, bounds));
+    return { ...begun, isChanged: begun.isChanged || sent.isChanged, pausedMs: begun.pausedMs + sent.pausedMs };
+  }
+
+  private async endReading(change: ManualChange, bounds: HoldBounds): Promise<Changed> {
+    try {
+      return await this.insistently(() => this.control.endReading(change, bounds));
+    } catch (error) {
+      // Where this fails too, others read on a minute later.
+      await this.control.abandonEnding().catch(() => undefined);
+      throw error;
+    }
+  }
+
+  private async insistently(ask: () => Promise<RelayChange>): Promise<Changed> {
+    for (let attempt = 1; ; attempt += 1) {
+      const change = await ask();
+      if (change.kind === 'changed') return { ...change, isChanged: true };
+      if (change.kind === 'it was so') return NOTHING_CHANGED;
+      if (attempt >= ATTEMPTS) {
+        throw new RelayNotChangedError(`the relay was not changed: ${OBSTACLES[change.kind]}`);
+      }
+      await pause(RETRY_BASE_MS * 2 ** attempt);
+    }
+  }
+
+  private async requireReader(change: ManualChange, withinMs: number, lockTimeoutMs: number): Promise<void> {
+    const giveUpAt = monotonicMs() + withinMs;
+    while (monotonicMs() < giveUpAt) {
+      const { reader, slotState } = await this.control.read();
+      if (reader !== undefined && slotState === 'active') return;
+      await pause(LOOK_EVERY_MS);
+    }
+    const undo = { by: change.by, reason: 'no WAL reader started' };
+    await this.endReading(undo, { lockTimeoutMs, catchUpMs: 0 });
+    throw new RelayNotChangedError(
+      `no WAL reader started within ${withinMs} ms, so the mode was reset to polling. Start an application with \`relay: 'wal'\`, then repeat the switch. If one is already running, check its application log.`,
+    );
+  }
+}
+
+type Changed = Omit<Extract<RelayChange, { kind: 'changed' }>, 'kind'> & { readonly isChanged: boolean };
+
+const NOTHING_CHANGED: Changed = { isChanged: false, queued: 0, destinations: [], pausedMs: 0 };
+
+const OBSTACLES = {
+  'log in use':
+    'an emitting transaction did not end in time. End it (pg_stat_activity shows the oldest), or try again under lower load.',
+  'another is at it': 'another process is changing it. Check `outbox relay status`, and try again.',
+  'not read to the end':
+    'the reader did not reach the end of the WAL in time, and unread events are stored only there. Check `outbox relay status`, or allow more time (`--catch-up`).',
+} as const;

@@ -1,0 +1,74 @@
+import type { OutboxNames } from '../core/database/table-names.js';
+import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.js';
+import { selectTakeover } from '../core/emit/store/event-relay.js';
+import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';
+import { slotNameOf } from './control/relay-ddl.js';
+import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
+
+/** A slot that is still being created has no confirmed position. */
+const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
+
+/**
+ * Writes no row: each of the events (as insert-events.sql.ts takes them) becomes a message of the transaction in the WAL,
+ * for the reader to store and queue. They go through the types of the columns here, so that what PostgreSQL cannot store
+ * is refused now and not when it is read. The content is UTF-8 whatever the database's encoding is.
+ *
+ * Shares the lock of the senders to the end of the transaction, and looks at the mode only then: who has the lock for
+ * himself can change it between two emitters.
+ *
+ * Answers one row. `stored`: how many events were sent, either all or none. `takeover`: only `events` sends any.
+ *
+ * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
+ * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.
+ */
+export function sendEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return sendIf(
+    names,
+    emitted,
+    `select from pg_get_replication_slots() s
+    where s.slot_name = ${slotNameOf(literal(names.event))} and ${VALID_SLOT}
+      and (s.active_pid in (select pid from pg_stat_get_wal_senders()) or not ${mayReadRelay(names)})`,
+  );
+}
+
+/** As sendEventsSql, if the next reader will continue from the slot instead of replacing it. Reads the relay's row. */
+export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return sendIf(
+    names,
+    emitted,
+    `select from ${names.relay} r join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database()
+    where ${VALID_SLOT} and s.confirmed_flush_lsn <= r.position
+      and r.system_id = (select system_identifier from pg_control_system())::text`,
+  );
+}
+
+/** As insertOrderedEventsSql, in `wal-only` mode too: without a usable slot, rows are the only safe place for events. */
+export function insertEventsWithoutSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  return insertOrderedEventsSql(names, emitted, 'true');
+}
+
+function mayReadRelay(names: OutboxNames): string {
+  return `has_table_privilege(${literal(names.relay)}, 'select')`;
+}
+
+function sendIf(names: OutboxNames, emitted: EmittedInput, usableSlot: string): string {
+  return `with sending as materialized (
+  select pg_advisory_xact_lock_shared(hashtextextended(${literal(sendersOf(names))}, 0))
+), relay as materialized (
+  select case when count(*) > 0 then (${selectTakeover(names)}) end as takeover from sending
+), ${emitted.where(`case when (select takeover from relay) = 'events' then exists (${usableSlot}) end`)}, sent as materialized (
+  select pg_logical_emit_message(true, ${literal(eventPrefixOf(names))}, convert_to(row_to_json(m)::text, 'UTF8')) as lsn
+  from (
+    select ${MESSAGE_FORMAT} as format, pg_current_xact_id()::text as xid, clock_timestamp() as created_at, i.id, i.aggregatetype,
+      i.aggregateid, i.type, i.payload, i.headers, i.version, i.ordering_key, i.payload_bytes, i.destinations
+    from input i order by i.place
+  ) m
+)
+select count(lsn)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid,
+  count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay${emitted.columns}
+from sent`;
+}
+
+function literal(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
+}

@@ -1,0 +1,146 @@
+import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/dispatch/queue/lanes.js';
+import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
+import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
+
+/** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
+export type Clock = () => number;
+
+export interface InMemoryDelivery {
+  readonly id: string;
+  readonly destination: string;
+  readonly envelope: EventEnvelope;
+  readonly payloadBytes: number;
+  /** Undefined for unordered events. */
+  readonly orderingKey: string | undefined;
+  readonly lane: number | undefined;
+  readonly createdAt: number;
+  status: 'pending' | 'dead' | 'done';
+  /** While it waits or is dead, later events of its key stay where they are. */
+  holdsKey: boolean;
+  attempts: number;
+  /** Leases in a row that expired before its last claim. */
+  expiries: number;
+  isIsolated: boolean;
+  /** Number of the change by hand that it was last sent by; 0 for none. */
+  redrives: number;
+  availableAt: number;
+  leaseUntil: number | undefined;
+  /** Of the last claim, also when its lease is over; 0 before the first one. */
+  token: number;
+  lastError: string | undefined;
+  redrivenAt?: number;
+  /** The time of its first failure, and whether its last outcome was a failure. */
+  failedAt?: number | undefined;
+  awaitsReceiver?: boolean;
+}
+
+export interface InMemoryLane {
+  readonly destination: string;
+  readonly lane: number;
+  leaseUntil: number | undefined;
+  /** `SHARED_LANE`, or the token of a dispatcher of version 0.1.0. */
+  token: number;
+}
+
+export interface InMemoryDestination {
+  failures: number;
+  resumeAt: number;
+  /** Its failures, as in the columns of the same names. */
+  failingSince?: number | undefined;
+  failedAt?: number;
+  failedCount?: number;
+  isDown?: boolean;
+}
+
+export interface NewDelivery {
+  readonly destination: string;
+  /** One with a `sequence` is ordered within its aggregate. */
+  readonly envelope: EventEnvelope;
+  readonly payloadBytes: number;
+}
+
+/**
+ * The state that the in-memory stores share, as the tables are to the PostgreSQL stores. Nothing in it waits, so every
+ * operation of a store is atomic.
+ */
+export class InMemoryQueue {
+  /** Oldest first; ids count up. */
+  readonly deliveries = new Map<string, InMemoryDelivery>();
+  readonly lanes: InMemoryLane[] = [];
+  readonly destinations = new Map<string, InMemoryDestination>();
+  /** Deliveries that are done, with completion `archive`, and those that were discarded. */
+  readonly archive: InMemoryDelivery[] = [];
+  private lastId = 0;
+  private lastToken = 0;
+  private lastOperation = 0;
+
+  constructor(readonly clock: Clock) {}
+
+  /** @returns the id of the delivery. */
+  put({ destination, envelope, payloadBytes }: NewDelivery): string {
+    this.lastId += 1;
+    const id = String(this.lastId);
+    const key = envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
+    const now = this.clock();
+    this.deliveries.set(id, {
+      id,
+      destination,
+      envelope,
+      payloadBytes,
+      orderingKey: key,
+      lane: key === undefined ? undefined : laneOf(key),
+      createdAt: now,
+      status: 'pending',
+      holdsKey: false,
+      attempts: 0,
+      expiries: 0,
+      isIsolated: false,
+      redrives: 0,
+      availableAt: now,
+      leaseUntil: undefined,
+      token: 0,
+      lastError: undefined,
+    });
+    return id;
+  }
+
+  prepare(destination: string): void {
+    if (this.destinations.has(destination)) return;
+    this.destinations.set(destination, { failures: 0, resumeAt: 0 });
+    for (let lane = 0; lane < LANES; lane += 1) this.lanes.push({ destination, lane, leaseUntil: undefined, token: 0 });
+  }
+
+  nextToken(): number {
+    this.lastToken += 1;
+    return this.lastToken;
+  }
+
+  /** Number of a change by hand. */
+  nextOperation(): number {
+    this.lastOperation += 1;
+    return this.lastOperation;
+  }
+
+  /** Oldest first. */
+  deliveriesOf(destination: string): InMemoryDelivery[] {
+    return [...this.deliveries.values()].filter((one) => one.destination === destination);
+  }
+
+  /** Leases the free lanes to all current dispatchers. Returns the shared lanes. */
+  shareLanes(destination: string, leaseMs: number): ReadonlySet<number> {
+    const now = this.clock();
+    const shared = new Set<number>();
+    for (const lane of this.lanes) {
+      if (lane.destination !== destination || (lane.token !== SHARED_LANE && (lane.leaseUntil ?? 0) >= now)) continue;
+      lane.token = SHARED_LANE;
+      lane.leaseUntil = Math.max(lane.leaseUntil ?? 0, now + leaseMs);
+      shared.add(lane.lane);
+    }
+    return shared;
+  }
+}
+
+/** The low bits of the key's two's complement, as PostgreSQL's `&` takes them. */
+function laneOf(key: string): number {
+  return Number(BigInt(key) & BigInt(LANES - 1));
+}
