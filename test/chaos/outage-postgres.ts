@@ -8,8 +8,8 @@ import type { Readable, Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { findFreePort } from 'embedded-postgres-server';
 import pg from 'pg';
-import { locateBinaries } from '../../libs/embedded-postgres/src/locate-binaries.js';
-import { findServerAccount, type ServerAccount } from '../../libs/embedded-postgres/src/server-account.js';
+import { locateBinaries } from '../../support/embedded-postgres/src/locate-binaries.js';
+import { findServerAccount, type ServerAccount } from '../../support/embedded-postgres/src/server-account.js';
 import type { TestDatabase } from '../support/database.js';
 
 const READY_TIMEOUT_MS = 60_000;

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
-import { findFreePort } from '../../libs/embedded-postgres/dist/free-port.js';
+import { findFreePort } from '../../support/embedded-postgres/dist/free-port.js';
 import { query } from './servers.mjs';
 
 const TIMEOUT_MS = 90_000;

@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { chown, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
-import { readBinaries } from '../../libs/embedded-postgres/dist/postgres-binaries.js';
-import { PostgresServer } from '../../libs/embedded-postgres/dist/postgres-server.js';
-import { findServerAccount } from '../../libs/embedded-postgres/dist/server-account.js';
+import { readBinaries } from '../../support/embedded-postgres/dist/postgres-binaries.js';
+import { PostgresServer } from '../../support/embedded-postgres/dist/postgres-server.js';
+import { findServerAccount } from '../../support/embedded-postgres/dist/server-account.js';
 
 /** One PostgreSQL for each major version that a row asks for, started when it is first asked for. */
 export class Servers {

@@ -4,8 +4,8 @@ import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { Environment as Orders } from '../../apps/orders/src/environment.js';
 import { outboxOptions } from '../../apps/orders/src/outbox-options.js';
 import { Environment as Shipping } from '../../apps/shipping/src/environment.js';
-import { openDatabase } from '../../libs/sample-support/src/database/open-database.js';
-import { readEnvironment } from '../../libs/sample-support/src/environment/read-environment.js';
+import { openDatabase } from '../../support/sample-support/src/database/open-database.js';
+import { readEnvironment } from '../../support/sample-support/src/environment/read-environment.js';
 import { startChild } from '../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 

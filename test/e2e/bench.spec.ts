@@ -7,8 +7,8 @@ import { createTestDatabase } from '../support/database.js';
 import { mayLackKafka } from '../support/kafka-cluster.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const bench = new URL('../bench/dist/main.js', import.meta.url);
-const report = new URL('../bench/dist/report/main.js', import.meta.url);
+const bench = new URL('../../bench/dist/main.js', import.meta.url);
+const report = new URL('../../bench/dist/report/main.js', import.meta.url);
 
 describe('the bench', () => {
   const start = (args: readonly string[]): ReturnType<typeof startChild> =>

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { findServerAccount } from '../../libs/embedded-postgres/src/server-account.js';
+import { findServerAccount } from '../../support/embedded-postgres/src/server-account.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, Order, startOutboxApp } from '../support/outbox-app.js';
 import { hasQueued, startWalApp } from '../support/wal-app.js';

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Test servers only. Each profile is one class path; libs/local-servers copies it into the user's cache. -->
+<!-- Test servers only. Each profile is one class path; support/local-servers copies it into the user's cache. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>nestjs-transactional-outbox</groupId>

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import pg from 'pg';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { binariesFromNpm } from '../../libs/embedded-postgres/src/binaries-from-npm.js';
-import { findServerAccount } from '../../libs/embedded-postgres/src/server-account.js';
+import { binariesFromNpm } from '../../support/embedded-postgres/src/binaries-from-npm.js';
+import { findServerAccount } from '../../support/embedded-postgres/src/server-account.js';
 import { startChild } from './child-process.js';
 import { eventually } from './eventually.js';
 

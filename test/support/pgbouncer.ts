@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { findFreePort } from 'embedded-postgres-server';
-import { findServerAccount } from '../../libs/embedded-postgres/src/server-account.js';
+import { findServerAccount } from '../../support/embedded-postgres/src/server-account.js';
 import { findProgram } from './find-program.js';
 
 const READY_TIMEOUT_MS = 30_000;

@@ -11,9 +11,9 @@ export function prepareFor(testFiles: readonly string[]): void {
       run('npm', 'run', '--silent', 'build');
     });
   } else {
-    run(process.execPath, 'node_modules/typescript-7/bin/tsc', '-b', 'libs/embedded-postgres');
+    run(process.execPath, 'node_modules/typescript-7/bin/tsc', '-b', 'support/embedded-postgres');
   }
-  if (servers.length > 0) run(process.execPath, 'libs/local-servers/dist/install.js', ...servers);
+  if (servers.length > 0) run(process.execPath, 'support/local-servers/dist/install.js', ...servers);
 }
 
 function run(program: string, ...args: readonly string[]): void {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { SERVER_NAMES } from '../../../libs/local-servers/src/installation.js';
+import { SERVER_NAMES } from '../../../support/local-servers/src/installation.js';
 import { buildIfChanged } from './cached-build.js';
 import { needsOf, ROOT } from './needs.js';
 import { CORE, quickTests } from './quick.js';

@@ -24,7 +24,7 @@ async function main(files: readonly string[]): Promise<number> {
     const runs = [];
     for (const file of files) runs.push(await readResults(resolve(process.env.INIT_CWD ?? '', file)));
     const results = mergeResults(runs);
-    const docs = fileURLToPath(new URL('../../../../docs', import.meta.url));
+    const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
     await write(toReport(results), docs);
     return 0;
   } catch (error) {

@@ -19,13 +19,13 @@ interface LibrarySql {
 
 /** The library's own statements, which are no part of its public interface, hence by path. */
 async function librarySql(): Promise<LibrarySql> {
-  const store = (file: string): string => new URL(`../../../../libs/outbox/build/store/${file}`, import.meta.url).href;
+  const store = (file: string): string => new URL(`../../../libs/outbox/build/store/${file}`, import.meta.url).href;
   const { claimDeliveriesSql } = await import(store('queue/claim-deliveries.sql.js'));
   const { finalizeDeliveredSql } = await import(store('queue/finalize-delivered.sql.js'));
   const { SESSION_SETTINGS } = await import(store('db/dispatcher-pool.js'));
   const { outboxNames } = await import(store('table-names.js'));
   const { resolveTables } = await import(
-    new URL('../../../../libs/outbox/build/core/config/resolve-tables.js', import.meta.url).href
+    new URL('../../../libs/outbox/build/core/config/resolve-tables.js', import.meta.url).href
   );
   const names = outboxNames('public', resolveTables(undefined));
   return {

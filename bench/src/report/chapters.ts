@@ -67,7 +67,7 @@ export const METHOD = `The two sides alternate for five rounds after one warm-up
 round. A cell shows the median and the range. The ratio is the median of the rounds' ratios, so it can differ from the quotient of
 the two cells. The idle load is measured once.
 Payloads are about 300 bytes unless stated. Benchmarks differ in table size, warm-up and concurrency, so compare figures only within
-one table. The samples are in \`test/bench/results.json\`.`;
+one table. The samples are in \`bench/results.json\`.`;
 
 export const NOT_MEASURED = `- Separate machines and network latency.
 - Other disks, and other versions of Node or PostgreSQL.
