@@ -16,9 +16,9 @@ const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
 );
 
 const TESTS = ['test/**/*.spec.ts', 'libs/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
-const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/compat/template/**'];
+const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/package/compat/template/**'];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
-const PATCHES_TYPEORM = 'test/transaction/*-other-libraries.spec.ts';
+const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
 
 const ours = {
   resolve: {
@@ -64,7 +64,7 @@ export default defineConfig({
           ...PATIENCE,
           // typeorm-transactional has two storage drivers, and a process can choose only once.
           name: 'isolated, second driver',
-          include: ['test/transaction/propagation-of-other-libraries.spec.ts'],
+          include: ['test/core/transaction/propagation-of-other-libraries.spec.ts'],
           env: { TRANSACTIONAL_STORAGE: 'ASYNC_LOCAL_STORAGE' },
         },
       },

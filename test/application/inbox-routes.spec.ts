@@ -23,7 +23,7 @@ import {
   Shipment,
   signature,
   startInboxApp,
-} from '../inbox/inbox-app.js';
+} from '../core/inbox/inbox-app.js';
 import { AlwaysOkFilter, GLOBAL_JWT, Public, STRICT_VALIDATION, skipHandlers, wrapResponses } from './enhancers.js';
 
 @Controller()

@@ -6,7 +6,7 @@ import { catchError, of, timeout } from 'rxjs';
 import { expect, it, onTestFinished } from 'vitest';
 import { MessageServer } from '../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import { readParts } from '../../libs/outbox/src/brokers/shared/message-server/read-parts.js';
-import { inboxImports, orderPlaced, structured } from '../inbox/inbox-app.js';
+import { inboxImports, orderPlaced, structured } from '../core/inbox/inbox-app.js';
 import { createMigratedDatabase } from '../support/database.js';
 import { gate } from '../support/gate.js';
 

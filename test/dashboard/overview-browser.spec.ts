@@ -2,7 +2,7 @@ import { InboxModule } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { failAtConsumer } from '../search/failed-message.js';
+import { failAtConsumer } from '../operations/search/failed-message.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
 import { step } from '../support/outbox-app.js';
 import { card, focusedName, lookAgain, type OpenOptions, openPage, pallidTexts } from './browser-scene.js';

@@ -18,7 +18,7 @@ export function pageFiles(): PageFile[] {
       page: place.replace(/:\d+$/, ''),
       name: note.slice('file='.length),
       place,
-      // They are compiled as ES modules here. test/compat builds the setup guide's files as printed.
+      // They are compiled as ES modules here. test/package/compat builds the setup guide's files as printed.
       text: text.replace(/(from '\.\/[^']+)(?<!\.js)'/g, "$1.js'"),
     }));
 }

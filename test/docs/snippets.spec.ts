@@ -58,7 +58,7 @@ describe('what the documentation shows', () => {
     };
     for (const [page, text] of pages()) {
       for (const [, name] of text.matchAll(/npm run ([\w:-]+)/g)) {
-        // test:e2e belongs to the reader's application; test/compat runs it.
+        // test:e2e belongs to the reader's application; test/package/compat runs it.
         expect([...Object.keys(scripts), 'test:e2e'], `${page} names npm run ${name}`).toContain(name);
       }
     }

@@ -8,7 +8,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Shipment } from '../inbox/inbox-app.js';
+import { Shipment } from '../core/inbox/inbox-app.js';
 import { step } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { readPublicSurface } from './public-surface.js';
@@ -30,7 +30,7 @@ describe('the public surface', () => {
   });
 });
 
-// test/migrations/released-catalog.spec.ts compares today's migrations with these scripts. That of 1187aa8 begins with that of 0.1.0.
+// test/core/schema/released-catalog.spec.ts compares today's migrations with these scripts. That of 1187aa8 begins with that of 0.1.0.
 describe.each(['outbox', 'inbox'])('the recorded %s script', (component) => {
   it.each(RELEASES)('begins with the migrations of %s', (release) => {
     const { length, sha256 } = JSON.parse(releasedFile(release, 'migrations.json'))[component];

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { InboxModule } from 'nestjs-transactional-outbox';
 import type { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { Faults, ShippingHandlers } from '../inbox/brokers/inbox-service.js';
-import { Shipment } from '../inbox/inbox-app.js';
+import { Faults, ShippingHandlers } from '../brokers/shared/inbox-service.js';
+import { Shipment } from '../core/inbox/inbox-app.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import type { OutboxAppOptions } from '../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';

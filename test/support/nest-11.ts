@@ -7,7 +7,7 @@ import { inject } from 'vitest';
 import { npm, packLibrary } from './packed-library.js';
 
 /** The project that has Nest 11 and TypeORM 0.3, with the library as npm installs it. */
-export const NEST_11 = fileURLToPath(new URL('../nest-11', import.meta.url));
+export const NEST_11 = fileURLToPath(new URL('../package/nest-11', import.meta.url));
 /** Says of what the installation was made; it goes with what it speaks of. */
 const MADE_OF = join(NEST_11, 'node_modules/.made-of');
 
@@ -16,7 +16,7 @@ export async function installNest11(): Promise<void> {
   const turn = new pg.Client(inject('adminDatabaseUrl'));
   await turn.connect();
   try {
-    await turn.query(`select pg_advisory_lock(hashtext('test/nest-11'))`);
+    await turn.query(`select pg_advisory_lock(hashtext('test/package/nest-11'))`);
     const wanted = await fingerprint();
     if (readFound() === wanted) return;
     await npm('--prefix', NEST_11, 'ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error');

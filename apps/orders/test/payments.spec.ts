@@ -1,7 +1,7 @@
 import { Test } from '@nestjs/testing';
 import { enableInboxRoutes } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished } from 'vitest';
-import { OTHER_SECRET, SECRET, signature } from '../../../test/inbox/inbox-app.js';
+import { OTHER_SECRET, SECRET, signature } from '../../../test/core/inbox/inbox-app.js';
 import { createTestDatabase } from '../../../test/support/database.js';
 import { appModule, Environment, outboxOptions } from '../src/index.js';
 import { OrdersService } from '../src/orders/orders.service.js';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-const POM = fileURLToPath(new URL('../../../test/servers/pom.xml', import.meta.url));
+const POM = fileURLToPath(new URL('../maven/pom.xml', import.meta.url));
 const INSTALL_TIMEOUT_MS = 15 * 60_000;
 
 /** Written last, so that an interrupted installation is repeated. */

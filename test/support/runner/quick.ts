@@ -4,14 +4,14 @@ import { needsOf, ROOT } from './needs.js';
 
 /** The core of the library. Subfolders count only if they are listed. */
 export const CORE: readonly string[] = [
-  'test/emit',
-  'test/transaction',
-  'test/event-log',
-  'test/queue',
-  'test/dispatch',
-  'test/inbox',
-  'test/inbox/listeners',
-  'test/migrations',
+  'test/core/emit',
+  'test/core/transaction',
+  'test/core/emit/store',
+  'test/core/dispatch/queue',
+  'test/core/dispatch',
+  'test/core/inbox',
+  'test/core/listeners',
+  'test/core/schema',
 ];
 
 /** A file is left to the full run if its path contains one of these. */

@@ -32,7 +32,7 @@ describe('the needs of test files', () => {
   });
 
   it('the transport and fault tests together need every server', () => {
-    const files = ['test/transports', 'test/faults', 'test/inbox/brokers'].flatMap((folder) =>
+    const files = ['test/brokers/shared', 'test/system/faults', 'test/brokers/shared'].flatMap((folder) =>
       readdirSync(join(ROOT, folder))
         .filter((name) => name.endsWith('.spec.ts'))
         .map((name) => join(ROOT, folder, name)),

@@ -1,0 +1,111 @@
+import { Cluster, Redis } from 'ioredis';
+import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
+import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import type { BrokerServer } from '../../support/broker-server.js';
+import { startRedisCluster } from '../../support/redis-cluster.js';
+import {
+  mayLackRedis,
+  REDIS_FLAVOURS,
+  type RedisFlavour,
+  startRedisSentinel,
+  startRedisServer,
+} from '../../support/redis-server.js';
+import { startTcpProxy } from '../../support/tcp-proxy.js';
+import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
+
+const STREAM = 'outbox.event.order';
+const GROUP = { streams: [STREAM], group: 'shipping', takeOverAfterMs: 1000 };
+
+interface RedisNode extends BrokerServer {
+  readonly client: Redis;
+  readonly port: number;
+}
+
+function attach(server: BrokerServer): RedisNode {
+  const client = new Redis(server.url);
+  onTestFinished(async () => {
+    client.disconnect();
+    await server.stop();
+  });
+  return { ...server, client, port: Number(new URL(server.url).port) };
+}
+
+async function startPair(flavour: RedisFlavour): Promise<{ primary: RedisNode; replica: RedisNode }> {
+  const primary = attach(await startRedisServer(flavour));
+  const replica = attach(await startRedisServer(flavour, ['--replicaof', '127.0.0.1', `${primary.port}`]));
+  await primary.client.set('replicated', 1);
+  await expect.poll(() => primary.client.wait(1, 100), PATIENT).toBe(1);
+  return { primary, replica };
+}
+
+for (const flavour of REDIS_FLAVOURS) {
+  it.skipIf(mayLackRedis(flavour))(`publisher and consumer leave a demoted ${flavour} primary`, async () => {
+    captureLog();
+    const { primary, replica } = await startPair(flavour);
+    let address = primary.url; // stands for a DNS name
+    const redis = (): Redis => new Redis(address);
+    const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
+    const calls = await consume(new RedisStreamsServer({ redis, ...GROUP }));
+    await publishAll(transport, [1]);
+
+    await primary.client.call('FAILOVER');
+    await expect.poll(() => primary.client.info('replication'), PATIENT).toMatch(/role:slave.*no-failover/s);
+    address = replica.url;
+    expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringContaining('READONLY') });
+    await publishAll(transport, [2]);
+    await expect.poll(() => new Set(calls), PATIENT).toEqual(new Set([1, 2]));
+  });
+}
+
+describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_000 }, () => {
+  it('with minReplicas, loses nothing while the old primary still accepts writes after a Sentinel failover', async () => {
+    const { primary, replica } = await startPair('redis');
+    const sentinel = attach(await startRedisSentinel('outbox', primary));
+    const redis = { name: 'outbox', sentinels: [{ host: '127.0.0.1', port: sentinel.port }] };
+    const transport = closedAfterTest(new RedisStreamsTransport({ redis, minReplicas: 1 }));
+    await publishAll(transport, [1]);
+
+    await expect.poll(() => sentinel.client.call('SENTINEL', 'FAILOVER', 'outbox'), PATIENT).toBe('OK');
+    await expect.poll(() => replica.client.info('replication'), PATIENT).toContain('role:master');
+    const event = outgoingEvent();
+    expect(await publishOne(transport, event)).toMatchObject({ kind: 'unreachable' });
+    await primary.client.replicaof('127.0.0.1', replica.port); // as Sentinel would, ten seconds later
+    await expect.poll(() => publishOne(transport, event), PATIENT).toEqual({ kind: 'delivered' });
+    expect((await replica.client.xrange(STREAM, '-', '+')).flat(2)).toContain(event.envelope.id);
+  });
+
+  it('warns about the settings that can lose an acknowledged entry, and only about those', async () => {
+    const log = captureLog();
+    const { primary } = await startPair('redis');
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, minReplicas: 1 })), [1]);
+    expect(log()).toBe('');
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, maxLength: 10 })), [2]);
+    await expect.poll(log, PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
+  });
+
+  it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {
+    const seed = attach(await startRedisCluster());
+    // A replication client is a replica as far as WAIT is concerned. Only the seed node gets one.
+    attach(await startRedisServer('redis', ['--replicaof', '127.0.0.1', `${seed.port}`]));
+    const transport = closedAfterTest(
+      new RedisStreamsTransport({ redis: () => new Cluster([seed.url]), minReplicas: 1 }),
+    );
+    const [onSeed, elsewhere] = [{ aggregateType: '{b}' }, { aggregateType: '{a}' }]; // slots 3300 and 15495
+    await expect.poll(() => publishOne(transport, outgoingEvent(onSeed)), PATIENT).toEqual({ kind: 'delivered' });
+    await publishAll(transport, [1, 2, 3, 4, 5, 6, 7, 8], onSeed);
+    expect(await publishOne(transport, outgoingEvent(elsewhere))).toMatchObject({ kind: 'unreachable' });
+  });
+
+  it('does not let a supplied client reconnect and resend on its own', async () => {
+    const { url } = attach(await startRedisServer());
+    const proxy = closedAfterTest(await startTcpProxy(url));
+    const client = new Redis(proxy.through(url));
+    onTestFinished(() => client.disconnect());
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: () => client })), [1]);
+    proxy.refuse(/^/);
+    proxy.refuse(undefined);
+    await expect.poll(() => client.status, PATIENT).toBe('end');
+  });
+});

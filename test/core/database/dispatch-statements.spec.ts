@@ -1,0 +1,93 @@
+import { readdir } from 'node:fs/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { claimDeliveriesSql } from '../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
+import { claimValues } from '../../../libs/outbox/src/core/dispatch/claim/claim-parameters.js';
+import { CLAIM_COLUMNS } from '../../../libs/outbox/src/core/dispatch/claim/claimed-row.js';
+import { inboxSchemaSql, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
+import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/schema-sql.js';
+import { createTestDatabase, type TestDatabase } from '../../support/database.js';
+import { claimRequest } from '../../support/outbox-queue.js';
+
+/** Names that are right only when they are quoted wherever they stand. */
+const SCHEMA = 'Mess"aging select';
+const TABLES = { event: 'the "log"', delivery: 'Order', lane: 'select', aggregate: 'a.b', destination: "it's" };
+const COMPLETIONS = ['delete', 'keep', 'archive'];
+const SQL_FOLDER = new URL('../../../libs/outbox/src/core/database/', import.meta.url);
+
+const schema = resolveSchema(SCHEMA);
+const names = {
+  ...outboxNames(schema, resolveTables(TABLES)),
+  ...inboxTables(),
+};
+
+function inboxTables() {
+  const { processed, failed, sequence, audit } = resolveInboxNames({ schema: SCHEMA, table: 'pro"cessed' });
+  return { processed, failed, sequence, audit };
+}
+
+interface Statement {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** What a function of the folder makes of the names, with each completion where it asks for one. */
+function textsOf(name: string, make: (...args: unknown[]) => unknown): Statement[] {
+  if (/\btable = ['"]destination/.test(String(make))) {
+    return ['destination', 'receiver'].map((table) => ({ name: `${name} ${table}`, text: String(make(names, table)) }));
+  }
+  if (make.length < 2) return [{ name, text: String(make(names)) }];
+  return COMPLETIONS.map((completion) => ({ name: `${name} ${completion}`, text: String(make(names, completion)) }));
+}
+
+async function allStatements(): Promise<Statement[]> {
+  const statements: Statement[] = [];
+  const files = await readdir(SQL_FOLDER, { recursive: true });
+  for (const file of files.filter((name) => name.endsWith('.sql.ts'))) {
+    const module: Record<string, unknown> = await import(new URL(file, SQL_FOLDER).href);
+    const made = Object.entries(module).flatMap(([name, value]) =>
+      // Every function of this folder takes the names, and a completion at most, and answers a text; where it may be
+      // told another table, it takes one of the names by itself. What needs no names is a text.
+      typeof value === 'function' && !name.includes('OnSqlite')
+        ? textsOf(name, value as (...args: unknown[]) => unknown)
+        : typeof value === 'string' && name.endsWith('_SQL')
+          ? [{ name, text: value }]
+          : [],
+    );
+    if (made.length === 0) throw new Error(`${file} makes no statement`);
+    statements.push(...made);
+  }
+  return statements;
+}
+
+describe('the statements of the store', () => {
+  let database: TestDatabase;
+  beforeAll(async () => {
+    database = await createTestDatabase();
+    await database.query(outboxSchemaSql({ schema: SCHEMA, tables: TABLES }));
+    await database.query(inboxSchemaSql({ schema: SCHEMA, table: 'pro"cessed' }));
+  });
+  afterAll(() => database.drop());
+
+  it('fit the migrated schema, each of them, whatever schema and tables are called', async () => {
+    const statements = await allStatements();
+    expect(statements.length).toBeGreaterThanOrEqual(108);
+    const refused: string[] = [];
+    // The search path finds nothing: every table must be named with its schema.
+    for (const { name, text } of statements) {
+      await database
+        .query(`set search_path = ''; prepare statement_under_test as ${text}; deallocate statement_under_test`)
+        .catch((error: Error) => refused.push(`${name}: ${error.message}`));
+    }
+    expect(refused).toEqual([]);
+  });
+
+  it('answer a claim with the columns that are read from it, in their order', async () => {
+    const [row] = await database.query(claimDeliveriesSql(names), claimValues(claimRequest(), { isAlone: true }));
+    const inWords = Object.keys(CLAIM_COLUMNS).map((name) =>
+      name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+    );
+    expect(Object.keys(row ?? {})).toEqual(inWords);
+  });
+});

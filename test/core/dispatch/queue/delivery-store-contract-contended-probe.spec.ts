@@ -1,0 +1,35 @@
+import { randomUUID } from 'node:crypto';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { claimRequest } from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import {
+  DESTINATION,
+  mustClaim,
+  type OutboxQueue,
+  type QueueStore,
+  startOutboxQueue,
+} from '../../../support/outbox-queue.js';
+
+describe('a probe that meets another dispatcher at the only due delivery', () => {
+  let queue: OutboxQueue;
+  let store: QueueStore;
+  beforeEach(async () => {
+    queue = await startOutboxQueue();
+    store = queue.openStore();
+  });
+  afterEach(() => queue.close());
+
+  it('is told to give the probe back, so that the destination is not left alone for a whole lease', async () => {
+    await queue.emitOrdered(randomUUID(), 1);
+    const pause = { destination: DESTINATION, isProbe: false, baseMs: 0, capMs: 0, jitter: 1, error: 'refused' };
+    await store.breakers.trip(pause);
+    const request = claimRequest({ destination: DESTINATION, leaseMs: 600_000 });
+
+    await queue.dataSource.transaction(async (manager) => {
+      await manager.query('select from outbox_delivery for update');
+      expect(await store.claim(request)).toEqual({ kind: 'nothing', isProbe: true });
+    });
+
+    await store.breakers.giveProbeBack(DESTINATION);
+    expect((await mustClaim(store)).isProbe).toBe(true);
+  });
+});

@@ -1,0 +1,145 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { Logger } from '@nestjs/common';
+import { Test, type TestingModule } from '@nestjs/testing';
+import { InboxService, NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
+import { outgoingEvent, publishOne } from '../../transport/transport-events.js';
+import { REDIS } from './brokers.js';
+import { openLedger } from './ledger.js';
+import { STORES } from './stores.js';
+
+/** The sequence of an event, and when it was created in ms. */
+type Step = readonly [sequence: number, createdAtMs?: number];
+type Outcome = 'applied' | 'skipped' | 'parked';
+
+const BEFORE_RESTORE: Step[] = [1, 2, 3, 4].map((sequence) => [sequence, sequence * 10]);
+
+async function start(store: keyof typeof STORES): Promise<TestingModule> {
+  return closedAfterTest(await Test.createTestingModule({ imports: await STORES[store]() }).compile()).init();
+}
+
+async function deliver(app: TestingModule, onStale: 'skip' | 'park', ...steps: Step[]): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const [sequence, createdAtMs] of steps) {
+    const place = { source: '/orders', aggregateType: 'order', aggregateId: 'a', sequence };
+    const createdAt = createdAtMs === undefined ? undefined : new Date(createdAtMs);
+    const event = { id: randomUUID(), type: 'order.changed', payload: {}, createdAt, ...place };
+    try {
+      const result = await app.get(InboxService).process({ consumer: 'ledger', event, onStale }, async () => undefined);
+      outcomes.push(result.outcome === 'processed' ? 'applied' : 'skipped');
+    } catch (error) {
+      if (!(error instanceof NonRetryableError)) throw error;
+      outcomes.push('parked');
+    }
+  }
+  return outcomes;
+}
+
+function watchWarnings(): () => unknown[] {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  return () => warn.mock.calls.flat().filter((line) => String(line).includes('producer reused a sequence'));
+}
+
+describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)('a producer that was restored, on %s', (store) => {
+  it('keeps its new events when only its last sequence is reused and the old events arrive late', async () => {
+    const app = await start(store);
+    await deliver(app, 'skip', [1, 10], [2, 20], [2, 100]);
+    expect(await deliver(app, 'skip', [3, 30], [4, 40], [3, 100])).toEqual(['parked', 'parked', 'applied']);
+  });
+
+  it('has its new events applied, also those of one millisecond, and is reported once', async () => {
+    const [app, warnings] = [await start(store), watchWarnings()];
+    await deliver(app, 'skip', ...BEFORE_RESTORE);
+    expect(await deliver(app, 'skip', [2, 100], [3, 100], [4, 110], [5, 120])).toEqual(Array(4).fill('applied'));
+    expect(warnings()).toHaveLength(1);
+    expect(await deliver(app, 'skip', [4, 110])).toEqual(['skipped']);
+  });
+
+  it('is reported when it reuses only the last sequence', async () => {
+    const [app, warnings] = [await start(store), watchWarnings()];
+    expect(await deliver(app, 'park', [1, 10], [1, 10], [1, 100])).toEqual(Array(3).fill('applied'));
+    expect(warnings()).toHaveLength(1);
+  });
+
+  it('does not have its new events overwritten by late ones from before the restore', async () => {
+    const app = await start(store);
+    await deliver(app, 'skip', [1, 10], [4, 40], [2, 100]);
+    expect(await deliver(app, 'skip', [2, 20], [3, 30], [5, 50], [3, 110])).toEqual([
+      'skipped',
+      'skipped',
+      'parked',
+      'applied',
+    ]);
+  });
+
+  it("has the events that go back parked with 'park', and is reported", async () => {
+    const [app, warnings] = [await start(store), watchWarnings()];
+    await deliver(app, 'park', ...BEFORE_RESTORE);
+    expect(await deliver(app, 'park', [2, 100], [3, 110], [4, 120], [5, 130])).toEqual([
+      'parked',
+      'parked',
+      'applied',
+      'applied',
+    ]);
+    expect(warnings()).toHaveLength(3);
+  });
+
+  it('is not suspected when only the times are out of order, or are missing', async () => {
+    const [app, warnings] = [await start(store), watchWarnings()];
+    expect(await deliver(app, 'skip', [2, 50], [3, 10], [1, 30], [1])).toEqual([
+      'applied',
+      'applied',
+      'skipped',
+      'skipped',
+    ]);
+    expect(warnings()).toEqual([]);
+  });
+});
+
+describe.each(['PostgreSQL', 'SQLite'] as const)('a sequence that an earlier version recorded, on %s', (store) => {
+  const digest = createHash('sha256').update('["/orders","order","a"]').digest('hex');
+  const bytes = store === 'SQLite' ? `x'${digest}'` : `'\\x${digest}'`;
+  const recordAsEarlierVersion = (app: TestingModule, sequence: number): Promise<unknown[]> =>
+    app.get(DataSource).query(`insert into processed_events_sequence as s values ('ledger', ${bytes}, '${sequence}')
+on conflict (consumer_name, aggregate_digest) do update set sequence = excluded.sequence
+where (length(s.sequence), s.sequence) <= (length(excluded.sequence), excluded.sequence) returning 1`);
+
+  it('still makes old events stale, and keeps those that may be new', async () => {
+    const app = await start(store);
+    await recordAsEarlierVersion(app, 4);
+    const now = Date.now() + 1000;
+    expect(await deliver(app, 'skip', [3, 30], [2, now], [5, now], [2, now + 1])).toEqual([
+      'skipped',
+      'parked',
+      'applied',
+      'applied',
+    ]);
+  });
+
+  it('is shared with processes of that version', async () => {
+    const app = await start(store);
+    await deliver(app, 'skip', [2, 20]);
+    expect(await recordAsEarlierVersion(app, 1)).toHaveLength(0);
+    expect(await recordAsEarlierVersion(app, 4)).toHaveLength(1);
+    expect(await deliver(app, 'skip', [3, 30])).toEqual(['skipped']);
+  });
+});
+
+it.skipIf(REDIS.mayLack).each([
+  ['skip', ['4@40', '2@100', '5@110'], []],
+  ['park', ['4@40', '5@110'], [{ error: expect.stringContaining('restored') }]],
+] as const)('%s: a broker message with a reused sequence is not dropped', async (onStale, effects, parked) => {
+  const [queue, ledger] = [await REDIS.open(), await openLedger()];
+  for (const step of ['4@40', '2@100', '5@110']) {
+    const [sequence = 0, ms = 0] = step.split('@').map(Number);
+    const envelope = { aggregateId: 'a', sequence: BigInt(sequence), createdAt: new Date(ms), payload: { step } };
+    await publishOne(queue.transport, outgoingEvent(envelope));
+  }
+  const service = await ledger.start(queue.consumer(), { consumer: { onStale } });
+  await expect.poll(ledger.effects, PATIENT).toContain('5@110');
+  expect(await ledger.effects()).toEqual(effects);
+  expect(await service.get(ParkedMessageService).list()).toMatchObject(parked);
+});

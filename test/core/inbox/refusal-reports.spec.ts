@@ -1,0 +1,26 @@
+import { Logger } from '@nestjs/common';
+import { InboxRefusedError } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { logFailure } from '../../../libs/outbox/src/core/inbox/failure.js';
+import { describeError } from '../../../libs/outbox/src/core/support/errors/describe-error.js';
+
+function logged(error: Error) {
+  const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  logFailure({ error, handler: { consumer: 'billing', where: 'Billing.paid' }, event: undefined });
+  return warn.mock.lastCall?.[0];
+}
+
+it('the log and the stored error name the invalid fields', () => {
+  const error = new InboxRefusedError('the payload is not valid.', 422, { problems: ['count must be an integer'] });
+  expect(logged(error)).toContain('count must be an integer');
+  expect(describeError(error)).toContain('count must be an integer');
+});
+
+it('the log names the class of an exception in a source, without its message', () => {
+  const line = logged(
+    new InboxRefusedError('the signature was not accepted.', 401, { cause: new TypeError('key hush') }),
+  );
+  expect(line).toContain('TypeError');
+  expect(line).not.toContain('hush');
+});

@@ -1,0 +1,359 @@
+import { AsyncResource } from 'node:async_hooks';
+import { randomUUID } from 'node:crypto';
+import {
+  ConfigurationError,
+  DatabaseUnreachableError,
+  outsideTransaction,
+  TransactionNotCommittedError,
+} from 'nestjs-transactional-outbox';
+import { DataSource, type EntityManager, type EntitySubscriberInterface } from 'typeorm';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { eventually } from '../../support/eventually.js';
+import { gate } from '../../support/gate.js';
+import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+
+type Work = () => Promise<unknown>;
+type Limit = (job: Work) => Promise<unknown>;
+
+const POOL_SIZE = 3;
+const failure = new Error('the work failed');
+let database: TestDatabase;
+let dataSource: DataSource;
+let app: OutboxApp;
+
+beforeAll(async () => {
+  database = await createMigratedDatabase();
+  await database.query(`create table notes (name text, tenant text default nullif(current_setting('app.tenant', true), ''));
+    create table account as select 0 as balance`);
+  const options = { url: database.url, entities: [Order], synchronize: true, cache: true, poolSize: POOL_SIZE };
+  dataSource = await new DataSource({ type: 'postgres', ...options }).initialize();
+  app = await startOutboxApp({ database, dataSource, outbox: { databaseTimeoutMs: 1000 } });
+});
+afterAll(async () => {
+  await app.close();
+  await database.drop();
+});
+afterEach(async () => {
+  dataSource.subscribers.length = 0;
+  await database.query(
+    'delete from notes; delete from orders; delete from outbox_event; update account set balance = 0',
+  );
+});
+
+const call = <T>(work: (manager: EntityManager) => Promise<T>): Promise<T> => app.outbox.transaction(work);
+const order = (amountCents = 1): Order => ({ id: randomUUID(), amountCents });
+const note = (name: string, on: Pick<EntityManager, 'query'> = dataSource): Promise<unknown> =>
+  on.query('insert into notes (name) values ($1)', [name]);
+const notes = async (): Promise<object> =>
+  Object.fromEntries((await database.query('select name, tenant from notes')).map((row) => [row.name, row.tenant]));
+const subscribe = (subscriber: EntitySubscriberInterface): unknown => dataSource.subscribers.push(subscriber);
+
+async function onOwnRunner(work: (manager: EntityManager) => Promise<unknown>): Promise<void> {
+  const runner = dataSource.createQueryRunner();
+  await work(runner.manager).finally(() => runner.release());
+}
+
+describe.each<[string, (sql: string) => Promise<unknown>]>([
+  ['outsideTransaction()', (sql) => outsideTransaction(() => dataSource.query(sql))],
+  ['a call in outsideTransaction()', (sql) => outsideTransaction(() => call(() => dataSource.query(sql)))],
+  ['a query runner', (sql) => onOwnRunner((manager) => manager.query(sql))],
+])('a second connection for %s', (_, query) => {
+  it('is not awaited for ever by calls that hold the whole pool', async () => {
+    const full = gate();
+    let started = 0;
+    const calls = Array.from({ length: POOL_SIZE }, () =>
+      call(async () => {
+        if (++started === POOL_SIZE) full.open();
+        await full.opened;
+        await query('select 1');
+      }),
+    );
+    await expect(Promise.all(calls)).rejects.toThrow(DatabaseUnreachableError);
+    await expect(Promise.all(calls)).rejects.toThrow(/second (one|connection)/);
+    await Promise.allSettled(calls);
+    await call(() => note('served'));
+    await eventually(() => expect(dataSource.driver).toMatchObject({ master: { idleCount: POOL_SIZE } }));
+  });
+
+  it('does not wait for ever for a lock of its call', async () => {
+    const update = 'update account set balance = balance + 1';
+    await expect(call(() => dataSource.query(update).then(() => query(update)))).rejects.toThrow(ConfigurationError);
+    expect(await database.query('select balance from account for update')).toEqual([{ balance: 0 }]);
+  });
+});
+
+describe('a statement on a second connection', () => {
+  it('fails if it needs a row that a decorated method has locked in the enclosing transaction', async () => {
+    const placed = order();
+    await app.orders.insert(placed);
+    const outer = dataSource.transaction(async () => {
+      await app.service.place({ ...placed, amountCents: 2 });
+      await app.orders.update(placed.id, { amountCents: 3 });
+    });
+    await expect(outer).rejects.toThrow('waited for a lock of the transaction that it was started in');
+    expect(await app.orders.find()).toEqual([placed]);
+  });
+
+  it('may wait longer than the timeout for the lock of another session', async () => {
+    const held = database.query('select pg_advisory_xact_lock(7), pg_sleep(1.5)');
+    await eventually(async () => {
+      const locks = await dataSource.query("select from pg_locks where locktype = 'advisory' and objid = 7");
+      expect(locks).toHaveLength(1);
+    });
+    await call(() => outsideTransaction(() => dataSource.query('select pg_advisory_xact_lock(7)')));
+    await held;
+  });
+
+  it('does not wait again in the calls that were queued behind an exhausted pool', async () => {
+    const query: Work = () => outsideTransaction(() => dataSource.query('select 1'));
+    const results = await Promise.allSettled(Array.from({ length: 4 * POOL_SIZE }, () => call(query)));
+    const waited = results.filter((result) => result.status === 'rejected' && /waited 1000 ms/.test(result.reason));
+    expect(waited.length).toBeLessThanOrEqual(POOL_SIZE);
+    await eventually(() => expect(dataSource.driver).toMatchObject({ master: { idleCount: POOL_SIZE } }));
+    await call(query);
+  });
+
+  it('may wait longer than the timeout for a pool whose queue moves', async () => {
+    const sleep: Work = () => outsideTransaction(() => dataSource.query('select pg_sleep(0.2)'));
+    expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);
+  });
+
+  it('may wait for its call while that makes progress', async () => {
+    const { late } = await call(async () => {
+      await dataSource.query('update account set balance = 1');
+      const late = outsideTransaction(() => dataSource.query('update account set balance = balance + 1'));
+      await dataSource.query('select pg_sleep(1.5)');
+      return { late };
+    });
+    await late;
+    expect(await database.query('select balance from account')).toEqual([{ balance: 2 }]);
+  });
+});
+
+describe.each<[string, (manager: EntityManager, tenant: string) => Promise<unknown>]>([
+  ['set_config()', (manager, tenant) => manager.query("select set_config('app.tenant', $1, true)", [tenant])],
+  ['a bound name', (manager, tenant) => manager.query('select set_config($2, $1, true)', [tenant, 'app.tenant'])],
+  ['SET LOCAL', (manager, tenant) => manager.query(`select 1; SET LOCAL "app.tenant" = '${tenant}'`)],
+  ['SET LOCAL after a comment', (manager, tenant) => manager.query(`-- RLS\nSET LOCAL app.tenant = '${tenant}'`)],
+])('a setting of a nested transaction, made with %s,', (_, set) => {
+  const asTenant = (tenant: string, work: (manager: EntityManager) => Promise<unknown>): Promise<unknown> =>
+    dataSource.transaction((manager) => set(manager, tenant).then(() => work(manager)));
+
+  it('ends with that transaction', async () => {
+    await call(async () => {
+      await asTenant('north', async (manager) => {
+        await asTenant('south', (inner) => note('inner', inner));
+        await note('outer', manager);
+      });
+      await note('after');
+    });
+    expect(await notes()).toEqual({ inner: 'south', outer: 'north', after: null });
+  });
+
+  it('outlasts a savepoint of manager.transaction(), as in TypeORM', async () => {
+    await call((manager) => manager.transaction((inner) => set(inner, 'south')).then(() => note('after')));
+    expect(await notes()).toEqual({ after: 'south' });
+  });
+
+  it('is not applied to a concurrent statement of another tenant', async () => {
+    const [isSet, written] = [gate(), gate()];
+    const outer = call(() =>
+      asTenant('north', (manager) =>
+        Promise.allSettled([
+          asTenant('south', () => Promise.resolve(isSet.open()).then(() => written.opened)),
+          isSet.opened.then(() => note('outer', manager)).finally(written.open),
+        ]),
+      ),
+    );
+    await expect(outer).rejects.toThrow('had replaced the setting "app.tenant"');
+    expect(await notes()).toEqual({});
+  });
+});
+
+it('the role and the time zone of a nested transaction end with it', async () => {
+  const read = (): Promise<unknown> => dataSource.query("select current_user, current_setting('timezone') as zone");
+  const change = "set local role pg_monitor; set local time zone 'Asia/Tokyo'";
+  const inCall = await call(() => dataSource.transaction((manager) => manager.query(change)).then(read));
+  expect(inCall).toEqual(await read());
+});
+
+it.each(['set local transaction_read_only = on', 'set local transaction read only', "select 'a; set local time'"])(
+  'a call can write after a nested transaction that ran %s',
+  async (sql) => {
+    await call(() => dataSource.transaction((manager) => manager.query(sql)).then(() => note('after')));
+    expect(await notes()).toEqual({ after: null });
+  },
+);
+
+describe('concurrent nested transactions', () => {
+  const deposit = (between: Work): Promise<unknown> =>
+    dataSource.transaction(async (manager) => {
+      const [{ balance }] = await manager.query('select balance from account for update');
+      await between();
+      await manager.query('update account set balance = $1', [balance + 10]);
+    });
+
+  it('take turns while the first is slow', async () => {
+    const slow: Work = async () => {
+      for (let step = 0; step < 8; step += 1) await dataSource.query('select pg_sleep(0.2)');
+    };
+    await call(() => Promise.all([deposit(slow), deposit(async () => 0)]));
+    expect(await database.query('select balance from account')).toEqual([{ balance: 20 }]);
+  });
+
+  it('do not commit if the second has overtaken one that holds a lock', async () => {
+    const second = gate();
+    const outer = call(() => Promise.allSettled([deposit(() => second.opened), deposit(async () => second.open())]));
+    await expect(outer).rejects.toThrow('ran at the same time');
+    expect(await database.query('select balance from account')).toEqual([{ balance: 0 }]);
+  });
+
+  it('name the rule to a read that runs while one of them has failed', async () => {
+    const [failed, read] = [gate(), gate()];
+    const failing: Work = () =>
+      dataSource.query('select 1 / 0').finally(() => Promise.resolve(failed.open()).then(() => read.opened));
+    const [, count] = await call(() =>
+      Promise.allSettled([
+        dataSource.transaction(failing),
+        failed.opened.then(() => app.orders.count()).finally(read.open),
+      ]),
+    );
+    expect(count).toMatchObject({
+      reason: { message: expect.stringContaining('do not run other statements concurrently') },
+    });
+  });
+});
+
+describe('a write whose subscriber throws, and whose error is caught,', () => {
+  const fail = (): Promise<never> => Promise.reject(failure);
+
+  it.each<[string, Work]>([
+    ['save()', () => app.orders.save(order())],
+    [
+      'a query builder with useTransaction()',
+      () => app.orders.createQueryBuilder().insert().values(order()).useTransaction(true).execute(),
+    ],
+  ])('rejects the call after %s', async (_, write) => {
+    subscribe({ afterInsert: fail });
+    const outer = call(() => write().catch(() => undefined));
+    await expect(outer).rejects.toThrow(TransactionNotCommittedError);
+    await expect(outer).rejects.toMatchObject({ cause: failure });
+    expect(await app.orders.count()).toBe(0);
+  });
+
+  it('does not commit an event that a subscriber has emitted for it', async () => {
+    subscribe({ beforeInsert: ({ manager }) => app.outbox.emit(manager, noted(randomUUID())).then(fail) });
+    await expect(call(() => app.orders.save(order()).catch(() => undefined))).rejects.toThrow(
+      TransactionNotCommittedError,
+    );
+  });
+
+  it.each<[string, string, (manager: EntityManager) => Promise<unknown>, number]>([
+    ['before it writes', 'beforeInsert', () => app.orders.save(order()), 0],
+    ['in a nested transaction', 'afterInsert', () => dataSource.transaction(() => app.orders.save(order())), 0],
+    ["on a transaction's manager", 'afterInsert', (manager) => manager.save(Order, order()), 1],
+    ['with transaction: false', 'afterInsert', () => app.orders.save(order(), { transaction: false }), 1],
+  ])('has the result of TypeORM %s', async (_, hook, write, rows) => {
+    subscribe({ [hook]: fail });
+    await call((manager) => expect(write(manager)).rejects.toBe(failure));
+    expect(await app.orders.count()).toBe(rows);
+  });
+});
+
+describe('a session advisory lock', () => {
+  const locked = async (work: Work): Promise<void> => {
+    await dataSource.query('select pg_advisory_lock(1)');
+    await work().finally(() => dataSource.query('select pg_advisory_unlock(1)'));
+  };
+  const failing: Work = () => locked(() => dataSource.query('select 1 / 0'));
+
+  it.each<[string, Work]>([
+    ['a call', () => call(failing)],
+    ['a nested call whose error is caught', () => call(() => Promise.allSettled([call(failing)]))],
+    [
+      'a plain transaction',
+      () => dataSource.transaction(({ queryRunner }) => app.outbox.enlist(Object(queryRunner), failing)),
+    ],
+  ])('is free after an SQL error in %s', async (_, run) => {
+    await Promise.allSettled([run()]);
+    expect(await database.query('select pg_try_advisory_xact_lock(1) as free')).toEqual([{ free: true }]);
+  });
+});
+
+describe('the query cache', () => {
+  it.each<[string, (id: string) => Promise<void> | undefined]>([
+    ['remove()', (id) => dataSource.queryResultCache?.remove([id])],
+    ['clear()', () => dataSource.queryResultCache?.clear()],
+  ])('forgets what the call has cached before %s', async (_, invalidate) => {
+    const placed = await app.orders.save(order(1));
+    const read = () =>
+      app.orders.findOneOrFail({ where: { id: placed.id }, cache: { id: placed.id, milliseconds: 60_000 } });
+    const inCall = await call(async () => {
+      await read();
+      await app.orders.update(placed.id, { amountCents: 2 });
+      await invalidate(placed.id);
+      return read();
+    });
+    expect([inCall.amountCents, (await read()).amountCents]).toEqual([2, 2]);
+  });
+
+  it('forgets what another connection has cached between the removal and the commit', async () => {
+    const placed = await app.orders.save(order(1));
+    const read = () =>
+      app.orders.findOneOrFail({ where: { id: placed.id }, cache: { id: placed.id, milliseconds: 60_000 } });
+    await call(async () => {
+      await app.orders.update(placed.id, { amountCents: 2 });
+      await dataSource.queryResultCache?.remove([placed.id]);
+      await outsideTransaction(read);
+    });
+    await eventually(async () => expect(await read()).toMatchObject({ amountCents: 2 }));
+  });
+});
+
+// docs/guides/existing-applications.md quotes these two functions.
+
+function limitInContext(limit: Limit, job: Work): Promise<unknown> {
+  return limit(AsyncResource.bind(job));
+}
+
+function limitWithManager(limit: Limit, manager: EntityManager, order: Order): Promise<unknown> {
+  return limit(() => manager.save(Order, order));
+}
+
+describe('two calls that share a limiter which starts each job from the previous one', () => {
+  function createLimiter(): Limit {
+    const waiting: (() => void)[] = [];
+    return (job) =>
+      new Promise((resolve, reject) => {
+        const startNext = (): void => {
+          waiting.shift();
+          waiting[0]?.();
+        };
+        const start = (): void => void job().then(resolve, reject).finally(startNext);
+        if (waiting.push(start) === 1) start();
+      });
+  }
+
+  it.each<[string, (limit: Limit, manager: EntityManager) => Promise<unknown>, number]>([
+    ["lose the second's row when the first rolls back", (limit) => limit(() => app.orders.save(order())), 0],
+    ['keep it with AsyncResource.bind()', (limit) => limitInContext(limit, () => app.orders.save(order())), 1],
+    ['keep it with the manager', (limit, manager) => limitWithManager(limit, manager, order()), 1],
+  ])('%s', async (_, save, rows) => {
+    const limit = createLimiter();
+    const [running, queued, saved] = [gate(), gate(), gate()];
+    const first = call(async () => {
+      await limit(() => Promise.resolve(running.open()).then(() => queued.opened));
+      await saved.opened;
+      throw failure;
+    });
+    await running.opened;
+    const second = call(async (manager) => {
+      const saving = save(limit, manager);
+      queued.open();
+      await saving.finally(saved.open);
+    });
+    await Promise.all([expect(first).rejects.toBe(failure), second]);
+    expect(await app.orders.count()).toBe(rows);
+  });
+});

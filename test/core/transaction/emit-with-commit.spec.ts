@@ -1,0 +1,93 @@
+import { randomUUID } from 'node:crypto';
+import { EventNotStoredError } from 'nestjs-transactional-outbox';
+import type pg from 'pg';
+import { QueryFailedError } from 'typeorm';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+
+describe('@EmitsEvent in a transaction that it opened', () => {
+  let app: OutboxApp;
+  let client: pg.Client;
+  const place = (amountCents = 1) => app.service.place({ id: randomUUID(), amountCents });
+  const expectStored = async (count: number) =>
+    expect(
+      await app.database.query(
+        'select count(*)::int as orders, (select count(*)::int from outbox_delivery) as events from orders',
+      ),
+    ).toEqual([{ orders: count, events: count }]);
+  const rejectEvents = () => app.database.query('alter table outbox_event add check (false) not valid');
+
+  beforeEach(async () => {
+    app = await startOutboxApp({ poolSize: 1, outbox: { databaseTimeoutMs: 1000, dispatcher: { wakeUp: false } } });
+    // The first emit finds out the relay mode, and that the connection is direct.
+    await place();
+    await app.database.query('truncate orders, outbox_event, outbox_delivery');
+    client = await app.dataSource.transaction(async ({ queryRunner }) => queryRunner?.connect());
+  });
+  afterEach(() => app.close());
+
+  it('takes no more round trips than the transaction without an event', async () => {
+    const onRoundTrip = vi.fn();
+    client.connection.on('readyForQuery', onRoundTrip);
+    await place();
+    await expectStored(1);
+    expect(onRoundTrip).toHaveBeenCalledTimes(4);
+    await app.orders.save({ id: randomUUID(), amountCents: 1 });
+    expect(onRoundTrip).toHaveBeenCalledTimes(8);
+  });
+
+  it('commits nothing if the event is rejected', async () => {
+    await rejectEvents();
+    await expect(place()).rejects.toThrow(EventNotStoredError);
+    await expectStored(0);
+  });
+
+  it('reports a failed COMMIT as TypeORM does, and leaves the connection usable', async () => {
+    await app.database.query('alter table orders add unique ("amountCents") deferrable initially deferred');
+    await place(1);
+    const error = await place(1).catch((cause: unknown) => cause);
+    expect(error).toBeInstanceOf(QueryFailedError);
+    expect(error).toMatchObject({ query: 'COMMIT', code: '23505' });
+    await place(2);
+    await expectStored(2);
+  });
+
+  it('stops waiting for a locked event log, and commits nothing', async () => {
+    const other = await startOutboxApp({ database: app.database });
+    await other.dataSource
+      .transaction(async (manager) => {
+        await manager.query('lock outbox_event');
+        await expect(place()).rejects.toMatchObject({ name: 'EventNotStoredError', retryable: true });
+      })
+      .finally(() => other.close());
+    await expectStored(0);
+  });
+
+  it('does not announce a commit to subscribers if the event is rejected', async () => {
+    const beforeTransactionCommit = vi.fn();
+    app.dataSource.subscribers.push({ beforeTransactionCommit });
+    await rejectEvents();
+    await expect(place()).rejects.toThrow(EventNotStoredError);
+    expect(beforeTransactionCommit).not.toHaveBeenCalled();
+  });
+
+  it('stores the event when instrumentation rewrites COMMIT', async () => {
+    app.dataSource.subscribers.push({
+      afterTransactionStart({ queryRunner }) {
+        const { query } = queryRunner;
+        queryRunner.query = (sql: string, ...rest: unknown[]) =>
+          Reflect.apply(query, queryRunner, [`${sql} /* tag */`, ...rest]);
+      },
+    });
+    await place();
+    await rejectEvents();
+    await expect(place()).rejects.toThrow(EventNotStoredError);
+    await expectStored(1);
+  });
+
+  it('delivers an event that is emitted right after a switch to wal-only', async () => {
+    await app.database.query(`select setval('outbox_delivery_relay_mode', 3)`);
+    await place();
+    expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+  });
+});

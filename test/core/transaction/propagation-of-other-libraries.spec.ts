@@ -1,0 +1,283 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { getDataSourceToken } from '@nestjs/typeorm';
+import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
+import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
+import { ClsModule } from 'nestjs-cls';
+import { EmitsEvent, InboxModule, InboxService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { DataSource, type EntityManager } from 'typeorm';
+import {
+  addTransactionalDataSource,
+  deleteDataSourceByName,
+  IsolationLevel,
+  initializeTransactionalContext,
+  Propagation,
+  runInTransaction,
+  runOnTransactionCommit,
+  runOnTransactionComplete,
+  runOnTransactionRollback,
+  StorageDriver,
+} from 'typeorm-transactional';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { runDetached } from '../../../libs/outbox/src/core/support/runtime/detached.js';
+import { eventually } from '../../support/eventually.js';
+import { gate } from '../../support/gate.js';
+import { noted, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+
+type Work = () => Promise<unknown>;
+type Mode = 'REQUIRED' | 'REQUIRES_NEW' | 'NOT_SUPPORTED' | 'MANDATORY' | 'SUPPORTS' | 'NEVER' | 'NESTED';
+
+interface Library {
+  transactional(mode: Mode, work: Work, isolationLevel?: 'SERIALIZABLE' | 'READ COMMITTED'): Promise<unknown>;
+  /** The manager that the library's documentation tells applications to write with. */
+  manager(dataSource: DataSource): EntityManager;
+}
+
+@Injectable()
+class Decorated {
+  @EmitsEvent(OrderNoted, () => noted(randomUUID()))
+  call(work: Work): Promise<unknown> {
+    return work();
+  }
+}
+
+const host = (): TransactionHost<TransactionalAdapterTypeOrm> => TransactionHost.getInstance();
+const LIBRARIES: Record<string, Library> = {
+  'nestjs-cls': {
+    transactional: (mode, work, isolationLevel) =>
+      host().withTransaction(mode as ClsPropagation, (isolationLevel ? { isolationLevel } : {}) as never, work),
+    manager: () => host().tx,
+  },
+  'typeorm-transactional': {
+    transactional: (mode, work, isolationLevel) =>
+      runInTransaction(work, { propagation: Propagation[mode], isolationLevel: isolationLevel as IsolationLevel }),
+    manager: (dataSource) => dataSource.manager,
+  },
+};
+
+function recordAttempt(write: Work): Promise<unknown> {
+  return runInTransaction(write, { propagation: Propagation.REQUIRES_NEW });
+}
+
+// The package's default must be named: an undefined driver would select AsyncLocalStorage.
+const STORAGE_DRIVER = (process.env.TRANSACTIONAL_STORAGE ?? StorageDriver.CLS_HOOKED) as StorageDriver;
+
+const failure = new Error('the work failed');
+const fail = () => Promise.reject(failure);
+
+describe.each([
+  ['nestjs-cls', 'with'],
+  ['nestjs-cls', 'without'],
+  ['typeorm-transactional', 'with'],
+  ['typeorm-transactional', 'without'],
+])('%s, %s currentManager', (name, setting) => {
+  const { transactional, manager } = LIBRARIES[name] as Library;
+  let app: OutboxApp;
+  let storage: ReturnType<typeof initializeTransactionalContext>;
+  let onPublish: Work | undefined;
+
+  beforeAll(async () => {
+    const currentManager = setting === 'with' ? manager : undefined;
+    const adapter = new TransactionalAdapterTypeOrm({ dataSourceToken: getDataSourceToken() });
+    app = await startOutboxApp({
+      memory: new MemoryTransport({
+        respond: () => Promise.resolve(onPublish?.()).then(() => ({ kind: 'delivered' })),
+      }),
+      providers: [Decorated],
+      outbox: { currentManager },
+      imports: [
+        InboxModule.forRoot({ allowUnsigned: true, currentManager }),
+        ...(name === 'nestjs-cls' ? [ClsModule.forRoot({ plugins: [new ClsPluginTransactional({ adapter })] })] : []),
+      ],
+    });
+    await app.database.query('create table effects (name text)');
+    if (name === 'nestjs-cls') return;
+    storage = initializeTransactionalContext({ storageDriver: STORAGE_DRIVER });
+    addTransactionalDataSource(app.dataSource);
+  });
+  afterAll(async () => {
+    deleteDataSourceByName('default');
+    await app.close();
+  });
+  beforeEach(() => app.database.query('truncate effects'));
+
+  const write = (effect: unknown) => manager(app.dataSource).query('insert into effects values ($1)', [effect]);
+  const effects = async () => (await app.database.query('select name from effects order by 1')).map((row) => row.name);
+  const isolation = async () =>
+    (await manager(app.dataSource).query('show transaction_isolation'))[0].transaction_isolation;
+  const decorated = (work: Work) => app.module.get(Decorated).call(work);
+  const receive = (work: Work) =>
+    app.module.get(InboxService).process({ consumer: 'c', event: { id: randomUUID(), type: 't', payload: {} } }, work);
+
+  describe.each<[string, (work: Work) => Promise<unknown>]>([
+    ['a decorated method', decorated],
+    ['an inbox handler', receive],
+    ['a decorated method in its own transaction', (work) => transactional('REQUIRED', () => decorated(work))],
+  ])('inside %s', (where, call) => {
+    it.each(['REQUIRES_NEW', 'NOT_SUPPORTED'] as const)('%s keeps its writes after a rollback', async (mode) => {
+      const outer = call(async () => {
+        await write('before');
+        await transactional(mode, () => write('kept').then(() => decorated(() => write('kept too'))));
+        await write('later');
+        throw failure;
+      });
+      await expect(outer).rejects.toBe(failure);
+      expect(await effects()).toEqual(['kept', 'kept too']);
+    });
+
+    it('REQUIRES_NEW records a failed statement of its caller', async () => {
+      const outer = call(() =>
+        app.dataSource
+          .query('select 1 / 0')
+          .catch(() => transactional('REQUIRES_NEW', () => write('audit')).then(fail)),
+      );
+      await expect(outer).rejects.toBe(failure);
+      expect(await effects()).toEqual(['audit']);
+    });
+
+    it('REQUIRES_NEW is not awaited by the commit, and gets its isolation level', async () => {
+      const committed = gate();
+      let separate: Promise<unknown> | undefined;
+      await call(async () => {
+        separate = transactional('REQUIRES_NEW', () => isolation().finally(() => committed.opened), 'SERIALIZABLE');
+      });
+      committed.open();
+      expect(await separate).toBe('serializable');
+    });
+
+    it.each(['REQUIRED', 'MANDATORY', 'SUPPORTS'] as const)('%s shares the outcome', async (mode) => {
+      await call(() => transactional(mode, () => write('committed')));
+      await expect(call(() => transactional(mode, () => write('undone')).then(fail))).rejects.toBe(failure);
+      expect(await effects()).toEqual(['committed']);
+    });
+
+    it('NESTED does what it does inside a transaction of its own library', async () => {
+      await expect(call(() => transactional('NESTED', () => write('nested')).then(fail))).rejects.toBe(failure);
+      expect(await effects()).toEqual(name === 'nestjs-cls' ? [] : ['nested']);
+    });
+
+    it("outsideTransaction() leaves the other library's transaction too", async () => {
+      const leave = async () => {
+        await write('written');
+        await decorated(() => write('called'));
+        await transactional('REQUIRED', () => write('transactional'));
+        await Promise.allSettled([transactional('REQUIRED', () => write('undone').then(fail))]);
+      };
+      const outer = call(() => transactional('REQUIRED', () => outsideTransaction(leave)).then(fail));
+      await expect(outer).rejects.toBe(failure);
+      expect(await effects()).toEqual(['called', 'transactional', 'written']);
+    });
+
+    it('NEVER is rejected', async () => {
+      await expect(call(() => transactional('NEVER', () => write('never')))).rejects.toThrow(/NEVER/);
+    });
+
+    if (where.endsWith('own transaction')) return;
+
+    it('REQUIRED is atomic when its failure is caught', async () => {
+      const works = [() => write('a'), () => write('undone').then(fail), () => write('b')];
+      await call(() => Promise.allSettled(works.map((work) => transactional('REQUIRED', work))));
+      expect(await effects()).toEqual(['a', 'b']);
+    });
+
+    it('REQUIRED stores nothing after a rollback, and has its own transaction after a commit', async () => {
+      const over = gate();
+      const late: Promise<unknown>[] = [];
+      const leave = async (work: Work) => void late.push(over.opened.then(() => transactional('REQUIRED', work)));
+      await expect(call(() => leave(() => write('undone')).then(fail))).rejects.toBe(failure);
+      await call(() => leave(() => write('stored')).then(() => leave(() => write('half').then(fail))));
+      over.open();
+      expect(await Promise.allSettled(late)).toMatchObject([
+        { reason: { code: 'OUTBOX_TRANSACTION_ENDED' } },
+        { status: 'fulfilled' },
+        { reason: failure },
+      ]);
+      expect(await effects()).toEqual(['stored']);
+    });
+
+    it('REQUIRED accepts the isolation level that the transaction has', async () => {
+      await call(() => transactional('REQUIRED', () => write('a'), 'READ COMMITTED'));
+      const inner = () => call(() => transactional('REQUIRED', isolation, 'SERIALIZABLE').then(write));
+      await app.outbox.transaction(inner, { isolation: 'SERIALIZABLE' });
+      expect(await effects()).toEqual(['a', 'serializable']);
+    });
+
+    it('REQUIRED rejects an isolation level that the transaction does not have', async () => {
+      const outer = call(() => transactional('REQUIRED', () => write('weaker'), 'SERIALIZABLE'));
+      await expect(outer).rejects.toThrow('isolation SERIALIZABLE was requested');
+      expect(await effects()).toEqual([]);
+    });
+  });
+
+  it(`a decorated method in a plain transaction ${setting === 'with' ? 'needs its manager' : 'joins it'}`, async () => {
+    const outer = app.dataSource.transaction(() => decorated(() => write('called')).then(fail));
+    await expect(outer).rejects.toBe(failure);
+    expect(await effects()).toEqual(setting === 'with' ? ['called'] : []);
+  });
+
+  if (name === 'nestjs-cls') return;
+
+  it('the hooks of a second DataSource follow its own transaction', async () => {
+    const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
+    addTransactionalDataSource({ name: 'second', dataSource });
+    const inSecond = (work: Work) => runInTransaction(work, { connectionName: 'second' });
+    const fired: string[] = [];
+    const register = async () => {
+      runOnTransactionCommit(() => fired.push('commit'));
+      runOnTransactionRollback(() => fired.push('rollback'));
+    };
+    try {
+      await expect(inSecond(() => decorated(() => inSecond(register)).then(fail))).rejects.toBe(failure);
+      await eventually(() => expect(fired).toEqual(['rollback']));
+    } finally {
+      deleteDataSourceByName('second');
+      await dataSource.destroy();
+    }
+  });
+
+  it('background work does not see the values in its storage', async () => {
+    const tenant = () => storage.get('tenant');
+    const seen = await transactional('REQUIRED', async () => {
+      storage.set('tenant', 'north');
+      const inBackground = runDetached(() => new Promise((resolve) => setImmediate(() => resolve(tenant()))));
+      const inCaller = tenant();
+      return { inCaller, inBackground: (await inBackground) ?? 'none' };
+    });
+    expect(seen).toEqual({ inCaller: 'north', inBackground: 'none' });
+  });
+
+  it('a dispatch that starts inside its transaction does not see that transaction', async () => {
+    await decorated(async () => undefined);
+    const drainAndFail = () => app.dispatcher.drain().then(fail);
+    onPublish = () => write('published');
+    await expect(transactional('REQUIRED', drainAndFail)).rejects.toBe(failure);
+    expect(await effects()).toContain('published');
+  });
+
+  it.each<[string, (register: Work) => Promise<unknown>, string[]]>([
+    ['a commit', (register) => decorated(register), ['commit', 'complete']],
+    ['a rollback', (register) => decorated(() => register().then(fail)), ['rollback: the work failed', 'complete']],
+    [
+      'a caught failure',
+      (register) => transactional('REQUIRED', () => Promise.allSettled([decorated(() => register().then(fail))])),
+      ['rollback: the work failed', 'complete'],
+    ],
+    [
+      'the commit of REQUIRES_NEW',
+      (register) => decorated(() => recordAttempt(register).then(fail)),
+      ['commit', 'complete'],
+    ],
+  ])('the hooks report %s', async (_, program, expected) => {
+    const fired: string[] = [];
+    const register = () =>
+      transactional('REQUIRED', async () => {
+        runOnTransactionCommit(() => fired.push('commit'));
+        runOnTransactionRollback((error) => fired.push(`rollback: ${error.message}`));
+        runOnTransactionComplete(() => void write('hook').then(() => fired.push('complete')));
+      });
+    await Promise.allSettled([program(register)]);
+    await eventually(() => expect(fired).toEqual(expected));
+    expect(await effects()).toEqual(['hook']);
+  });
+});

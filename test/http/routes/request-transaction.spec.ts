@@ -1,0 +1,123 @@
+import { once } from 'node:events';
+import type { ServerResponse } from 'node:http';
+import { Controller, Post } from '@nestjs/common';
+import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { Inbox, InboxTransaction, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { rollBackAfter } from 'nestjs-transactional-outbox/testing';
+import { EntityManager } from 'typeorm';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { cloudEventHeaders, orderPlaced, signature, startInboxApp, structured } from '../../core/inbox/inbox-app.js';
+
+@Controller()
+class Orders {
+  @Post('events')
+  @Inbox('shipping')
+  async onEvent(@InboxTransaction() manager: EntityManager): Promise<void> {
+    await manager.query(
+      `insert into shipments ("orderId", consumer) values ('1', coalesce(current_setting('app.tenant', true), 'none'))`,
+    );
+  }
+}
+
+const TENANT = "select set_config('app.tenant', 'north', true)";
+const FAILING_COMMIT = `alter table shipments add unique ("orderId") deferrable initially deferred;
+  insert into shipments ("orderId") values ('1')`;
+
+const outboxModule = () => OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { enabled: false } });
+
+/** @param statement what the middleware runs in its transaction before it calls the route. */
+async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10 } = {}) {
+  let transaction: Promise<unknown> | undefined;
+  const app = await startInboxApp({
+    controllers: [Orders],
+    imports: [outboxModule()],
+    poolSize,
+    inbox: { databaseTimeoutMs: 5000 },
+    prepare(application) {
+      application.use((_request: unknown, response: ServerResponse, next: () => void) => {
+        const work = async (manager: EntityManager): Promise<void> => {
+          if (statement !== undefined) await manager.query(statement);
+          next();
+          await once(response, 'finish');
+          if (rollsBackOn5xx && response.statusCode >= 500) throw new Error('the request failed');
+        };
+        transaction = application.get(OutboxService).transaction(work).catch(String);
+      });
+    },
+  });
+  onTestFinished(() => app.close());
+  const message = orderPlaced();
+  const deliver = async () => {
+    const answer = await app.deliver(message);
+    await transaction;
+    return answer;
+  };
+  return { app, deliver };
+}
+
+describe('an inbox route behind middleware that commits after the response', () => {
+  it('acknowledges an event that it has committed', async () => {
+    const { app, deliver } = await start();
+    expect((await deliver()).status).toBe(201);
+    expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
+  });
+
+  it.each([undefined, TENANT])('does not acknowledge an event whose commit fails, after %s', async (statement) => {
+    const { app, deliver } = await start(statement);
+    await app.database.query(FAILING_COMMIT);
+    expect((await deliver()).status).toBeGreaterThanOrEqual(500);
+    expect(await app.counts()).toEqual({ shipments: 1, records: 0 });
+  });
+
+  it('keeps the settings of that transaction, and acknowledges the next delivery', async () => {
+    const { app, deliver } = await start(TENANT);
+    const first = await deliver();
+    expect(first).toMatchObject({ status: 503, text: expect.stringContaining('Exclude the route') });
+    expect(first.headers.has('inbox-retry-after-ms')).toBe(true);
+    expect((await deliver()).status).toBe(200);
+    expect(await app.database.query('select consumer from shipments')).toEqual([{ consumer: 'north' }]);
+  });
+
+  it('does not ask for endless retries of an event that breaks a deferred constraint', async () => {
+    const { app, deliver } = await start(TENANT);
+    await app.database.query(FAILING_COMMIT);
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([500, 500]);
+  });
+
+  it('processes an event if the middleware holds the last connection', async () => {
+    const { app, deliver } = await start(undefined, { poolSize: 1 });
+    await deliver();
+    expect((await deliver()).status).toBe(200);
+    expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
+  });
+
+  it('still waits for the commit after one has failed', async () => {
+    const { app, deliver } = await start(TENANT);
+    const subscriber = {
+      beforeQuery: ({ query }: { query: string }) => query === 'COMMIT' && Promise.reject(new Error('lost')),
+    };
+    app.dataSource.subscribers.push(Object(subscriber));
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 503]);
+    expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
+  });
+
+  it('processes an event if the middleware rolls back on a 5xx', async () => {
+    const { app, deliver } = await start(TENANT, { rollsBackOn5xx: true });
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 201]);
+    expect(await app.database.query('select consumer from shipments')).toEqual([{ consumer: 'north' }]);
+  });
+});
+
+it('a request that a test injects in rollBackAfter() is acknowledged, and rolled back with it', async () => {
+  const inbox = await startInboxApp({ platform: 'fastify', controllers: [Orders], imports: [outboxModule()] });
+  onTestFinished(() => inbox.close());
+  const app = inbox.app as NestFastifyApplication; // by its platform
+  const message = orderPlaced();
+  const payload = structured(message);
+  const headers = { ...cloudEventHeaders(message), ...signature(message.id, payload) };
+  const response = await rollBackAfter(app, async () =>
+    app.inject({ method: 'POST', url: '/events', payload, headers }),
+  );
+  expect(response.statusCode).toBe(201);
+  expect(await inbox.counts()).toEqual({ shipments: 0, records: 0 });
+});

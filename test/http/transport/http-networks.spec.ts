@@ -1,0 +1,145 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type ServerOptions } from 'node:https';
+import type { LookupFunction } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { publishOne } from '../../core/transport/transport-events.js';
+import { loadExample } from '../../docs/load-example.js';
+import { listenDuringTest, startConnectProxy } from '../../support/connect-proxy.js';
+import { eventually } from '../../support/eventually.js';
+import { startRecordingServer } from '../../support/recording-server.js';
+
+const directory = mkdtempSync(join(tmpdir(), 'outbox-tls-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function selfSigned(name: string, altNames: string): { cert: Buffer; key: Buffer } {
+  const args = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${name} -addext subjectAltName=${altNames} -keyout ${name}.key -out ${name}.crt`;
+  execFileSync('openssl', args.split(' '), { cwd: directory, stdio: 'pipe' });
+  return { cert: readFileSync(join(directory, `${name}.crt`)), key: readFileSync(join(directory, `${name}.key`)) };
+}
+
+const client = selfSigned('tls', 'DNS:client.test');
+const receiver = selfSigned('receiver', 'DNS:hooks.test,IP:127.0.0.1');
+const other = selfSigned('other', 'DNS:proxy.test');
+writeFileSync(join(directory, 'ca.crt'), receiver.cert);
+const tls = { ...client, ca: [receiver.cert, other.cert] };
+const lookup: LookupFunction = (_, __, callback) => setImmediate(callback, null, [{ address: '127.0.0.1', family: 4 }]);
+
+function startReceiver(options: ServerOptions = {}, status = 204, type = 'text/html'): Promise<number> {
+  return listenDuringTest(
+    createServer({ ...receiver, ca: client.cert, requestCert: true, ...options }, (_, response) => {
+      response.writeHead(status, { 'content-type': type }).end();
+    }),
+  );
+}
+
+function open(options: HttpTransportOptions | HttpTransport): HttpTransport {
+  const transport = options instanceof HttpTransport ? options : new HttpTransport({ lookup, tls, ...options });
+  onTestFinished(() => transport.close());
+  return transport;
+}
+
+describe('client certificates', () => {
+  it('the documented setup is accepted by a receiver that requires one', async () => {
+    const { withCertificate } = await loadExample<{ withCertificate(url: string, directory: string): HttpTransport }>(
+      'transports/http.md',
+      'Client certificates',
+    );
+    expect(await publishOne(open(withCertificate(`https://127.0.0.1:${await startReceiver()}`, directory)))).toEqual({
+      kind: 'delivered',
+    });
+  });
+
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)('a missing or untrusted one is tried again with %s', async (maxVersion) => {
+    const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
+    for (const identity of [{}, other]) {
+      // A handshake that fails sends nothing. A server can also reject the certificate after the request was sent.
+      expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
+        kind: expect.stringMatching(maxVersion === 'TLSv1.3' ? /^retry$/ : /^(retry|unreachable)$/),
+        error: expect.stringMatching(/cannot be reached|client certificate may be missing/),
+      });
+    }
+  });
+
+  it.each([
+    ['text/html', 'retry'],
+    ['application/json', 'dead'],
+  ])('a 400 with %s is %s unless classify decides', async (type, kind) => {
+    const url = `https://127.0.0.1:${await startReceiver({}, 400, type)}`;
+    expect(await publishOne(open({ url }))).toMatchObject({ kind });
+    const outcome = { kind: 'retry', error: 'custom' } as const;
+    expect(await publishOne(open({ url, classify: () => outcome }))).toEqual(outcome);
+  });
+});
+
+describe('a proxy', () => {
+  it('gets its credentials in the documented setup, and the receiver does not', async () => {
+    const server = await startRecordingServer();
+    onTestFinished(() => server.close().finally(vi.unstubAllEnvs));
+    const proxy = await startConnectProxy(Number(new URL(server.url).port));
+    vi.stubEnv('EGRESS_PROXY', `http://me:p%40ss@127.0.0.1:${proxy.port}`);
+    const { throughProxy } = await loadExample<{ throughProxy(url: string): HttpTransport }>(
+      'transports/http.md',
+      'Proxy',
+    );
+    expect(await publishOne(open(throughProxy(server.url)))).toEqual({ kind: 'delivered' });
+    expect(proxy.requests[0]?.headers['proxy-authorization']).toBe(`Basic ${btoa('me:p@ss')}`);
+    expect(inspect(server.requests)).not.toContain('authorization');
+  });
+
+  it.each([
+    [false, 'delivered', ['hooks.test']],
+    [{ allow: ['hooks.test'] }, 'delivered', ['hooks.test']],
+    [{ allow: ['127.0.0.1'] }, 'delivered', ['127.0.0.1']],
+    [true, 'dead', []],
+  ])('over HTTPS with ssrfGuard %j: %s, tunnels to %j', async (ssrfGuard, kind, hosts) => {
+    const port = await startReceiver();
+    const proxy = await startConnectProxy(port, createServer(other));
+    const transport = open({
+      url: () => `https://hooks.test:${port}`,
+      proxy: `https://proxy.test:${proxy.port}`,
+      ssrfGuard,
+    });
+    expect(await publishOne(transport)).toMatchObject({ kind });
+    expect(proxy.requests.map(({ url }) => url)).toEqual(hosts.map((host) => `${host}:${port}`));
+  });
+
+  it('does not replace the name that the certificate must match', async () => {
+    const port = await startReceiver();
+    const proxy = `http://127.0.0.1:${(await startConnectProxy(port)).port}`;
+    const outcome = await publishOne(
+      open({ url: `https://wrong.test:${port}`, proxy, ssrfGuard: { allow: ['127.0.0.1'] } }),
+    );
+    expect(outcome).toMatchObject({ kind: 'unreachable', error: expect.stringContaining('ALTNAME') });
+  });
+
+  it.each([407, 502, 'close', 'hang'] as const)('that fails with %s is an outage', async (behavior) => {
+    const port = await startReceiver();
+    const proxy = await startConnectProxy(port);
+    proxy.behavior = behavior;
+    const transport = open({
+      url: `https://127.0.0.1:${port}`,
+      proxy: `http://me:hunter2@127.0.0.1:${proxy.port}`,
+      timeoutMs: 1000,
+    });
+    const outcome = await publishOne(transport);
+    expect(outcome.kind).toBe('unreachable');
+    expect(inspect([outcome, transport], { depth: 9 })).not.toContain('hunter2');
+    proxy.behavior = 'tunnel';
+    await eventually(async () => expect(await publishOne(transport)).toEqual({ kind: 'delivered' }));
+  });
+});
+
+it.each([
+  { proxy: 'me:hunter2@proxy.test' },
+  { tls: { key: 'hunter2' } },
+  { tls: { ca: '/hunter2.crt' } },
+  { tls: { pfx: 'hunter2' } },
+  { tls: { cert: client.cert, key: other.key } },
+])('invalid network options fail at startup without being quoted (%#)', (options) => {
+  expect(() => open({ url: 'https://hooks.test', ...options })).toThrow(/^HttpTransport: "(tls|proxy)(?!.*hunter2)/);
+});

@@ -1,0 +1,203 @@
+import { jetstreamManager } from '@nats-io/jetstream';
+import { connect as connectNats } from '@nats-io/transport-node';
+import { Redis } from 'ioredis';
+import { afterEach, describe, expect, inject, it, vi } from 'vitest';
+import { readArguments } from '../../../apps/demo/src/arguments.js';
+import { openCarrier } from '../../../apps/demo/src/brokers/open-carrier.js';
+import { Cleanup } from '../../../apps/demo/src/cleanup.js';
+import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { startChild } from '../../support/child-process.js';
+import { createTestDatabase } from '../../support/database.js';
+import { mayLackKafka } from '../../support/kafka-cluster.js';
+
+const demo = new URL('../../../apps/demo/dist/main.js', import.meta.url);
+
+/** Second copies are dropped by these two; the others bring them, and the inbox drops them. */
+const OVER: readonly { transport: string; received: number; isSkipped: boolean }[] = [
+  { transport: 'redis', received: 8, isSkipped: redis.mayLack },
+  { transport: 'rabbitmq', received: 8, isSkipped: rabbitmq.mayLack },
+  { transport: 'kafka', received: 8, isSkipped: mayLackKafka },
+  { transport: 'nats', received: 5, isSkipped: nats.mayLack },
+  { transport: 'sqs', received: 5, isSkipped: false },
+  { transport: 'in-process', received: 8, isSkipped: false },
+];
+
+const PASSWORDS = 'me:hush@';
+
+describe('the demo', () => {
+  afterEach(() => void vi.unstubAllEnvs());
+
+  const start = (args: readonly string[]): ReturnType<typeof startChild> =>
+    startChild(demo, { args, env: { DATABASE_URL: inject('adminDatabaseUrl'), KAFKA_BROKERS: '', SQS_ENDPOINT: '' } });
+
+  /** Databases of demos on the server of this test run. */
+  const leftBehind = async (): Promise<string[]> => {
+    const database = await createTestDatabase();
+    const rows = await database.query<{ datname: string }>(
+      "select datname from pg_database where datname like 'outbox\\_demo\\_%'",
+    );
+    await database.drop();
+    return rows.map(({ datname }) => datname);
+  };
+
+  it('shows 8 received, 5 distinct and 5 shipped after a crash, a dual write that loses nothing, and stays up until it is told to end', async () => {
+    const child = start(['--json']);
+    const figures = await child.waitForLine(/^\{"transport":/, 400_000);
+    expect(child.lines.join('\n')).toMatch(
+      /process \d+ ended by SIGKILL\n.*received by shipping: 3; marked as delivered: 0;/,
+    );
+    expect(JSON.parse(figures)).toEqual({
+      transport: 'http',
+      orders: 5,
+      received: 8,
+      distinct: 5,
+      shipments: 5,
+      doubleShipments: 0,
+      lost: 0,
+      outOfOrder: 0,
+      inventory: { received: 5, distinct: 5, reservations: 5 },
+      confirmations: 5,
+      dualWrite: { naive: { ghosts: 2, missing: 2 }, outbox: { ghosts: 0, missing: 0 } },
+    });
+    const addressIn = (line: string): string => /http:\S+/.exec(line)?.[0] ?? '';
+    const shipments = addressIn(await child.waitForLine(/^ {3}curl http:\S+\/shipments$/, 1000));
+    // Three of the five paths of the dual write ship with the outbox, beside the five of before.
+    expect(await (await fetch(shipments)).json()).toHaveLength(8);
+    const dashboard = addressIn(await child.waitForLine(/^ {3}http:\S+\/outbox /, 1000));
+    expect(await (await fetch(`${dashboard}/api/overview`)).json()).toMatchObject({
+      destinations: [
+        { name: 'confirmation', status: 'healthy' },
+        { name: 'expiry', status: 'healthy' },
+        { name: 'inventory', status: 'healthy' },
+        { name: 'shipping', status: 'healthy' },
+      ],
+    });
+    await child.kill('SIGTERM');
+    expect(child.exitCode).toBe(0);
+    await expect(fetch(shipments)).rejects.toThrow();
+    expect(await leftBehind()).toEqual([]);
+  }, 450_000);
+
+  for (const { transport, received, isSkipped } of OVER) {
+    it.skipIf(isSkipped)(
+      `tells the story of the delivery over ${transport}: ${received} received, 5 distinct and 5 shipped`,
+      async () => {
+        const child = start(['--once', '--json', '--delivery-only', '--transport', transport]);
+        expect(await child.exited, child.lines.join('\n')).toBe(0);
+        expect(child.lines.join('\n')).toMatch(
+          /process \d+ ended by SIGKILL\n.*received by shipping: 3; marked as delivered: 0;/,
+        );
+        expect(JSON.parse(child.lines.at(-1) ?? '')).toEqual({
+          transport,
+          orders: 5,
+          received,
+          distinct: 5,
+          shipments: 5,
+          doubleShipments: 0,
+          lost: 0,
+          outOfOrder: 0,
+          inventory: { received: 5, distinct: 5, reservations: 5 },
+          confirmations: 5,
+        });
+        expect([...(await leftBehind()), ...(await leftInBroker(transport))]).toEqual([]);
+      },
+      400_000,
+    );
+  }
+
+  it('tells it over the WAL and in process, and switches the relay while orders are placed: nothing lost, nothing out of order', async () => {
+    const child = start(['--once', '--json', '--delivery-only', '--relay', 'wal', '--transport', 'in-process']);
+    expect(await child.exited, child.lines.join('\n')).toBe(0);
+    const { relay, ...delivery } = JSON.parse(child.lines.at(-1) ?? '');
+    expect(delivery).toMatchObject({ received: 8, distinct: 5, shipments: 5, lost: 0, outOfOrder: 0 });
+    const { orders, atTheEnd } = relay;
+    // Before: 5 placed to three consumers, 3 paid and 1 cancelled. Each order since was placed and paid: four deliveries.
+    const committed = 5 * 3 + 3 + 1 * 2 + 4 * orders;
+    expect(atTheEnd).toEqual({ committed, delivered: committed, pending: 0, dead: 0 });
+    expect(relay).toMatchObject({
+      switches: [
+        { from: 'wal', to: 'poll' },
+        { from: 'poll', to: 'wal' },
+        { from: 'wal', to: 'poll' },
+      ],
+      lost: 0,
+      outOfOrder: 0,
+      doubleShipments: 0,
+    });
+    for (const tally of relay.switches) expect(tally.delivered + tally.pending + tally.dead).toBe(tally.committed);
+    expect(orders).toBeGreaterThan(0);
+    expect(await leftBehind()).toEqual([]);
+  }, 400_000);
+
+  it.each([
+    [['--order', '5'], "Unknown option '--order'"],
+    [['--orders', '0'], '--orders is "0"; it must be a whole number from 1 to 1000.'],
+    [['--orders', 'many'], '--orders is "many"'],
+    [['--relay', 'race'], '--relay is "race"; it must be one of poll, wal.'],
+    [['--transport', 'pigeon'], '--transport is "pigeon"; it must be one of http, redis, rabbitmq, kafka,'],
+  ])('refuses arguments that it does not know or that make no sense: %o', (args, complaint) => {
+    expect(() => readArguments(args)).toThrow(complaint);
+  });
+
+  it('says what is wrong with its arguments, and ends with exit code 2', async () => {
+    const child = start(['now']);
+    expect(await child.exited).toBe(2);
+    expect(child.lines[0]).toContain("demo: Unexpected argument 'now'");
+  });
+
+  it.each([
+    ['redis', { REDIS_URL: `redis://${PASSWORDS}127.0.0.1:1` }, 'docker compose up -d redis'],
+    ['rabbitmq', { RABBITMQ_URL: `amqp://${PASSWORDS}127.0.0.1:1` }, 'docker compose up -d rabbitmq'],
+    ['nats', { NATS_URL: `nats://${PASSWORDS}127.0.0.1:1` }, 'docker compose up -d nats'],
+    ['kafka', { KAFKA_BROKERS: '127.0.0.1:1' }, 'docker compose up -d kafka, then KAFKA_BROKERS=127.0.0.1:9092'],
+    ['kafka', { KAFKA_BROKERS: '', PATH: '/nowhere' }, 'apt-get install kcat, and the demo starts a mock cluster'],
+    ['sqs', { SQS_ENDPOINT: 'http://127.0.0.1:1' }, 'without SQS_ENDPOINT, the demo starts the fauxqs emulator'],
+  ] as const)('says how to start the server of %s when it is not there (%o)', async (transport, env, howTo) => {
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+    const said = await openCarrier(transport, new Cleanup()).then(
+      () => 'nothing',
+      (error) => String(error),
+    );
+    expect(said).toMatch(/^Error: \S.* cannot be used at .* \(.+\)\. Start it, or set its address:$/m);
+    expect(said).toContain(`  ${howTo}`);
+    expect(said).not.toContain('hush');
+  });
+
+  it('ends, and leaves nothing behind, when the server of its transport is not there', async () => {
+    const child = startChild(demo, {
+      args: ['--once', '--transport', 'redis'],
+      env: { DATABASE_URL: inject('adminDatabaseUrl'), REDIS_URL: 'redis://127.0.0.1:1' },
+    });
+    expect(await child.exited).toBe(1);
+    expect(child.lines.join('\n')).toMatch(/^demo: Redis cannot be used at /m);
+    expect(await leftBehind()).toEqual([]);
+  });
+
+  it('says so when it cannot use the server that DATABASE_URL names', async () => {
+    const child = startChild(demo, {
+      args: ['--once'],
+      env: { DATABASE_URL: 'postgres://me:hush@127.0.0.1:1/postgres' },
+    });
+    expect(await child.exited).toBe(1);
+    expect(child.lines.at(-1)).toBe(
+      'demo: the PostgreSQL server in DATABASE_URL, at 127.0.0.1:1, cannot be used (ECONNREFUSED).',
+    );
+  });
+});
+
+/** What a demo has made and not removed, where the broker can be asked for it. */
+async function leftInBroker(transport: string): Promise<string[]> {
+  if (transport === 'redis') {
+    const client = new Redis(redis.url);
+    const keys = await client.keys('outbox-demo-*');
+    client.disconnect();
+    return keys;
+  }
+  if (transport === 'nats') {
+    const connection = await connectNats({ servers: nats.url });
+    const names = await (await jetstreamManager(connection)).streams.names().next();
+    await connection.close();
+    return names.filter((name) => name.startsWith('outbox-demo-'));
+  }
+  return [];
+}
