@@ -3,19 +3,19 @@ import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { LongestFirst } from './test/support/longest-first.js';
 
-const source = (path: string): string => fileURLToPath(new URL(`./libs/${path}`, import.meta.url));
+const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
 /** Each subpath that the package exports, and the source that it is built from. */
 const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
   name.startsWith('./') && typeof target === 'object' && name !== './package.json'
     ? {
         find: new RegExp(`^nestjs-transactional-outbox/${name.slice(2)}$`),
-        replacement: source(`outbox/src/${target.default.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts')}`),
+        replacement: source(`libs/outbox/src/${target.default.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts')}`),
       }
     : [],
 );
 
-const TESTS = ['test/**/*.spec.ts', 'libs/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
+const TESTS = ['test/**/*.spec.ts', 'bench/test/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
 const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/package/compat/template/**'];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
@@ -25,8 +25,8 @@ const ours = {
     // Tests run against the sources.
     alias: [
       ...subpaths,
-      { find: /^nestjs-transactional-outbox$/, replacement: source('outbox/src/index.ts') },
-      { find: /^order-events$/, replacement: source('order-events/src/index.ts') },
+      { find: /^nestjs-transactional-outbox$/, replacement: source('libs/outbox/src/index.ts') },
+      { find: /^order-events$/, replacement: source('support/order-events/src/index.ts') },
     ],
   },
   // The root tsconfig.json holds no files, so its decorator options do not reach the tests by themselves.

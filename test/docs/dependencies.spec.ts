@@ -19,7 +19,7 @@ it('every dependency has a reason in docs/dependencies.md, and nothing else has'
 
 /** Of the workspace; packages of their own below test/ install what the library is compared with. */
 function manifestPaths(): string[] {
-  const members = ['libs', 'apps'].flatMap((folder) =>
+  const members = ['libs', 'support', 'apps'].flatMap((folder) =>
     readdirSync(join(ROOT, folder)).map((member) => `${folder}/${member}/package.json`),
   );
   return ['package.json', ...members];

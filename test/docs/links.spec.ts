@@ -43,7 +43,7 @@ describe('the pages', () => {
 });
 
 function sources(): string[] {
-  return ['libs', 'apps'].flatMap((folder) =>
+  return ['libs', 'support', 'apps'].flatMap((folder) =>
     readdirSync(join(ROOT, folder)).flatMap((member) => {
       const source = join(ROOT, folder, member, 'src');
       return readdirSync(source, { recursive: true, encoding: 'utf8' })

@@ -78,7 +78,7 @@ describe('what the documentation shows', () => {
     const applications = [...shell.matchAll(/npx nest start (\S+)/g)].map(([, name = '']) => name);
     expect(Math.min(variables.length, tests.length, applications.length)).toBeGreaterThan(1);
 
-    const sources = trackedFiles().filter((path) => /^(?:apps|libs|test)\/.*\.ts$/.test(path));
+    const sources = trackedFiles().filter((path) => /^(?:apps|bench|libs|support|test)\/.*\.ts$/.test(path));
     const code = sources.map((path) => readFileSync(join(ROOT, path), 'utf8')).join('\n');
     expect(variables.filter((name) => !code.includes(name))).toEqual([]);
     expect(tests.filter((name) => !sources.some((path) => path.endsWith('.spec.ts') && path.includes(name)))).toEqual(

@@ -19,14 +19,12 @@ interface LibrarySql {
 
 /** The library's own statements, which are no part of its public interface, hence by path. */
 async function librarySql(): Promise<LibrarySql> {
-  const store = (file: string): string => new URL(`../../../libs/outbox/build/store/${file}`, import.meta.url).href;
-  const { claimDeliveriesSql } = await import(store('queue/claim-deliveries.sql.js'));
-  const { finalizeDeliveredSql } = await import(store('queue/finalize-delivered.sql.js'));
-  const { SESSION_SETTINGS } = await import(store('db/dispatcher-pool.js'));
-  const { outboxNames } = await import(store('table-names.js'));
-  const { resolveTables } = await import(
-    new URL('../../../libs/outbox/build/core/config/resolve-tables.js', import.meta.url).href
-  );
+  const core = (file: string): string => new URL(`../../../libs/outbox/build/core/${file}`, import.meta.url).href;
+  const { claimDeliveriesSql } = await import(core('dispatch/claim/claim-deliveries.sql.js'));
+  const { finalizeDeliveredSql } = await import(core('dispatch/finalize/finalize-delivered.sql.js'));
+  const { SESSION_SETTINGS } = await import(core('database/dispatcher-pool.js'));
+  const { outboxNames } = await import(core('database/table-names.js'));
+  const { resolveTables } = await import(core('config/resolve-tables.js'));
   const names = outboxNames('public', resolveTables(undefined));
   return {
     claim: claimDeliveriesSql(names, 'unordered'),

@@ -14,7 +14,7 @@ import { claimRequest } from '../../support/outbox-queue.js';
 const SCHEMA = 'Mess"aging select';
 const TABLES = { event: 'the "log"', delivery: 'Order', lane: 'select', aggregate: 'a.b', destination: "it's" };
 const COMPLETIONS = ['delete', 'keep', 'archive'];
-const SQL_FOLDER = new URL('../../../libs/outbox/src/core/database/', import.meta.url);
+const SQL_FOLDER = new URL('../../../libs/outbox/src/', import.meta.url);
 
 const schema = resolveSchema(SCHEMA);
 const names = {

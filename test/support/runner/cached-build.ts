@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path';
 
 /** `npm run build` reads and writes these folders, and reads files in the root. */
-const FOLDERS = ['libs', 'apps', 'docs', 'test/processes'];
+const FOLDERS = ['libs', 'support', 'apps', 'docs', 'test/processes'];
 const OUTPUT = /\/(dist|build|bundled)\/|^libs\/outbox\/(docs\/|[A-Z]+\.md$)/;
 /** In node_modules, so that `npm ci` removes it. */
 const RECORD = 'node_modules/.cache/test-build';

@@ -12,6 +12,7 @@ export const CORE: readonly string[] = [
   'test/core/inbox',
   'test/core/listeners',
   'test/core/schema',
+  'test/http/routes',
 ];
 
 /** A file is left to the full run if its path contains one of these. */

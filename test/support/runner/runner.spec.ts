@@ -11,12 +11,12 @@ describe('the needs of test files', () => {
   const of = (file: string) => needsOf([join(ROOT, 'test', file)]);
 
   it('a file that uses only the sources and PostgreSQL needs nothing', () => {
-    expect(of('emit/emit-limits.spec.ts')).toEqual({ build: false, servers: [], systemPackages: false });
+    expect(of('core/emit/emit-limits.spec.ts')).toEqual({ build: false, servers: [], systemPackages: false });
   });
 
   it.each([
-    ['starts a process through a support file', 'chaos/terminated-dispatcher.spec.ts'],
-    ['imports the built library', 'transaction/emit-beside-another-copy.spec.ts'],
+    ['starts a process through a support file', 'system/chaos/terminated-dispatcher.spec.ts'],
+    ['imports the built library', 'core/transaction/emit-beside-another-copy.spec.ts'],
     ['packs the library', 'package/package.spec.ts'],
     ['runs the command line', 'cli/commands.spec.ts'],
   ])('a file that %s needs the build', (_, file) => {
@@ -24,16 +24,16 @@ describe('the needs of test files', () => {
   });
 
   it('a file needs the servers that its imports name, and no others', () => {
-    expect(of('inbox/brokers/inbox-over-kafka.spec.ts')).toMatchObject({ build: true, servers: ['kafka'] });
+    expect(of('brokers/kafka/inbox-over-kafka.spec.ts')).toMatchObject({ build: true, servers: ['kafka'] });
   });
 
   it('a file that uses a running broker needs a system package', () => {
-    expect(of('inbox/brokers/inbox-over-rabbitmq.spec.ts').systemPackages).toBe(true);
+    expect(of('brokers/rabbitmq/inbox-over-rabbitmq.spec.ts').systemPackages).toBe(true);
   });
 
   it('the transport and fault tests together need every server', () => {
-    const files = ['test/brokers/shared', 'test/system/faults', 'test/brokers/shared'].flatMap((folder) =>
-      readdirSync(join(ROOT, folder))
+    const files = ['test/brokers', 'test/system/faults'].flatMap((folder) =>
+      readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.spec.ts'))
         .map((name) => join(ROOT, folder, name)),
     );
