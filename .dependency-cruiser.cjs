@@ -1,235 +1,124 @@
-// The dependency table of CONTRIBUTING.md. Everything points one way: what a room may import, and nothing else.
-// Each rule has a planted violation in test/architecture, because a guard that was never seen red proves nothing.
+// The import rules that CONTRIBUTING.md describes. test/architecture plants a violation of each.
 
 const subpaths = require('./libs/outbox/subpaths.json');
 
 const SOURCE = '^libs/outbox/src/';
+const ROOT_FILES = `${SOURCE}[^/]+[.]ts$`;
 
-const ROOMS = {
-  errors: [],
-  runtime: ['errors'],
-  transaction: ['errors'],
-  event: ['errors', 'runtime'],
-  telemetry: ['event', 'errors', 'runtime'],
-  transports: ['event', 'errors', 'runtime'],
-  config: ['transports', 'transaction', 'event', 'errors'],
-  store: ['transaction', 'config', 'event', 'errors', 'runtime'],
-  emit: ['store', 'transaction', 'config', 'telemetry', 'event', 'errors', 'runtime'],
-  inbox: ['store', 'transaction', 'config', 'telemetry', 'event', 'errors', 'runtime'],
-  dispatch: ['store', 'transports', 'config', 'telemetry', 'event', 'errors', 'runtime'],
-  relay: ['store', 'config', 'event', 'errors', 'runtime'],
-  ops: ['relay', 'inbox', 'store', 'config', 'telemetry', 'event', 'errors', 'runtime'],
-  cqrs: ['emit', 'inbox', 'event', 'errors'],
-  cli: ['ops', 'relay', 'inbox', 'store', 'config', 'event', 'errors', 'runtime'],
-  testing: [
-    'emit',
-    'inbox',
-    'dispatch',
-    'store',
-    'transports',
-    'config',
-    'transaction',
-    'telemetry',
-    'event',
-    'errors',
-    'runtime',
-  ],
+/** The top-level folders, and the others that each may import. */
+const PARTS = {
+  core: [],
+  formats: ['core'],
+  http: ['core', 'formats'],
+  brokers: ['core', 'formats'],
+  wal: ['core'],
+  cqrs: ['core'],
+  operations: ['core', 'formats', 'brokers', 'wal'],
+  dashboard: ['core', 'operations', 'wal'],
+  cli: ['core', 'brokers', 'operations', 'wal'],
+  testing: ['core', 'formats', 'http', 'operations'],
 };
 
-/** The library's own broker servers. They are subpaths, and share their connection code with the transport of their broker. */
-const SERVERS = `${SOURCE}inbox/(nest/message-server|adapters/(jetstream|redis-streams|sqs))/`;
+/** The relay's command and its `doctor` checks extend cli/ and operations/, so they may import those. */
+const WAL_EXTENSIONS = `${SOURCE}wal/(cli|checks)/`;
 
-const roomRules = Object.entries(ROOMS).map(([room, mayImport]) => ({
-  name: `room-${room}`,
-  severity: 'error',
-  comment: `${room}/ may import ${mayImport.join(', ') || 'no other room'}.`,
-  from: { path: `${SOURCE}${room}/`, pathNot: SERVERS },
-  to: { path: SOURCE, pathNot: `${SOURCE}(${[room, ...mayImport].join('|')})/` },
-}));
+const FOUNDATION = ['support', 'event', 'transaction', 'config', 'database', 'telemetry', 'manual-changes'];
 
-/** The subjects of the store that a folder may import, in addition to `db`. `ops` and `cli` may import all of them. */
-const STORE_SUBJECTS = {
-  emit: ['erasure', 'event-log'],
-  inbox: ['audit', 'erasure', 'inbox', 'migrations'],
-  dispatch: ['audit', 'destinations', 'event-log', 'queue', 'scheduled', 'wake-up'],
-  relay: ['audit', 'event-log', 'relay'],
-  'store/audit': [],
-  'store/backlog': ['queue', 'scheduled'],
-  'store/db': [],
-  'store/dead-letters': ['audit', 'queue'],
-  'store/destinations': ['audit', 'erasure', 'queue'],
-  'store/erasure': ['audit', 'event-log', 'recovery'],
-  'store/event-log': ['queue'],
-  'store/inbox': ['audit', 'erasure', 'migrations', 'recovery', 'retention'],
-  'store/inspection': ['destinations', 'migrations', 'partitions', 'relay', 'scheduled'],
-  'store/migrations': ['wake-up'],
-  'store/partitions': ['migrations'],
-  'store/queue': [],
-  'store/recovery': [],
-  'store/relay': ['audit', 'event-log', 'queue'],
-  'store/replay': ['audit', 'queue'],
-  'store/retention': ['partitions'],
-  'store/scheduled': ['event-log'],
-  'store/search': ['audit', 'dead-letters', 'queue', 'scheduled'],
-  'store/testing': ['scheduled'],
-  'store/wake-up': [],
+/** The folders of core/, and the others that each may import. */
+const CORE = {
+  support: [],
+  event: ['support'],
+  transaction: ['support'],
+  transport: ['support', 'event'],
+  telemetry: ['support', 'event'],
+  'manual-changes': ['support', 'event'],
+  config: ['support', 'event', 'transaction', 'transport'],
+  database: ['support', 'transaction', 'config'],
+  schema: ['support', 'transaction', 'config', 'database'],
+  emit: FOUNDATION,
+  scheduled: [...FOUNDATION, 'emit'],
+  dispatch: [...FOUNDATION.filter((folder) => folder !== 'transaction'), 'transport', 'emit', 'scheduled'],
+  inbox: [...FOUNDATION, 'schema'],
+  listeners: [...FOUNDATION, 'transport', 'inbox'],
 };
 
-const subjectRules = Object.entries(STORE_SUBJECTS).map(([folder, subjects]) => ({
-  name: `subjects-of-${folder}`,
-  severity: 'error',
-  comment: `Of the store, ${folder}/ may import ${['db', ...subjects].join(', ')}.`,
-  from: { path: `${SOURCE}${folder}/` },
-  to: {
-    path: `${SOURCE}store/[^/]+/`,
-    pathNot: [`${SOURCE}${folder}/`, `${SOURCE}store/(${['db', ...subjects].join('|')})/`],
-  },
-}));
-
-/** The layers of inbox/, and the layers that each may import. */
-const INBOX_LAYERS = {
-  formats: [],
-  sources: ['formats'],
-  core: ['sources', 'formats'],
-  nest: ['core', 'sources', 'formats'],
-};
-
-const inboxRules = [
-  ...Object.entries(INBOX_LAYERS).map(([layer, mayImport]) => ({
-    name: `inbox-layer-${layer}`,
-    severity: 'error',
-    comment: `Of the inbox, ${layer}/ may import ${mayImport.join(', ') || 'nothing else'}.`,
-    from: { path: `${SOURCE}inbox/${layer}/` },
-    to: { path: `${SOURCE}inbox/`, pathNot: `${SOURCE}inbox/(${[layer, ...mayImport].join('|')})/` },
-  })),
-  {
-    name: 'inbox-adapters-are-independent',
-    severity: 'error',
-    comment: 'An adapter may import the layers, but no other adapter.',
-    from: { path: `${SOURCE}inbox/adapters/([^/]+)/` },
-    to: { path: `${SOURCE}inbox/`, pathNot: `${SOURCE}inbox/(adapters/$1|${Object.keys(INBOX_LAYERS).join('|')})/` },
-  },
-  {
-    name: 'inbox-known-layers-only',
-    severity: 'error',
-    comment: 'A new folder below inbox/ is a layer or an adapter.',
-    from: {
-      path: `${SOURCE}inbox/[^/]+/`,
-      pathNot: `${SOURCE}inbox/(adapters|${Object.keys(INBOX_LAYERS).join('|')})/`,
+/** One rule for each folder of `table`, and one that rejects a folder which the table does not list. */
+function folderRules(parent, table) {
+  const base = `${SOURCE}${parent}`;
+  return [
+    ...Object.entries(table).map(([folder, allowed]) => ({
+      name: `imports-of-${parent}${folder}`,
+      comment: `${parent}${folder}/ may import ${allowed.join(', ') || 'nothing beside it'}.`,
+      from: { path: `${base}${folder}/`, pathNot: WAL_EXTENSIONS },
+      to: { path: base, pathNot: `${base}(${[folder, ...allowed].join('|')})/` },
+    })),
+    {
+      name: `known-folders-in-src/${parent}`,
+      comment: 'Add a new folder to its table.',
+      from: { path: `${base}[^/]+/`, pathNot: `${base}(${Object.keys(table).join('|')})/` },
+      to: {},
     },
-    to: {},
-  },
-];
+  ];
+}
 
-const REPLICATION_CLIENT = 'pg-logical-replication';
-
-const onlyIn = (name, folders, client) => ({
-  name,
-  severity: 'error',
-  comment: `${client} is imported by ${folders.join(' and ')} only: who does without that must not need it.`,
-  from: { path: SOURCE, pathNot: folders.map((folder) => `${SOURCE}${folder}/`) },
+const clientRule = (name, folder, client) => ({
+  name: `client-only-in-${name}`,
+  comment: `${client} is optional, so only ${folder}/ may import it.`,
+  from: { path: SOURCE, pathNot: `${SOURCE}${folder}/` },
   to: { path: `(^|node_modules/)(${client})(/|$)` },
 });
 
-const foldersOf = (name) => [subpaths[name], subpaths[`${name}/server`]].filter(Boolean).map(({ folder }) => folder);
+const clients = Object.values(subpaths).flatMap(({ clients = [] }) => clients);
+const subpathFolders = Object.values(subpaths).map(({ folder }) => folder);
 
-const clientRules = [
-  ...Object.entries(subpaths).flatMap(([name, { clients }]) =>
-    clients === undefined ? [] : onlyIn(`client-only-in-${name}`, foldersOf(name), clients.join('|')),
+const rules = [
+  ...folderRules('', PARTS),
+  ...folderRules('core/', CORE),
+  ...Object.entries(subpaths).flatMap(([name, { folder, clients }]) =>
+    clients === undefined ? [] : clientRule(name, folder, clients.join('|')),
   ),
-  onlyIn('optional-client-only-in-store-relay', ['store/relay'], REPLICATION_CLIENT),
+  clientRule('wal', 'wal', 'pg-logical-replication'),
+  {
+    name: 'brokers-are-independent',
+    comment: 'A broker may import brokers/shared, but no other. BullMQ runs on Redis, and a ClientProxy on any broker.',
+    from: { path: `${SOURCE}brokers/([^/]+)/`, pathNot: `${SOURCE}brokers/(bullmq|client-proxy)/` },
+    to: { path: `${SOURCE}brokers/`, pathNot: `${SOURCE}brokers/($1|shared)/` },
+  },
+  {
+    name: 'transports-know-no-tables',
+    comment: 'A transport gets events and returns outcomes.',
+    from: { path: `${SOURCE}(http/transport/|brokers/shared/sending/|brokers/(?!shared/)[^/]+/[^/]+$)` },
+    to: { path: `${SOURCE}core/`, pathNot: `${SOURCE}core/(support|event|transport)/` },
+  },
+  {
+    name: 'root-entry-loads-no-subpath',
+    comment: 'An application loads a transport, a broker server or the dashboard only by importing its subpath.',
+    from: { path: ROOT_FILES },
+    to: { path: `${SOURCE}(${subpathFolders.join('|')}|brokers/shared/message-server)/[^/]+$`, reachable: true },
+  },
+  {
+    name: 'root-entry-loads-no-client',
+    comment: 'The root entry needs neither an optional client nor the argument parser of the CLI.',
+    from: { path: ROOT_FILES },
+    to: { path: `(^|node_modules/)(commander|${clients.join('|')})(/|$)`, reachable: true },
+  },
+  {
+    name: 'no-circular',
+    comment: 'Merge the two files, or move what both need into a third.',
+    from: {},
+    to: { circular: true },
+  },
+  {
+    name: 'only-declared-packages',
+    comment: 'Declare the package in libs/outbox/package.json, as a dependency or a peer.',
+    from: { path: SOURCE },
+    // An optional peer is also found in `peerDependenciesMeta`, which dependency-cruiser does not count as a declaration.
+    to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown', 'npm-dev', 'unknown'], dependencyTypesNot: ['npm-peer'] },
+  },
 ];
 
 module.exports = {
-  forbidden: [
-    ...roomRules,
-    ...subjectRules,
-    ...inboxRules,
-    ...clientRules,
-    {
-      name: 'room-inbox-servers',
-      severity: 'error',
-      comment: 'A broker server may import transports, event, errors and runtime.',
-      from: { path: SERVERS },
-      to: { path: SOURCE, pathNot: `${SOURCE}(inbox|transports|event|errors|runtime)/` },
-    },
-    {
-      name: 'root-entry-loads-no-server',
-      severity: 'error',
-      comment: 'The servers need @nestjs/microservices, which is optional.',
-      from: { path: `${SOURCE}[^/]+[.]ts$` },
-      to: { path: SERVERS, reachable: true },
-    },
-    {
-      name: 'inbox-never-reaches-the-relay',
-      severity: 'error',
-      comment: 'The inbox does not depend on the WAL reader, not even through another subject.',
-      from: { path: `${SOURCE}inbox/` },
-      to: { path: `${SOURCE}store/relay/`, reachable: true },
-    },
-    {
-      name: 'emit-and-dispatch-never-reach-the-relay',
-      severity: 'error',
-      comment: 'They know only the EventRelay interface of store/event-log. The module supplies its implementation.',
-      from: { path: `${SOURCE}(emit|dispatch|store/event-log)/` },
-      to: { path: `${SOURCE}(store/)?relay/`, reachable: true },
-    },
-    {
-      name: 'known-rooms-only',
-      severity: 'error',
-      comment: 'A new folder below src/ is a new room: give it a line in the table.',
-      from: { path: `${SOURCE}[^/]+/`, pathNot: `${SOURCE}(${Object.keys(ROOMS).join('|')})/` },
-      to: {},
-    },
-    {
-      name: 'no-circular',
-      severity: 'error',
-      comment: 'Two files that need each other are one file, or a third one is missing.',
-      from: {},
-      to: { circular: true },
-    },
-    {
-      name: 'no-deep-import-of-another-room',
-      severity: 'error',
-      comment:
-        'A room is what its index.ts exports (a transport or a subject of the store: what its own index.ts exports).',
-      from: { path: `${SOURCE}([^/]+)`, pathNot: SERVERS },
-      to: {
-        path: `${SOURCE}[^/]+/`,
-        pathNot: [`${SOURCE}$1/`, `${SOURCE}[^/]+/index[.]ts$`, `${SOURCE}(transports|store)/[^/]+/index[.]ts$`],
-      },
-    },
-    {
-      name: 'root-entry-imports-no-transport-folder',
-      severity: 'error',
-      comment: 'The root entry loads no transport, not even by a detour: each is a subpath of its own.',
-      from: { path: `${SOURCE}[^/]+[.]ts$` },
-      to: { path: `${SOURCE}transports/[^/]+/`, reachable: true },
-    },
-    {
-      name: 'root-entry-loads-no-argument-parser',
-      severity: 'error',
-      comment:
-        'An application does not load the command line: of cli/ the root entry knows the shape of the configuration file.',
-      from: { path: `${SOURCE}[^/]+[.]ts$` },
-      to: { path: '(^|node_modules/)commander(/|$)', reachable: true },
-    },
-    {
-      name: 'root-entry-imports-no-dashboard',
-      severity: 'error',
-      comment: 'Who does not mount the page does not load it: it is a subpath of its own.',
-      from: { path: `${SOURCE}[^/]+[.]ts$` },
-      to: { path: `${SOURCE}ops/dashboard/`, reachable: true },
-    },
-    {
-      name: 'only-declared-packages',
-      severity: 'error',
-      comment: 'What the library imports stands in libs/outbox/package.json, as a dependency or a peer.',
-      from: { path: SOURCE },
-      // An optional peer is also found in `peerDependenciesMeta`, which the cruiser takes for no declaration at all.
-      to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown', 'npm-dev', 'unknown'], dependencyTypesNot: ['npm-peer'] },
-    },
-  ],
+  forbidden: rules.map((rule) => ({ ...rule, severity: 'error' })),
   options: {
     doNotFollow: { path: 'node_modules' },
     // Type imports count: the declarations of the root entry must not need an optional package either.

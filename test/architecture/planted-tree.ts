@@ -6,19 +6,9 @@ import { clients } from '../package/entries.js';
 /** File names below libs/outbox/src, with their content. */
 export type Sources = Readonly<Record<string, string>>;
 
-const ROOMS =
-  'errors runtime transaction event telemetry transports config store/db store/relay store/replay store/testing emit inbox dispatch relay ops cli testing transports/http transports/memory';
-
 const CLIENTS = [...clients.map(({ name }) => name), 'commander', 'pg-logical-replication'];
 
-/** The house without furniture: every room has an index, the root entry is there, and the packages can be found. */
-const EMPTY_HOUSE: Sources = {
-  'index.ts': `export * from './event/index.js';\n`,
-  'outbox.module.ts': `export * from './emit/index.js';\n`,
-  ...Object.fromEntries(ROOMS.split(' ').map((room) => [`${room}/index.ts`, 'export const room = 1;\n'])),
-};
-
-/** Writes a small copy of the library with `planted` in it, hands its root to `look`, and removes it. */
+/** Writes a library that consists of `planted`, calls `look` with its root, and removes it. */
 export async function withPlantedTree<Result>(
   planted: Sources,
   look: (root: string) => Promise<Result>,
@@ -35,7 +25,7 @@ export async function withPlantedTree<Result>(
       await write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', main: 'index.js' }));
       await write(`node_modules/${name}/index.js`, '');
     }
-    for (const [path, content] of Object.entries({ ...EMPTY_HOUSE, ...planted })) {
+    for (const [path, content] of Object.entries(planted)) {
       await write(`libs/outbox/src/${path}`, content);
     }
     return await look(root);

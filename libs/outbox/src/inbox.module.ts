@@ -16,6 +16,7 @@ import {
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
+import type { BrokerServices } from './brokers/shared/broker-services.js';
 import { CrashGuard } from './brokers/shared/crash-guard.js';
 import { CrashGuardModule } from './brokers/shared/crash-guard.module.js';
 import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
@@ -176,7 +177,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         crashGuard: CrashGuard,
         options: ResolvedInboxOptions,
       ) => {
-        const services = {
+        const services: BrokerServices = {
           options,
           service: inbox,
           failures,

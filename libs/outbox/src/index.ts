@@ -1,10 +1,5 @@
 export { CloudEventDeserializer } from './brokers/rabbitmq/consumer/cloud-event-deserializer.js';
-export type {
-  ParkedGroup,
-  ParkedMessage,
-  ParkedMessageFilter,
-  RawMessage,
-} from './brokers/shared/parking/failed-message-store.js';
+export type { ParkedGroup, ParkedMessage, ParkedMessageFilter } from './brokers/shared/parking/failed-message-store.js';
 export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/configuration/outbox-config.js';
 export type { DeliveryReport, EndpointReport, FailureReport, OutboxHooks } from './core/config/hooks.js';
 export type { DestinationSettings, ListenerBatchOptions } from './core/config/listener-form.js';
@@ -66,7 +61,7 @@ export { OnOutboxEvent } from './core/inbox/nest/on-outbox-event.decorator.js';
 export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './core/inbox/nest/parameter.decorators.js';
 export { InProcessContext } from './core/listeners/in-process-context.js';
 export type { ErasureRequest } from './core/manual-changes/erasure-request.js';
-export type { ErasedEvents } from './core/manual-changes/event-erasure.js';
+export type { ErasedEvents, ErasedMessages, InboxErasureResult } from './core/manual-changes/event-erasure.js';
 export type { ManualChange } from './core/manual-changes/manual-change.js';
 export {
   type InboxMigrationOptions,
@@ -134,6 +129,7 @@ export type {
   TransportHost,
 } from './core/transport/transport.js';
 export type { EncodedMessage, EventEncoder } from './formats/encoding/custom-message.js';
+export type { RawMessage } from './formats/raw-message.js';
 export { eventBridgeSource, snsSource } from './formats/sources/aws-sources.js';
 export { nestClientSource } from './formats/sources/nest-client-source.js';
 export { standardWebhooksSource } from './formats/sources/standard-webhooks-source.js';
@@ -153,8 +149,6 @@ export type {
 export { DestinationService } from './operations/destinations/destination.service.js';
 export type { DestinationState } from './operations/destinations/destination-store.js';
 export type { FailingEndpoint } from './operations/destinations/failing-endpoint.js';
-export type { InboxErasureResult } from './operations/erasure/inbox-erasure.js';
-export type { ErasedMessages } from './operations/erasure/message-erasure.js';
 export { BacklogService } from './operations/health/backlog.service.js';
 export type { DestinationBacklog } from './operations/health/backlog-store.js';
 export { type OutboxHealth, OutboxHealthService } from './operations/health/health.service.js';

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type {
   FailedMessageStore,
   MessageFailure,
-  RawMessage,
 } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import type { RawMessage } from '../../../libs/outbox/src/formats/raw-message.js';
 import { inboxDatabaseOf } from '../../../libs/outbox/src/operations/choose-inbox-database.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 

@@ -14,8 +14,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { RawMessage } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
 import { declaredTypeOf } from '../../../libs/outbox/src/core/inbox/unreadable-message.js';
+import type { RawMessage } from '../../../libs/outbox/src/formats/raw-message.js';
 import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
 import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';

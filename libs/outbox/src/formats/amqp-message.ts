@@ -1,5 +1,5 @@
-import type { RawMessage } from '../brokers/shared/parking/failed-message-store.js';
 import { headerTexts } from './header-texts.js';
+import type { RawMessage } from './raw-message.js';
 
 /** What is used of a message of amqplib. */
 export interface AmqpMessage {

@@ -1,10 +1,8 @@
 import type { DataSource } from 'typeorm';
-import {
-  DatabaseFailedMessageStore,
-  withQuestionMarks,
-} from '../brokers/shared/parking/database-failed-message-store.js';
+import { DatabaseFailedMessageStore } from '../brokers/shared/parking/database-failed-message-store.js';
 import type { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../core/database/data-source-client.js';
+import { withQuestionMarks } from '../core/database/parameters.js';
 import { Turns } from '../core/database/turns.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';

@@ -4,9 +4,9 @@ import type { Failure } from '../../core/inbox/failure.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
+import type { RawMessage } from '../../formats/raw-message.js';
 import { readMessage } from '../../formats/sources/read-message.js';
 import { readWithSource } from '../../formats/sources/read-with-source.js';
-import type { RawMessage } from './parking/failed-message-store.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
 export const HANDOVER_MS = 5000;

@@ -5,6 +5,7 @@ import { NonRetryableError } from '../../core/support/errors/retry-control.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
 import { peekMessage } from '../../formats/sources/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
+import { brokerServicesOf } from './broker-services.js';
 import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
 import { contentId } from './parking/parked-identity.js';
@@ -40,8 +41,8 @@ export class CrashWatch {
     private readonly broker: BrokerMessage,
     { inbox, consumer }: GuardedHandler,
   ) {
-    this.guard = inbox.crashGuard;
-    this.store = inbox.crashMarks;
+    this.guard = brokerServicesOf(inbox).crashGuard;
+    this.store = brokerServicesOf(inbox).crashMarks;
     this.key = broker.mayHaveRunBefore ? { consumer, messageId: `running:${contentId(broker.raw())}` } : undefined;
   }
 

@@ -13,11 +13,12 @@ import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { withExactNumbers } from '../../formats/exact-numbers.js';
+import type { RawMessage } from '../../formats/raw-message.js';
 import { peekMessage } from '../../formats/sources/read-message.js';
 import type { AggregateQueues, Place } from './aggregate-queues.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
+import { brokerServicesOf } from './broker-services.js';
 import { CrashWatch } from './crash-watch.js';
-import type { RawMessage } from './parking/failed-message-store.js';
 
 /** Part of `sequence` and of Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
@@ -120,11 +121,12 @@ export class RetryLoop implements Sender {
     event: ReceivedEvent,
     manager: () => EntityManager,
   ): Promise<HandlerAttempt> {
-    const number = await handler.inbox.failures.attemptNumber(manager(), handler.consumer, event.id);
+    const number = await brokerServicesOf(handler.inbox).failures.attemptNumber(manager(), handler.consumer, event.id);
     return { number, signal: this.stopping };
   }
 
-  async fail(failure: Failure, { failures, shutdown }: InboxServices): Promise<Retry | undefined> {
+  async fail(failure: Failure, inbox: InboxServices): Promise<Retry | undefined> {
+    const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
     if (broker.takesRejection?.(failure)) return undefined;
     if (broker.redelivers) return failures.decide(shutdown.excuse(failure, broker.closing), broker.raw(), true);

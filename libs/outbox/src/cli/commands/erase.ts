@@ -1,6 +1,6 @@
 import { type CheckedErasure, checkErasure } from '../../core/manual-changes/erasure-request.js';
-import type { ErasedEvents } from '../../core/manual-changes/event-erasure.js';
-import { type InboxErasureResult, inboxErasure } from '../../operations/erasure/inbox-erasure.js';
+import type { ErasedEvents, InboxErasureResult } from '../../core/manual-changes/event-erasure.js';
+import { inboxErasure } from '../../operations/erasure/inbox-erasure.js';
 import { PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
 import type { Answer } from '../answer.js';
 import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';

@@ -20,3 +20,8 @@ export function namedParameters<const Name extends string>(types: Record<Name, s
 export function bigints(ids: readonly string[]): string {
   return `{${ids.join(',')}}`;
 }
+
+/** For statements that name each parameter once and in order. */
+export function withQuestionMarks(sql: string): string {
+  return sql.replaceAll(/\$\d+/g, '?');
+}

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { notifyDestinationsSql } from '../dispatch/wake-up/notify-destinations.sql.js';
+import { notifyDestinationsSql } from './notify-destinations.sql.js';
 import type { SqlClient } from './sql-client.js';
 import type { OutboxNames } from './table-names.js';
 

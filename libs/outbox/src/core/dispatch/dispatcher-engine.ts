@@ -1,6 +1,5 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { PostgresDestinationStore } from '../../operations/destinations/postgres-destination-store.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
 import type { OutboxNames } from '../database/table-names.js';
@@ -57,7 +56,6 @@ export class DispatcherEngine {
     });
     this.store = new PostgresDeliveryStore(this.pool, names, options.completion);
     this.receivers = new PostgresReceiverStore(this.pool, names);
-    const progress = new PostgresDestinationStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
     const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
@@ -66,7 +64,7 @@ export class DispatcherEngine {
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const owner = options.dispatcher.instanceName;
-      const meter = new ProgressMeter(progress, destination.name);
+      const meter = new ProgressMeter(this.pool, names, destination.name);
       this.meters.push(meter);
       return new DestinationDispatch({
         destination,

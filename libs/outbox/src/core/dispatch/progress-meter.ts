@@ -1,4 +1,6 @@
-import type { ProgressStore } from '../../operations/destinations/destination-store.js';
+import type { SqlClient } from '../database/sql-client.js';
+import type { OutboxNames } from '../database/table-names.js';
+import { noteProgressSql } from './progress.sql.js';
 
 const WRITE_EVERY_MS = 1000;
 
@@ -11,7 +13,8 @@ export class ProgressMeter {
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly store: ProgressStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
     private readonly destination: string,
   ) {}
 
@@ -33,7 +36,7 @@ export class ProgressMeter {
     if (delivered === 0) return;
     this.delivered = 0;
     try {
-      await this.store.note(this.destination, delivered);
+      await this.client.query(noteProgressSql(this.names), [this.destination, delivered]);
     } catch {
       // PostgreSQL is away, which the next claim says; the count goes along with the next one.
       this.delivered += delivered;

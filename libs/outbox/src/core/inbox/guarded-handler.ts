@@ -1,6 +1,3 @@
-import type { CrashGuard } from '../../brokers/shared/crash-guard.js';
-import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
-import type { FailedMessages } from '../../brokers/shared/parking/failed-messages.js';
 import type { ListenerForm } from '../config/listener-form.js';
 import type { EventDefinition } from '../event/event-definition.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
@@ -14,9 +11,6 @@ import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;
   readonly service: InboxService;
-  readonly failures: FailedMessages;
-  readonly crashGuard: CrashGuard;
-  readonly crashMarks: FailedMessageStore;
   readonly health: ConsumerHealth;
   readonly shutdown: InboxShutdown;
   readonly telemetry: InboxTelemetry;

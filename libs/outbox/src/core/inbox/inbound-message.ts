@@ -1,5 +1,4 @@
 import type { EntityManager } from 'typeorm';
-import { isRealType } from '../../formats/sources/read-message.js';
 import type { HandlerAttempt } from '../event/event-handlers.js';
 import type { ReceivedEvent } from '../event/received-event.js';
 import { describeError } from '../support/errors/describe-error.js';
@@ -13,7 +12,7 @@ import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import type { InboxSource } from './inbox-source.js';
 import { DatabaseOutageError } from './outage-errors.js';
-import { declaredTypeOf } from './unreadable-message.js';
+import { declaredTypeOf, isRealType } from './unreadable-message.js';
 
 /** How a message ended for its handler, unless it failed. */
 export type Outcome = 'processed' | 'duplicate' | 'ignored';

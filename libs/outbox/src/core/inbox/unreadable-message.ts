@@ -28,3 +28,14 @@ function certainType(findType: () => unknown): string | undefined {
     return undefined; // The type is unreadable too. The error of the reader is reported.
   }
 }
+
+/** The type of an event in which its source found none. */
+export const NO_TYPE = '(untyped)';
+
+/** The type of a Debezium record that declares none. */
+export const UNTYPED = 'debezium.outbox';
+
+/** Whether the sender named a type. Only then can a consumer know that a message is not meant for it. */
+export function isRealType(type: string | undefined): type is string {
+  return type !== undefined && type !== UNTYPED && type !== NO_TYPE && type.trim() !== '';
+}

@@ -25,3 +25,20 @@ export type EventOrigin = 'emitted' | 'received';
 export interface EventErasure {
   erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents>;
 }
+
+/** What an erasure removed from the tables of an inbox. */
+export interface ErasedMessages {
+  readonly parked: number;
+  /** Kept results. */
+  readonly results: number;
+  /** Parked messages, results, errors and stored events that were left because their aggregate is unknown. */
+  readonly unattributed: number;
+}
+
+/** What an erasure removed from an inbox. */
+export interface InboxErasureResult extends ErasedMessages {
+  /** Events that background routes had stored in an outbox. */
+  readonly stored: number;
+}
+
+export type EraseFromInbox = (manager: EntityManager, request: CheckedErasure) => Promise<InboxErasureResult>;

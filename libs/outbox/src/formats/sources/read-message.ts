@@ -1,4 +1,3 @@
-import type { RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import {
   isEventBridgeEvent,
   isSnsNotification,
@@ -11,17 +10,17 @@ import { declaredType } from '../../core/event/declared-type.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
 import type { ReceivedEvent } from '../../core/event/received-event.js';
-import { withDeclaredType } from '../../core/inbox/unreadable-message.js';
+import { UNTYPED, withDeclaredType } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';
 import { decodeBody, parseBody } from '../json-body.js';
 import { mediaTypeOf } from '../media-type.js';
 import { decodeHeaderValue, prefixedAttributes } from '../prefixed-attributes.js';
+import type { RawMessage } from '../raw-message.js';
 import { readCloudEvent, readStructuredEvent } from '../read-cloud-event.js';
 import { idInHeader, requireSingleId, SECOND_ID_HEADER } from '../single-id.js';
 import { isNestPacket, nestClientSource } from './nest-client-source.js';
 import { readVerified } from './read-with-source.js';
-import { NO_TYPE } from './source-event.js';
 import { toSourceMessage } from './source-message.js';
 
 interface Binding {
@@ -39,14 +38,6 @@ const BINDINGS: readonly Binding[] = [
 
 const JSON_TYPE = 'application/json';
 const STRUCTURED = 'application/cloudevents';
-
-/** The type of a Debezium record that declares none. */
-const UNTYPED = 'debezium.outbox';
-
-/** Whether the sender named a type. Only then can a consumer know that a message is not meant for it. */
-export function isRealType(type: string | undefined): type is string {
-  return type !== undefined && type !== UNTYPED && type !== NO_TYPE && type.trim() !== '';
-}
 
 /**
  * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet

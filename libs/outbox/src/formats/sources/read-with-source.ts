@@ -1,9 +1,9 @@
-import type { RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ReceivedEvent } from '../../core/event/received-event.js';
 import type { InboxSource, SourceMessage } from '../../core/inbox/inbox-source.js';
 import { withDeclaredType } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { OutboxError } from '../../core/support/errors/outbox-error.js';
+import type { RawMessage } from '../raw-message.js';
 import { toReceivedEvent } from './source-event.js';
 import { toLenientMessage, toSourceMessage } from './source-message.js';
 import type { Reader } from './source-options.js';

@@ -1,11 +1,9 @@
 import type { ReceivedEvent } from '../../core/event/received-event.js';
 import type { SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
+import { NO_TYPE } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';
 import { idInHeader } from '../single-id.js';
-
-/** The type of an event in which its source found none. */
-export const NO_TYPE = '(untyped)';
 
 /** Checks and completes what a source has read. @throws InboxRefusedError (400) for an invalid id or version. */
 export function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEvent {

@@ -1,9 +1,9 @@
-import type { RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import type { SourceMessage } from '../../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { decodeText } from '../decode-text.js';
 import { parseSourceBody } from '../json-body.js';
+import type { RawMessage } from '../raw-message.js';
 import { unwrapParkedPacket } from './parked-packet.js';
 
 /** The body is decoded and parsed only if the source reads it. */

@@ -30,8 +30,3 @@ export interface DestinationStore {
   /** @returns false when it was not paused. */
   resume(destination: string, change: ManualChange): Promise<boolean>;
 }
-
-/** Contract: adds up what all dispatchers report. */
-export interface ProgressStore {
-  note(destination: string, delivered: number): Promise<void>;
-}

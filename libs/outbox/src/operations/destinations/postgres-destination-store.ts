@@ -1,11 +1,10 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
-import type { DestinationState, DestinationStore, ProgressStore } from './destination-store.js';
+import type { DestinationState, DestinationStore } from './destination-store.js';
 import {
   listDestinationsSql,
   listFailingEndpointsSql,
-  noteProgressSql,
   pauseDestinationSql,
   resumeDestinationSql,
 } from './destinations.sql.js';
@@ -32,7 +31,7 @@ interface ReceiverRow
   readonly has_pending: boolean;
 }
 
-export class PostgresDestinationStore implements DestinationStore, ProgressStore {
+export class PostgresDestinationStore implements DestinationStore {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
@@ -56,10 +55,6 @@ export class PostgresDestinationStore implements DestinationStore, ProgressStore
 
   resume(destination: string, change: ManualChange): Promise<boolean> {
     return this.change(resumeDestinationSql(this.names), destination, change);
-  }
-
-  async note(destination: string, delivered: number): Promise<void> {
-    await this.client.query(noteProgressSql(this.names), [destination, delivered]);
   }
 
   private async change(text: string, destination: string, change: ManualChange): Promise<boolean> {

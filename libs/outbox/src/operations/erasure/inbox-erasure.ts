@@ -1,16 +1,7 @@
-import type { EntityManager } from 'typeorm';
 import type { EventQueue } from '../../core/event/event-queue.js';
-import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
+import type { EraseFromInbox } from '../../core/manual-changes/event-erasure.js';
 import { peekMessage } from '../../formats/sources/read-message.js';
-import type { ErasedMessages, MessageErasure } from './message-erasure.js';
-
-/** What an erasure removed from an inbox. */
-export interface InboxErasureResult extends ErasedMessages {
-  /** Events that background routes had stored in an outbox. */
-  readonly stored: number;
-}
-
-export type EraseFromInbox = (manager: EntityManager, request: CheckedErasure) => Promise<InboxErasureResult>;
+import type { MessageErasure } from './message-erasure.js';
 
 /** Erases an aggregate from the tables of an inbox, and from the outboxes in which its background routes store events. */
 export function inboxErasure(

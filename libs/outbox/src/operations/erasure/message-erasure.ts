@@ -1,13 +1,15 @@
 import type { EntityManager } from 'typeorm';
-import { toRawMessage, withQuestionMarks } from '../../brokers/shared/parking/database-failed-message-store.js';
-import type { RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
+import { toRawMessage } from '../../brokers/shared/parking/database-failed-message-store.js';
 import { rowsOf } from '../../core/database/data-source-client.js';
+import { withQuestionMarks } from '../../core/database/parameters.js';
 import type { SqlRow } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/received-event.js';
 import { aggregateDigest } from '../../core/inbox/store/aggregate-digest.js';
 import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
+import type { ErasedMessages } from '../../core/manual-changes/event-erasure.js';
 import { operationValues } from '../../core/manual-changes/manual-change.js';
+import type { RawMessage } from '../../formats/raw-message.js';
 import { requireVisibleRows } from '../recovery/require-visible-rows.js';
 import { inboxTables } from '../recovery/table-set.js';
 import {
@@ -21,15 +23,6 @@ import {
   listUnattributedSql,
   recordInboxErasureSql,
 } from './erase-messages.sql.js';
-
-/** What an erasure removed from the tables of an inbox. */
-export interface ErasedMessages {
-  readonly parked: number;
-  /** Kept results. */
-  readonly results: number;
-  /** Parked messages, results, errors and stored events that were left because their aggregate is unknown. */
-  readonly unattributed: number;
-}
 
 type ReadMessage = (message: RawMessage) => ReceivedEvent | undefined;
 type Query = (sql: (names: InboxNames) => string, ...values: unknown[]) => Promise<SqlRow[]>;

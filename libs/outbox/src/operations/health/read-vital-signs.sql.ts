@@ -1,7 +1,7 @@
 import { DEAD, PENDING } from '../../core/database/delivery-state.js';
+import { LANES } from '../../core/database/lanes.js';
 import { POLL } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { LANES } from '../../core/dispatch/queue/lanes.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/ordered-rows.js';
 import { failingEndpoints } from './failing-endpoints.js';
 import { queueSample } from './queue-sample.js';

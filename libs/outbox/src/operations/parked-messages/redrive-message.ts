@@ -1,14 +1,17 @@
 import { Logger } from '@nestjs/common';
 import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
-import type { ParkedMessage, RawMessage } from '../../brokers/shared/parking/failed-message-store.js';
+import { brokerServicesOf } from '../../brokers/shared/broker-services.js';
+import type { ParkedMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/exact-json.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
+import { isRealType } from '../../core/inbox/unreadable-message.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import type { RawMessage } from '../../formats/raw-message.js';
 import { isNestPacket } from '../../formats/sources/nest-client-source.js';
-import { isRealType, peekMessage } from '../../formats/sources/read-message.js';
+import { peekMessage } from '../../formats/sources/read-message.js';
 
 /** The `@Ctx()` value for a parked message that is redriven. */
 export class ParkedMessageContext {
@@ -63,13 +66,13 @@ function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler,
   return {
     read: (source) => readBrokerMessage(parked, source),
     attemptOf: async ({ consumer }, event, manager) => ({
-      number: await inbox.failures.attemptNumber(manager(), consumer, event.id),
+      number: await brokerServicesOf(inbox).failures.attemptNumber(manager(), consumer, event.id),
       signal: inbox.shutdown.signal,
     }),
     fail(failure) {
       const explanation = caller.watch.explain(failure.error, where);
       if (explanation !== undefined) new Logger('Inbox').warn(explanation.message);
-      return inbox.failures.decide(failure, parked, false);
+      return brokerServicesOf(inbox).failures.decide(failure, parked, false);
     },
   };
 }

@@ -11,7 +11,6 @@ import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import type { ResolvedInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
 import { aggregateDigest } from '../../core/inbox/store/aggregate-digest.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from '../../http/routes/http-adapter.js';
@@ -93,20 +92,5 @@ function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: R
     telemetry,
     health: new ConsumerHealth(options.stalledAfterMs),
     shutdown: new InboxShutdown(options),
-    get failures(): never {
-      return rejectBrokers();
-    },
-    get crashGuard(): never {
-      return rejectBrokers();
-    },
-    get crashMarks(): never {
-      return rejectBrokers();
-    },
   };
-}
-
-function rejectBrokers(): never {
-  throw new ConfigurationError(
-    'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
-  );
 }

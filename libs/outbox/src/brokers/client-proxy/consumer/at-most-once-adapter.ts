@@ -1,7 +1,7 @@
 import { headerTexts } from '../../../formats/header-texts.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 import type { BrokerAdapter } from '../../shared/nest-servers/broker-adapter.js';
-import type { RawMessage } from '../../shared/parking/failed-message-store.js';
 import { bodyOfPacket, keepPacketTexts } from './packet-text.js';
 
 /** A member of each kind of server that provides the bytes of its messages itself: the library's, RabbitMQ's and Kafka's. */

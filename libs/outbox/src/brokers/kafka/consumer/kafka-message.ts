@@ -1,5 +1,5 @@
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { RawMessage } from '../../shared/parking/failed-message-store.js';
 import { commitOffset } from './kafka-commit.js';
 import { contentOf, type KafkaRecord } from './kafka-record.js';
 import type { KafkaConsumer, KafkaPosition } from './kafka-server.js';

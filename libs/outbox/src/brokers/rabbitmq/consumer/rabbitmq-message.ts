@@ -1,6 +1,6 @@
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../../formats/amqp-message.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { RawMessage } from '../../shared/parking/failed-message-store.js';
 import { type Channel, closingOf } from './rabbitmq-subscription.js';
 
 /** The members of Nest's `RmqContext` that are used here. */

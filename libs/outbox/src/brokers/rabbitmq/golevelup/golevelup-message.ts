@@ -6,8 +6,8 @@ import { DeliveryError } from '../../../core/support/errors/runtime-errors.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
 import { pause, waitFor } from '../../../core/support/runtime/wait.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../../formats/amqp-message.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { RawMessage } from '../../shared/parking/failed-message-store.js';
 
 /** Keeps a message that comes back during shutdown from spinning. The shutdown waits for it. */
 const HOLD_WHILE_STOPPING_MS = 1000;

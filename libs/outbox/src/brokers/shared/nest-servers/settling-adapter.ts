@@ -1,5 +1,5 @@
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
-import type { RawMessage } from '../parking/failed-message-store.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerAdapter } from './broker-adapter.js';
 
 /** What the contexts of this library's own servers have in common; a custom server may bring the same. */

@@ -1,8 +1,10 @@
 import type { EntityManager } from 'typeorm';
 import { classify } from '../../../core/database/failure-cause.js';
+import { withQuestionMarks } from '../../../core/database/parameters.js';
 import { byteaText } from '../../../core/database/pg-native.js';
 import type { SqlClient, SqlRow } from '../../../core/database/sql-client.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import type {
   FailedMessageKey,
   FailedMessageStore,
@@ -10,7 +12,6 @@ import type {
   ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
-  RawMessage,
 } from './failed-message-store.js';
 import {
   countFailureSql,
@@ -80,11 +81,6 @@ const SQLITE: Dialect = {
   bindBytes: (bytes) => bytes,
   bindAge: (olderThanMs) => `-${olderThanMs / 1000} seconds`,
 };
-
-/** For statements that name each parameter once and in order. */
-export function withQuestionMarks(sql: string): string {
-  return sql.replaceAll(/\$\d+/g, '?');
-}
 
 /** Failed messages beside the processed events, on PostgreSQL or SQLite. */
 export class DatabaseFailedMessageStore implements FailedMessageStore {

@@ -1,15 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { FailureCause } from '../../../core/database/failure-cause.js';
-
-/** A message as it was received, kept for inspection and redrive. */
-export interface RawMessage {
-  /** Its human-readable origin: the queue, or the topic, partition and offset. */
-  readonly source: string;
-  readonly contentType: string;
-  /** The message headers, as strings. */
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: Buffer;
-}
+import type { RawMessage } from '../../../formats/raw-message.js';
 
 /** By what a message is known: for each consumer there is at most one row with the id. */
 export interface FailedMessageKey {

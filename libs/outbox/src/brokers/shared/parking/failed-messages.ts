@@ -21,7 +21,8 @@ import type { Random } from '../../../core/support/runtime/random.js';
 import type { UnfinishedWork } from '../../../core/support/runtime/unfinished-work.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld } from '../../../formats/amqp-message.js';
-import type { FailedMessageStore, MessageFailure, RawMessage } from './failed-message-store.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
+import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
 import { contentId, storableMessage, storableName } from './parked-identity.js';
 
 export interface RedeliveryLimits {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { storableText } from '../../../core/support/errors/describe-error.js';
-import type { RawMessage } from './failed-message-store.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 
 /** The length of the `message_id` and `event_type` columns. */
 const MAX_CHARACTERS = 255;

@@ -1,6 +1,6 @@
+import { SHARED_LANE } from '../../database/lanes.js';
 import { inMs, milliseconds } from '../../database/sql-time.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { SHARED_LANE } from '../queue/lanes.js';
 import { IS_READY } from '../queue/ordered-rows.js';
 import { LEASE_END, p } from './claim-parameters.js';
 import { type Kinds, oldestDue } from './claim-selection.js';

@@ -1,6 +1,6 @@
 import { PENDING } from '../../database/delivery-state.js';
+import { LANES } from '../../database/lanes.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { LANES } from '../queue/lanes.js';
 import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from '../queue/ordered-rows.js';
 import { p } from './claim-parameters.js';
 

@@ -1,7 +1,7 @@
 import { PENDING } from '../../database/delivery-state.js';
+import { SHARED_LANE } from '../../database/lanes.js';
 import { namedParameters } from '../../database/parameters.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { SHARED_LANE } from '../queue/lanes.js';
 
 export const RENEW_LEASES = namedParameters({
   token: 'bigint',

@@ -1,6 +1,6 @@
+import { SHARED_LANE } from '../../database/lanes.js';
 import { namedParameters } from '../../database/parameters.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { SHARED_LANE } from '../queue/lanes.js';
 
 export const SHARE_LANES = namedParameters({ destination: 'text', leaseMs: 'float8' });
 const p = SHARE_LANES.placeholders;

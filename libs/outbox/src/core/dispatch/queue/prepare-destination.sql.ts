@@ -1,5 +1,5 @@
+import { LANES } from '../../database/lanes.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { LANES } from './lanes.js';
 
 /** Makes destination $1 and its lanes exist. Neither locks nor waits for rows that exist; zero rows mean that they were there. */
 export function prepareDestinationSql(names: OutboxNames): string {

@@ -1,5 +1,5 @@
+import { LANES } from '../../database/lanes.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { LANES } from '../../dispatch/queue/lanes.js';
 
 /** The SQL expression for each column of a new delivery. */
 interface DeliveryColumns {

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { withQuestionMarks } from '../../../brokers/shared/parking/database-failed-message-store.js';
+import { withQuestionMarks } from '../../database/parameters.js';
 import type { InboxNames } from '../../database/table-names.js';
 import { isTransientError } from '../../database/transient-error.js';
 import {
