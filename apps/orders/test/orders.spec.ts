@@ -65,7 +65,7 @@ describe('orders', () => {
     await database.drop();
   });
 
-  it('an order that is placed and paid says so, once each', () =>
+  it('placing and paying an order emit one event each', () =>
     rollBackAfter(app, async (manager) => {
       const { id } = await orders.place(ORDER);
       await orders.pay(id);
@@ -74,13 +74,13 @@ describe('orders', () => {
       await expectNothingEmitted(manager, OrderCancelled);
     }));
 
-  it('an order that does not exist says nothing', () =>
+  it('cancelling an unknown order rejects and emits no event', () =>
     rollBackAfter(app, async (manager) => {
       await expect(orders.cancel(randomUUID(), 'changed my mind')).rejects.toThrow('there is no order');
       await expectNothingEmitted(manager);
     }));
 
-  it('shipping hears of an order although it was away when that was placed', async () => {
+  it('shipping receives an order that was placed while it was down', async () => {
     shipping.answerNext(1, { kind: 'unreachable', error: 'connection refused' });
     const { id } = await orders.place(ORDER);
     expect((await drain(app, { retries: 'now' })).left).toEqual([]);

@@ -46,7 +46,7 @@ describeInboxOver(
 );
 
 describe.skipIf(nats.mayLack)('JetStreamServer', () => {
-  it('a stream that is not there stops the start', async () => {
+  it('startup fails if the stream does not exist', async () => {
     const strategy = new JetStreamServer({ nats: nats.url, stream: 'nowhere', durable: 'shipping' });
     await expect(startInboxMicroservice({ strategy })).rejects.toThrow(/stream not found/);
   });
@@ -54,7 +54,7 @@ describe.skipIf(nats.mayLack)('JetStreamServer', () => {
   it.each([
     [{ stream: '', durable: 'd' }, /must be non-empty strings/],
     [{ stream: 's', durable: 'd', ackWaitMs: 1 }, /"ackWaitMs" is 1/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new JetStreamServer({ nats: nats.url, ...options })).toThrow(message);
   });
 });

@@ -15,7 +15,7 @@ interface Place {
   readonly stream: string;
   readonly transport: RedisStreamsTransport;
   server(options?: Partial<ConstructorParameters<typeof RedisStreamsServer>[0]>): { strategy: RedisStreamsServer };
-  /** Entries that were read and not acknowledged, and those that nobody has read. */
+  /** Entries that were read and not acknowledged, and those that are unread. */
   unaccepted(): Promise<number>;
   publish(event?: ReturnType<typeof outgoingEvent>): Promise<void>;
   close(): Promise<void>;
@@ -82,7 +82,7 @@ describe.skipIf(redis.mayLack)('RedisStreamsServer', () => {
     await own.close();
   });
 
-  it('takes over what a consumer that died had in its hands, once its time is over', async () => {
+  it('takes over the pending entries of a dead consumer after the idle timeout', async () => {
     await own.publish();
     await own.client.xgroup('CREATE', own.stream, GROUP, '0', 'MKSTREAM');
     await own.client.call('XREADGROUP', 'GROUP', GROUP, 'dead', 'COUNT', 1, 'STREAMS', own.stream, '>');
@@ -92,7 +92,7 @@ describe.skipIf(redis.mayLack)('RedisStreamsServer', () => {
     await expect.poll(() => own.unaccepted(), PATIENT).toBe(0);
   });
 
-  it('goes on after its connections were cut', async () => {
+  it('resumes after its connections are lost', async () => {
     const [service] = services;
     const before = (await service?.effects('shipping')) ?? 0;
     const clients = (await own.client.client('LIST')) as string;
@@ -109,11 +109,11 @@ describe.skipIf(redis.mayLack)('RedisStreamsServer', () => {
     [{ streams: ['a'], group: '' }, /"group" must be/],
     [{ streams: ['a'], group: 'g', startAt: '5' }, /"startAt" is "5"/],
     [{ streams: ['a'], group: 'g', concurrency: 0 }, /"concurrency" is 0/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new RedisStreamsServer({ redis: redis.url, ...options } as never)).toThrow(message);
   });
 
-  it('a Redis that cannot be reached stops the start', async () => {
+  it('startup fails if Redis is unreachable', async () => {
     const strategy = new RedisStreamsServer({ redis: 'redis://127.0.0.1:1', streams: ['a'], group: 'g' });
     await expect(startInboxMicroservice({ strategy })).rejects.toThrow(/ECONNREFUSED/);
   });

@@ -95,7 +95,7 @@ function closedGate() {
   return { opened, open };
 }
 
-describe.skipIf(rabbitmq.mayLack)('the mark of a redelivered message', () => {
+describe.skipIf(rabbitmq.mayLack)('the crash marker of a redelivered message', () => {
   it('is removed by a graceful shutdown, although its handler has not finished', async () => {
     const { sendRedelivered, start, marks } = await openSystem();
     await sendRedelivered('slow');
@@ -106,7 +106,7 @@ describe.skipIf(rabbitmq.mayLack)('the mark of a redelivered message', () => {
     expect(await marks()).toEqual([]);
   });
 
-  it('is not taken for a crash by a duplicate in the same process', async () => {
+  it('does not make a duplicate in the same process count as a crash', async () => {
     const { sendRedelivered, send, start, marks } = await openSystem();
     await sendRedelivered('stuck', 'stuck');
     const [gate, handled] = [closedGate(), [] as string[]];
@@ -129,7 +129,7 @@ describe.skipIf(rabbitmq.mayLack)('the mark of a redelivered message', () => {
     await expect.poll(marks, PATIENT).toEqual([]);
   });
 
-  it('makes the messages of another inbox wait while a suspect runs', async () => {
+  it('makes the messages of another inbox wait while a message suspected of a crash is processed', async () => {
     const { sendAfterCrash, send, start } = await openSystem();
     await sendAfterCrash('suspect');
     const acquire = vi.spyOn(SharedLock.prototype, 'acquire');
@@ -155,7 +155,7 @@ describe('with a simulated clock', () => {
     onTestFinished(() => void vi.useRealTimers());
   }
 
-  it('a stuck handler keeps others from the lock for 30 seconds', async () => {
+  it('a stuck handler blocks other requests for the SharedLock for at most 30 seconds', async () => {
     useFakeClock();
     const [lock, granted] = [new SharedLock(), [] as string[]];
     const releaseStuck = await lock.acquire('shared');

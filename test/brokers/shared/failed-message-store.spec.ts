@@ -70,7 +70,7 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.list({}, 10)).toEqual([]);
   });
 
-  it('age from their first deferral, which is not counted', async () => {
+  it('have an age that starts at their first deferral, which does not count as a failure', async () => {
     expect(await store.defer(FAILURE)).toBeLessThan(60_000);
     await expect.poll(() => store.defer(FAILURE)).toBeGreaterThan(100);
     expect(await store.countOf(dataSource.manager, FAILURE)).toBe(0);
@@ -78,7 +78,7 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.countOf(dataSource.manager, FAILURE)).toBe(1);
   });
 
-  it('are kept as they came when they are parked, with the count of their failures', async () => {
+  it('are parked unchanged, with their failure count', async () => {
     await store.count(FAILURE);
     await store.count(FAILURE);
     await store.park({ ...FAILURE, error: 'still no stock' }, MESSAGE);
@@ -96,7 +96,7 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(Math.abs((parked[0]?.parkedAt.getTime() ?? 0) - Date.now())).toBeLessThan(60_000);
   });
 
-  it('that are parked a second time stay one row, with a later time', async () => {
+  it('keep one row, with an updated time, when they are parked again', async () => {
     await store.park(FAILURE, MESSAGE);
     const [first] = await store.list({}, 10);
     await new Promise((resolve) => setTimeout(resolve, 5));
@@ -123,7 +123,7 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.remove({})).toBe(1);
   });
 
-  it('are forgotten when they are old, unless they are parked', async () => {
+  it('are pruned when they are old, unless they are parked', async () => {
     await store.count(FAILURE);
     await store.park({ ...FAILURE, messageId: 'parked' }, MESSAGE);
     expect(await store.prune(60_000, 10)).toBe(0);

@@ -15,8 +15,8 @@ import { orderPlaced, structured } from '../../core/inbox/inbox-app.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { CustomServer, compile, start, TRANSPORT } from './custom-server.js';
 
-describe('a message with several handlers is acknowledged once, after all of them', () => {
-  it('when they belong to different inboxes', async () => {
+describe('a message with several handlers', () => {
+  it('is acknowledged once, after all handlers, when they belong to different inboxes', async () => {
     const calls: string[] = [];
     const dataSource = getDataSourceToken('second');
     @Controller()
@@ -45,7 +45,7 @@ describe('a message with several handlers is acknowledged once, after all of the
     expect(await second.query('select consumer_name from processed_events')).toEqual([{ consumer_name: 'second' }]);
   });
 
-  it('when only one of them names its transport', async () => {
+  it('is acknowledged once, after all handlers, when only one of them names its transport', async () => {
     @Controller()
     class Handlers {
       @EventPattern<string>('orders')
@@ -64,7 +64,7 @@ describe('a message with several handlers is acknowledged once, after all of the
     expect(await server.receive()).toEqual(['deliver again']);
   });
 
-  it('when they inherit one method', async () => {
+  it('is acknowledged once, after all handlers, when they inherit one method', async () => {
     @UseGuards(InboxGuard)
     class Base {
       @EventPattern<string>('orders')
@@ -86,7 +86,7 @@ describe('a message with several handlers is acknowledged once, after all of the
     ]);
   });
 
-  it('and a handler that has parked it is not called again while another one retries it', async () => {
+  it('is not passed again to a handler that parked it while another handler retries it', async () => {
     const calls = { parking: 0, deferring: 0 };
     @Controller()
     class Handlers {
@@ -173,7 +173,7 @@ it.each([
 });
 
 describe('a redrive', () => {
-  it('gives a message that was parked without a type to the handler that takes it', async () => {
+  it('passes a message that was parked without a type to the matching handler', async () => {
     const calls: string[] = [];
     @Controller()
     class Handlers {
@@ -199,7 +199,7 @@ describe('a redrive', () => {
     expect(calls).toEqual(['placed']);
   });
 
-  it("keeps a message whose handler the class's interceptor skips", async () => {
+  it('leaves a message parked if a class interceptor skips its handler', async () => {
     @Controller()
     @UseInterceptors({ intercept: () => of('cached') })
     class Handlers {
@@ -218,9 +218,9 @@ describe('a redrive', () => {
 });
 
 it.each([
-  ['its own type', 'order.placed', 1],
-  ['another type', 'order.paid', 0],
-])('a body of %s that is nested 10,000 levels deep is settled', async (_, type, parkedCount) => {
+  ['a subscribed type', 'order.placed', 1],
+  ['an unsubscribed type', 'order.paid', 0],
+])('a message of %s that is nested 10,000 levels deep is acknowledged', async (_, type, parkedCount) => {
   @Controller()
   class Handlers {
     @EventPattern<string>('orders')

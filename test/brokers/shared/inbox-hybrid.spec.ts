@@ -110,7 +110,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
     const effects = async (consumer: string): Promise<number> =>
       (await inbox.database.query('select 1 from shipments where consumer = $1', [consumer])).length;
 
-    it('takes each event once by HTTP and once by the broker, and acknowledges second copies', async () => {
+    it('processes each event once over HTTP and once over the broker, and acknowledges duplicates', async () => {
       const message = orderPlaced();
       expect((await inbox.deliver(message)).status).toBe(201);
       expect((await inbox.deliver(message)).status).toBe(200);
@@ -123,7 +123,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
       expect(await effects('by-rabbitmq')).toBe(1);
     });
 
-    it('an event whose handler fails comes again, without a word to the filter of HTTP', async () => {
+    it('retries a broker event whose handler fails, without calling the HTTP exception filter', async () => {
       const before = await effects('by-rabbitmq');
       failures = 1;
       expect(await publishOne(transport, outgoingEvent({ payload: PAYLOAD }))).toEqual({ kind: 'delivered' });
@@ -131,7 +131,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
       expect(filter.seen.filter((type) => type !== 'http')).toEqual([]);
     });
 
-    it('a broken message is parked, by HTTP it is refused', async () => {
+    it('parks a malformed message from the broker, and rejects it over HTTP', async () => {
       queue.channel.sendToQueue(queue.name, Buffer.from('{"pattern":"order.placed","data":"nothing"}'));
       const parked = inbox.app.get(ParkedMessageService);
       await expect.poll(() => parked.list(), PATIENT).toHaveLength(1);
@@ -141,7 +141,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
       expect(filter.seen.filter((type) => type !== 'http')).toEqual([]);
     });
 
-    it('every value of a request over the broker is answered', async () => {
+    it('replies to a broker request with every value that the handler emits', async () => {
       const { ClientProxyFactory } = await import('@nestjs/microservices');
       const client = ClientProxyFactory.create({
         transport: Transport.RMQ,
@@ -159,7 +159,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
   },
 );
 
-/** The client, and what it is answered. */
+/** Wraps the client to record the replies that it receives. */
 function recording(
   client: ConstructorParameters<typeof ClientProxyTransport>[0]['client'],
   values: unknown[],

@@ -16,7 +16,7 @@ export interface BrokerUnderTest {
   open(): Promise<MicroserviceOptions>;
   /** By the transport for this broker. */
   publish(event: OutgoingEvent): Promise<void>;
-  /** Bytes that nobody has looked at. */
+  /** Raw bytes, without validation. */
   publishRaw(body: Buffer): Promise<void>;
   /** Messages that were delivered and not accepted, or wait; undefined where the broker does not say. */
   unaccepted?(): Promise<number>;
@@ -72,13 +72,13 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
     };
     const order = (payload = PAYLOAD): OutgoingEvent => outgoingEvent({ payload });
 
-    it('an event is applied once by each of its consumers, and accepted', async () => {
+    it('an event is applied once by each of its consumers, and acknowledged', async () => {
       await broker.publish(order());
       await expectEffects({ shipping: 1, inventory: 1 });
       await expectAllAccepted();
     });
 
-    it('what emit accepts reaches the handler as an equal value', async () => {
+    it('a payload that emit() accepts reaches the handler as an equal value', async () => {
       const events = SAMPLES.map(({ event, headers }) =>
         outgoingEvent({ payload: JSON.parse(JSON.stringify(event)), headers, aggregateId: event.key, version: 2 }),
       );
@@ -100,7 +100,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect(parked?.body.toString()).toContain('9007199254740993');
     });
 
-    it('a second copy is accepted and applied by nobody', async () => {
+    it('a duplicate is acknowledged, and no consumer applies it', async () => {
       const event = order();
       await broker.publish(event);
       await expectEffects({ shipping: 1, inventory: 1 });
@@ -118,7 +118,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
 
     const itWhereRedelivered = broker.redelivers ? it : () => undefined;
     itWhereRedelivered(
-      'an event whose handler fails comes again, and the other consumer keeps what it did',
+      "an event whose handler fails is retried, and the other consumer's work stays committed",
       async () => {
         service.faults.left.set('shipping', 2);
         await broker.publish(order());
@@ -134,7 +134,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       },
     );
 
-    itWhereRedelivered('an event that is being processed elsewhere comes again, and costs no failure', async () => {
+    itWhereRedelivered('an event that is being processed elsewhere is retried without counting a failure', async () => {
       const event = order();
       const elsewhere = new pg.Client(service.database.url);
       await elsewhere.connect();
@@ -157,7 +157,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       await expectAllAccepted();
     });
 
-    itWhereRedelivered('an event whose failure cannot be written down is not lost: it comes again', async () => {
+    itWhereRedelivered('an event is retried even if its failure cannot be recorded', async () => {
       await service.database.query('alter table processed_events_failed rename to away');
       try {
         service.faults.left.set('shipping', 1);
@@ -183,7 +183,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect(await service.parked.list()).toEqual([]);
     });
 
-    it('an event that its handler cannot process is parked with its reason, and those behind it go on', async () => {
+    it('an event that its handler cannot process is parked with its reason, and later events are processed', async () => {
       service.faults.left.set('shipping', 1000);
       const event = order();
       await broker.publish(event);
@@ -202,7 +202,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       });
     });
 
-    it('a parked event can be redriven: it is applied once, and fails again as long as the reason lasts', async () => {
+    it('a redrive of a parked event fails while the cause persists, and otherwise applies the event once', async () => {
       service.faults.left.set('shipping', 1000);
       await broker.publish(order());
       await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);
@@ -218,7 +218,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect(await service.parked.list()).toEqual([]);
     });
 
-    it('a message that is no event is parked at once, with its bytes, for each consumer', async () => {
+    it('a message that is not an event is parked at once, with its bytes, for each consumer', async () => {
       const body = Buffer.from('{"pattern":"order.placed","data":"no event"}');
       await broker.publishRaw(body);
       await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(2);
@@ -237,7 +237,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect(service.faults.calls.get('shipping')).toBe(1);
     });
 
-    it('an event with the id of another one is parked, and not taken for it', async () => {
+    it('an event that reuses the id of another event is parked, not treated as a duplicate', async () => {
       const event = order();
       await broker.publish(event);
       await expectEffects({ shipping: 1, inventory: 1 });
@@ -248,7 +248,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       expect((await service.parked.list())[0]?.error).toContain('different content');
     });
 
-    it('an event of a type that is not for its consumers is passed over', async () => {
+    it('an event of a type that no consumer subscribes to is ignored', async () => {
       const { ignored } = service.health();
       await broker.publish(outgoingEvent({ type: 'order.paid', payload: PAYLOAD }));
       await broker.publish(order());
@@ -258,7 +258,7 @@ export function describeInboxOver(name: string, broker: BrokerUnderTest, isSkipp
       if (broker.redelivers) await expect.poll(() => service.health().ignored, PATIENT).toBe(ignored + 1);
     });
 
-    it('an event whose fields are wrong is parked at once', async () => {
+    it('an event with invalid fields is parked immediately', async () => {
       await broker.publish(order({ ...PAYLOAD, amountCents: -1 }));
       await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(2);
       await expectAllAccepted();

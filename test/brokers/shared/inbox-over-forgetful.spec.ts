@@ -30,7 +30,7 @@ describeInboxOver(
   redis.mayLack,
 );
 
-/** Whoever listens at the moment is told, and nobody is told twice. */
+/** Only current subscribers receive a message, and it is never redelivered. */
 function forgetful(optionsOf: () => Promise<MicroserviceOptions>): BrokerUnderTest {
   let options: MicroserviceOptions;
   let client: ClientProxy;

@@ -23,7 +23,7 @@ describe('a @MessagePattern handler of the inbox', () => {
 
   const asked = () => outgoingEvent({ type: 'order.asked' });
 
-  it('answers when its transaction is committed, and a second copy gets the answer of the first', async () => {
+  it('replies after its transaction commits, and returns the first result for a duplicate', async () => {
     const event = asked();
     const before = await service.effects('asked');
     expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
@@ -32,7 +32,7 @@ describe('a @MessagePattern handler of the inbox', () => {
     expect(await service.effects('asked')).toBe(before + 1);
   });
 
-  it('that fails tells whoever asked, who tries again: nothing is recorded, and nothing parked', async () => {
+  it('returns its error to the caller for a retry, and records and parks nothing', async () => {
     const event = asked();
     const before = await service.effects('asked');
     service.faults.left.set('asked', 1);
@@ -52,7 +52,7 @@ describe('a server that acknowledges before the work is done', () => {
       { transport: Transport.KAFKA, options: { client: { brokers: ['127.0.0.1:1'] } } },
       /autoCommit: false/,
     ],
-  ] as const)('stops the start: %s', async (_, options, message) => {
+  ] as const)('fails at startup: %s', async (_, options, message) => {
     await expect(startInboxMicroservice(options as unknown as MicroserviceOptions)).rejects.toThrow(message);
   });
 });

@@ -16,7 +16,7 @@ import { startInboxMicroservice } from './inbox-service.js';
 
 const DELAY_MS = 200;
 
-it.skipIf(rabbitmq.mayLack)('RabbitMQ gets back the one message that failed, when its pause is over', async () => {
+it.skipIf(rabbitmq.mayLack)('only the failed message is requeued in RabbitMQ, after its retry delay', async () => {
   const connection = await connect(rabbitmq.url);
   const channel = await connection.createChannel();
   const arrivals = new Arrivals<ConsumeMessage>();
@@ -37,7 +37,7 @@ it.skipIf(rabbitmq.mayLack)('RabbitMQ gets back the one message that failed, whe
   await connection.close();
 });
 
-it('a partition of Kafka is put back and rests for as long as its message is to wait', async () => {
+it('a Kafka partition is rewound to the failed message and paused for the retry delay', async () => {
   const calls: string[] = [];
   const rested = new Promise<void>((resolve) => {
     const consumer = {
@@ -63,7 +63,7 @@ it('a partition of Kafka is put back and rests for as long as its message is to 
   expect(calls).toEqual(['seek 7', 'pause', 'resume']);
 });
 
-it('a message of RabbitMQ that is no event comes to whoever parks it', () => {
+it('CloudEventDeserializer routes a RabbitMQ message that is not an event to the "unreadable" pattern', () => {
   const deserializer = new CloudEventDeserializer();
   expect(deserializer.deserialize('no JSON at all')).toMatchObject({ pattern: 'unreadable' });
   expect(deserializer.deserialize({ amountCents: 1 }, { headers: {} })).toMatchObject({ pattern: 'unreadable' });
@@ -72,7 +72,7 @@ it('a message of RabbitMQ that is no event comes to whoever parks it', () => {
   });
 });
 
-it('a handler in the process that was called around the inbox does not count as done', async () => {
+it('an in-process delivery rejects if the handler ran without the inbox guard', async () => {
   const handler = { where: 'Shipping.onPlaced', consumer: 'shipping', types: new Set(['order.placed']), form: {} };
   const handlers = {
     register: () => undefined,
@@ -118,8 +118,8 @@ class UnacknowledgingServer extends MessageServer {
   }
 }
 
-describe('a broker that does not hear the acknowledgement', () => {
-  it('brings the event again, which is known then: it is applied once, and no failure', async () => {
+describe('when the broker does not receive the acknowledgement', () => {
+  it('the redelivered event is a duplicate: it is applied once, and no failure is counted', async () => {
     const strategy = new UnacknowledgingServer();
     const service = await startInboxMicroservice({ strategy });
     const { id, type, data } = orderPlaced();

@@ -68,7 +68,7 @@ const BROKERS: readonly { name: string; isSkipped: boolean; open(): Promise<Plac
   },
 ];
 
-describe.each(BROKERS)('a broker that drops second copies: $name', ({ isSkipped, open }) => {
+describe.each(BROKERS)('a broker that deduplicates messages: $name', ({ isSkipped, open }) => {
   let database: TestDatabase;
   let place: Place;
   let proxy: TcpProxy;
@@ -113,7 +113,7 @@ describe.each(BROKERS)('a broker that drops second copies: $name', ({ isSkipped,
   };
   const drain = () => module.get(OutboxDispatcher).drain();
 
-  it.skipIf(isSkipped)('an event that it has, but did not say so, is delivered by the second try, once', async () => {
+  it.skipIf(isSkipped)('stores an event once when it is retried after a lost acknowledgement', async () => {
     const before = await place.messages();
     proxy.swallowFrames(place.acknowledgement);
     await emit();
@@ -124,7 +124,7 @@ describe.each(BROKERS)('a broker that drops second copies: $name', ({ isSkipped,
   });
 
   it.skipIf(isSkipped)(
-    'a dead letter that it has is really sent again, each time that somebody redrives it',
+    'does not drop a redriven dead letter as a duplicate, however often it is redriven',
     async () => {
       const before = await place.messages();
       const letters = module.get(DeadLetterService);

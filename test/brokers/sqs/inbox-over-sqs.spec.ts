@@ -50,7 +50,7 @@ describe('the options of SqsServer', () => {
   it.each([
     [{ queueUrl: 'orders' }, /SqsServer: "queueUrl"/],
     [{ queueUrl: 'http://localhost/0/orders', visibilitySeconds: 50_000 }, /"visibilitySeconds" is 50000/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new SqsServer(options)).toThrow(message);
   });
 });

@@ -51,7 +51,7 @@ for (const { name, mayLack, start } of SQS_EMULATORS) {
         return queue;
       };
 
-      it('gets them from the emulator in one response', async () => {
+      it('receives all messages of the group in one response from the emulator', async () => {
         const { QueueUrl } = await openGroup();
         expect((await client.receiveMessage({ QueueUrl, MaxNumberOfMessages: 10 })).Messages).toHaveLength(3);
       });

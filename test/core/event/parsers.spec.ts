@@ -28,13 +28,13 @@ const forAll = <T>(values: fc.Arbitrary<T>, check: (value: T) => void): void =>
 const read = (body: string | Buffer, headers: Record<string, string> = {}) =>
   readMessage({ source: 'a queue', contentType: '', headers, body: Buffer.from(body) });
 
-describe('JSON', () => {
-  it('is read unchanged in any layout', () =>
+describe('the JSON parser of the inbox', () => {
+  it('reads the same value from any formatting', () =>
     forAll(fc.tuple(json, fc.constantFrom('', '\t', '\r\n '), fc.constantFrom('', '\uFEFF')), ([value, space, mark]) =>
       deepStrictEqual(parseExactJson(mark + JSON.stringify(value, null, space)), value),
     ));
 
-  it('keeps the digits of an integer or is rejected', () =>
+  it('keeps every digit of an integer, or rejects it', () =>
     forAll(fc.bigInt({ min: -(2n ** 55n), max: 2n ** 55n }), (integer) => {
       for (const parse of [parseExactJson, parseStoredJson]) {
         if (`${Number(integer)}` === `${integer}`) expect(`${parse(`[${integer}]`)}`).toBe(`${integer}`);
@@ -54,7 +54,7 @@ describe('JSON', () => {
   });
 });
 
-describe('an instance', () => {
+describe('a received event instance', () => {
   it('equals the emitted event', () =>
     forAll(specimen, (event) =>
       deepStrictEqual(instantiate(Specimen, JSON.parse(JSON.stringify(event))).complete(), event),

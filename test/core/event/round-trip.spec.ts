@@ -42,7 +42,7 @@ class Listener {
   }
 }
 
-describe('what emit accepts', { timeout: 120_000 }, () => {
+describe('an emitted payload', { timeout: 120_000 }, () => {
   let receiver: InboxApp;
   let sender: OutboxApp;
   beforeAll(async () => {
@@ -103,7 +103,7 @@ describe('what emit accepts', { timeout: 120_000 }, () => {
     for (const [received] of await deliver(await emit(event))) deepStrictEqual(received?.event, event);
   });
 
-  it('excludes a nested plain object that breaks the rules of its class', async () => {
+  it('is rejected by emit() if a nested plain object fails the validation of its class', async () => {
     for (const data of [1, new Date()]) {
       await expect(emit(eventWith({ lines: [{ count: 0 }], data }))).rejects.toThrow(
         'lines.0.count must not be less than 1',
@@ -113,7 +113,7 @@ describe('what emit accepts', { timeout: 120_000 }, () => {
     expect(received?.event).toMatchObject({ lines: [expect.any(Line)] });
   });
 
-  it('is reported once if the class does not declare how to restore a value', async () => {
+  it('causes one warning if the class does not declare how to restore a value', async () => {
     const warn = vi.spyOn(Logger.prototype, 'warn');
     onTestFinished(() => warn.mockRestore());
     const event = eventWith({ data: { when: new Date() } });
@@ -121,7 +121,7 @@ describe('what emit accepts', { timeout: 120_000 }, () => {
     expect(warn.mock.calls.filter(([line]) => line.includes('data.when'))).toHaveLength(1);
   });
 
-  it('is not rounded if SQL wrote a number that JavaScript cannot hold', async () => {
+  it('becomes a dead letter if SQL wrote a number that JavaScript would round', async () => {
     const [id] = await emit(eventWith({}));
     await sender.database.query(
       `update outbox_event set payload = payload || '{"total": 9007199254740993}' where id = $1`,

@@ -124,7 +124,7 @@ it('the result of an upcast is validated', async () => {
   });
 });
 
-it('an upcast with a gap is rejected when the class is defined', () => {
+it('an upcast that skips a version is rejected when the class is defined', () => {
   expect(() => OutboxEvent('a', { aggregate: 'a', version: 3, upcast: { 1: Object } })(class {})).toThrow(
     'without gaps',
   );

@@ -95,23 +95,26 @@ function retryHeadersOf({ status, headers }: Answer): unknown[] {
 const UP = { service: { status: 'up', reasons: [], ignored: 0 }, indicator: { status: 'up', ignored: 0 } };
 
 describe.each([CUT_OFF, SILENT, READ_ONLY])('while the database $name', ({ begin }) => {
-  it.each(ROUTES)('$kind pauses its sender and is degraded, then up again', async ({ consumer, deliver }) => {
-    const scene = await start();
-    const { app } = scene;
-    const reasons = [expect.stringContaining(`consumer "${consumer}" cannot use its database`)];
-    const degraded = { status: 'degraded', reasons, ignored: 0 };
-    const end = await begin(scene);
+  it.each(ROUTES)(
+    '$kind makes its sender pause, and health is degraded until the database recovers',
+    async ({ consumer, deliver }) => {
+      const scene = await start();
+      const { app } = scene;
+      const reasons = [expect.stringContaining(`consumer "${consumer}" cannot use its database`)];
+      const degraded = { status: 'degraded', reasons, ignored: 0 };
+      const end = await begin(scene);
 
-    // The first request may find a pooled connection, and the second one opens its own.
-    for (let request = 0; request < 2; request += 1) {
-      expect(retryHeadersOf(await deliver(app))).toEqual([503, '5', null]);
-      expect(healthOf(app)).toEqual({ service: degraded, indicator: degraded });
-    }
+      // The first request may find a pooled connection, and the second one opens its own.
+      for (let request = 0; request < 2; request += 1) {
+        expect(retryHeadersOf(await deliver(app))).toEqual([503, '5', null]);
+        expect(healthOf(app)).toEqual({ service: degraded, indicator: degraded });
+      }
 
-    await end();
-    await expect.poll(async () => (await deliver(app)).status).toBe(201);
-    expect(healthOf(app)).toEqual(UP);
-  });
+      await end();
+      await expect.poll(async () => (await deliver(app)).status).toBe(201);
+      expect(healthOf(app)).toEqual(UP);
+    },
+  );
 });
 
 it('health is up again when the database is back, even if the handler then fails', async () => {

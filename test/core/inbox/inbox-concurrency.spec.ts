@@ -63,7 +63,7 @@ class ShippingController {
 const byStatus = (answers: readonly Answer[]): number[] => answers.map((answer) => answer.status).sort((a, b) => b - a);
 const duplicates = (count: number): number[] => new Array<number>(count).fill(200);
 
-describe('Deliveries of one event at the same time', () => {
+describe('concurrent deliveries of one event', () => {
   const apps: InboxApp[] = [];
 
   afterEach(async () => {
@@ -97,7 +97,7 @@ describe('Deliveries of one event at the same time', () => {
     await eventually(() => expect(gate.calls).toBe(count));
   }
 
-  it('have one effect: the first is answered, all others are duplicates', async () => {
+  it('have one effect: the first is processed, and all others are duplicates', async () => {
     const [app, gate] = await start();
     gate.close();
     const message = orderPlaced();
@@ -183,7 +183,7 @@ describe('Deliveries of one event at the same time', () => {
     expect(await one.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('are put off with 503 and Retry-After when the first, in another process, takes longer than waitMs', async () => {
+  it('get 503 and Retry-After when the first, in another process, takes longer than waitMs', async () => {
     const [one, gate] = await start();
     const [two, secondGate] = await start({ waitMs: 100, retryAfterSeconds: 7 });
     gate.close();
@@ -203,7 +203,7 @@ describe('Deliveries of one event at the same time', () => {
     expect(await one.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('are put off with 503 when the first, in the same process, takes longer than waitMs', async () => {
+  it('get 503 when the first, in the same process, takes longer than waitMs', async () => {
     const [app, gate] = await start({ waitMs: 100 });
     gate.close();
     const message = orderPlaced();
@@ -234,7 +234,7 @@ describe('Deliveries of one event at the same time', () => {
   });
 
   it.each(['REPEATABLE READ', 'SERIALIZABLE'] as const)(
-    'have one effect under %s: who cannot see the winner is told to try again',
+    'have one effect under %s: the second gets 503 and Retry-After',
     async (isolation) => {
       const [one, gate] = await start({ isolation });
       const [two] = await start({ isolation });
@@ -255,7 +255,7 @@ describe('Deliveries of one event at the same time', () => {
     },
   );
 
-  it('of different events do not wait for each other', async () => {
+  it('deliveries of different events do not wait for each other', async () => {
     const [app, gate] = await start();
     gate.close();
 

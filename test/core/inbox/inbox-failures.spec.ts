@@ -166,7 +166,7 @@ class RetriedController {
   }
 }
 
-describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) => {
+describe.each(PLATFORMS)('an inbox handler on %s', (platform) => {
   let app: InboxApp;
   let trace: Trace;
 
@@ -189,7 +189,7 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
 
   afterAll(() => app.close());
 
-  it('comes after guard and pipe, and the answer after the commit', async () => {
+  it('runs after the guard and the pipe, and the response follows the commit', async () => {
     const commits: EntitySubscriberInterface = {
       afterQuery: ({ query }) => {
         if (query === 'COMMIT') trace.steps.push('commit');
@@ -211,7 +211,7 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     }
   });
 
-  it('by swallowing a database error is not answered with success, and leaves nothing', async () => {
+  it('responds with an error and stores nothing if it swallows a database error', async () => {
     const message = orderPlaced();
 
     const answer = await app.deliver(message, { path: '/swallows' });
@@ -220,14 +220,14 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
-  it('only at the commit is not answered with success, and leaves no record', async () => {
+  it('responds with an error and leaves no inbox record if the commit fails', async () => {
     const answer = await app.deliver(orderPlaced(), { path: '/deferred' });
 
     expect(answer.status).toBe(500);
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
-  it('because its connection was killed leaves nothing, and the next delivery is processed', async () => {
+  it('stores nothing if its connection is killed, and processes the next delivery', async () => {
     trace.failures = 1;
     const message = orderPlaced();
 
@@ -239,7 +239,7 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('with a conflict that PostgreSQL asks to try again is answered 503 with Retry-After', async () => {
+  it('responds with 503 and Retry-After after a retryable PostgreSQL conflict', async () => {
     const answer = await app.deliver(orderPlaced(), { path: '/conflicts' });
 
     expect(answer.status).toBe(503);
@@ -247,7 +247,7 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
-  it('and is run again by an interceptor is in a new transaction the second time', async () => {
+  it('runs in a new transaction when an interceptor retries it', async () => {
     trace.failures = 1;
 
     const answer = await app.deliver(orderPlaced(), { path: '/retried' });
@@ -257,13 +257,13 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('is not protected in what it wrote through a connection of its own, as the guide says', async () => {
+  it('does not roll back writes on a separate connection when it fails, as documented', async () => {
     await app.deliver(orderPlaced(), { path: '/outside' });
 
     expect(await app.counts()).toEqual({ shipments: 1, records: 0 });
   });
 
-  it('and answers with an Observable has its effect in the transaction, and the last value is the answer', async () => {
+  it('runs a returned Observable in the transaction, and responds with its last value', async () => {
     const message = orderPlaced();
 
     const first = await app.deliver(message, { path: '/observable' });
@@ -281,7 +281,7 @@ describe.each(PLATFORMS)('A handler of the inbox that fails, on %s', (platform) 
     expect(answer.headers.get('x-made-by')).toBe('handler');
   });
 
-  it('is not at fault when there is no connection: 503 with Retry-After', async () => {
+  it('responds with 503 and Retry-After when no database connection is available', async () => {
     const runners = Array.from({ length: 10 }, () => app.dataSource.createQueryRunner());
     const settings = app.dataSource.driver as unknown as { master: { options: { connectionTimeoutMillis: number } } };
     try {

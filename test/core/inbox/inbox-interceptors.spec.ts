@@ -43,7 +43,7 @@ describe('an interceptor of a class', () => {
   });
   afterAll(() => inbox.close());
 
-  it('sees the event that the guard has let in, each time it comes, and none where there is no guard', async () => {
+  it('can read the event on every delivery to a guarded route, and gets undefined on other routes', async () => {
     const message = orderPlaced();
     for (const path of ['/events', '/events', '/unguarded']) {
       expect((await inbox.deliver(message, { path })).status).toBeLessThan(300);
@@ -52,7 +52,7 @@ describe('an interceptor of a class', () => {
     expect(handled).toMatchObject({ id: message.id, type: message.type });
   });
 
-  it('is not called for what the guard refuses', async () => {
+  it('is not called for a request that the guard rejects', async () => {
     seen.length = 0;
     expect((await inbox.deliver(orderPlaced(), { path: '/events', secret: null })).status).toBe(401);
     expect(seen).toEqual([]);

@@ -73,7 +73,7 @@ class Receiver {
   }
 }
 
-describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) => {
+describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
   let app: InboxApp;
   let seen: Seen;
 
@@ -124,17 +124,17 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     ['an empty id', { ...valid, id: '' }, 'no "id"'],
     ['a null id', { ...valid, id: null }, 'no "id"'],
     ['a number as id', { ...valid, id: 7 }, 'no "id"'],
-    ['another id than webhook-id', { ...valid, id: 'message-2' }, 'webhook-id'],
+    ['an id that differs from webhook-id', { ...valid, id: 'message-2' }, 'webhook-id'],
     ['no source', { ...valid, source: undefined }, "must have required property 'source'"],
     ['no type', { ...valid, type: undefined }, "must have required property 'type'"],
-    ['a time that is none', { ...valid, time: 'yesterday' }, 'time must match format'],
-    ['an attribute name that is none', { ...valid, 'not-allowed': 'x' }, 'invalid extension name: not-allowed'],
+    ['an invalid time', { ...valid, time: 'yesterday' }, 'time must match format'],
+    ['an invalid attribute name', { ...valid, 'not-allowed': 'x' }, 'invalid extension name: not-allowed'],
     ['an older version', { ...valid, specversion: '0.3' }, 'specversion'],
     ['no version', { ...valid, specversion: undefined }, 'specversion'],
-    ['an array', [valid], 'not a JSON object'],
+    ['an array as its body', [valid], 'not a JSON object'],
     ['NUL in the type', { ...valid, type: 'order\u0000placed' }, /type|rules/],
     ['a type that is too long', { ...valid, type: 'x'.repeat(256) }, '256 characters'],
-  ])('is refused with 400: an event with %s', async (_, event, reason) => {
+  ])('responds with 400 to an event with %s', async (_, event, reason) => {
     const answer = await app.post('/any', JSON.stringify(event), {
       ...cloudEventHeaders({ id: 'message-1', type: 'x', data: null }),
       ...signature('message-1', JSON.stringify(event)),
@@ -142,7 +142,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     await expectNothing(answer, 400, reason);
   });
 
-  it('is refused with 400: an id with NUL, which PostgreSQL could not store', async () => {
+  it('responds with 400 to an id with NUL, which PostgreSQL could not store', async () => {
     const body = JSON.stringify({ ...valid, id: 'message\u0000' });
     const { 'webhook-id': _, ...headers } = cloudEventHeaders({ id: '', type: 'x', data: null });
     const unsigned = await startInboxApp({
@@ -160,7 +160,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     }
   });
 
-  it('is refused with 400: an id longer than 255 characters of random text; 255 are taken', async () => {
+  it('responds with 400 to an id longer than 255 characters, and accepts 255 random characters', async () => {
     const longest = randomBytes(255).toString('base64url').slice(0, 255);
     const tooLong = randomBytes(3000).toString('base64url').slice(0, 3000);
 
@@ -174,13 +174,13 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     expect((await app.deliver({ ...orderPlaced(), id: longest })).status).toBe(200);
   });
 
-  it('is refused with 400: a body that is no JSON', async () => {
+  it('responds with 400 to a body that is not JSON', async () => {
     const answer = await sign('{"specversion": "1.0", ');
     expect(answer.status).toBe(400);
     expect((await app.counts()).records).toBe(0);
   });
 
-  it('is refused with 400: a body that is not UTF-8', async () => {
+  it('responds with 400 to a body that is not UTF-8', async () => {
     const body = Buffer.from(structured({ id: 'message-1', type: 'order.placed', data: { name: 'X' } }));
     body[body.indexOf('X')] = 0xff;
     const answer = await app.post('/any', body, {
@@ -190,7 +190,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     await expectNothing(answer, 400, 'UTF-8');
   });
 
-  it('is refused with 400: numbers beyond what JSON in JavaScript can hold', async () => {
+  it('responds with 400 to numbers that JavaScript cannot represent', async () => {
     const body = structured({ id: 'message-1', type: 'legacy.order', data: { total: '@' } }).replace('"@"', '1e999');
     const answer = await app.post('/any', body, {
       ...cloudEventHeaders({ id: 'message-1', type: '', data: null }),
@@ -199,7 +199,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     await expectNothing(answer, 400, 'canonical JSON');
   });
 
-  it('is refused with 400: nesting so deep that it would exhaust the stack', async () => {
+  it('responds with 400 to nesting so deep that it would exhaust the stack', async () => {
     const data = `${'['.repeat(40_000)}${']'.repeat(40_000)}`;
     const body = structured({ id: 'message-1', type: 'legacy.order', data: '@' }).replace('"@"', data);
     const answer = await app.post('/any', body, {
@@ -209,22 +209,22 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     await expectNothing(answer, 400, 'canonical JSON');
   });
 
-  it('is refused with 413: a body that is larger than maxBodyBytes', async () => {
+  it('responds with 413 to a body that is larger than maxBodyBytes', async () => {
     const message = { ...orderPlaced(), data: { note: 'x'.repeat(100_000) } };
     await expectNothing(await app.deliver(message), 413, 'the limit is 100000');
   });
 
-  it('is refused with 415: a body that is not JSON by its content-type', async () => {
+  it('responds with 415 to a content type other than JSON', async () => {
     const answer = await sign('hello', { 'content-type': 'text/plain' });
     await expectNothing(answer, 415, 'content-type is "text/plain"');
   });
 
-  it('is refused with 422: a batch', async () => {
+  it('responds with 422 to a batch', async () => {
     const answer = await sign(JSON.stringify([valid]), { 'content-type': 'application/cloudevents-batch+json' });
     await expectNothing(answer, 422, 'batches');
   });
 
-  it('is refused with 422: binary data', async () => {
+  it('responds with 422 to binary data', async () => {
     await expectNothing(await sign(JSON.stringify({ ...valid, data_base64: 'aGk=' })), 422, 'not JSON');
     await expectNothing(
       await sign(JSON.stringify({ ...valid, datacontenttype: 'application/xml', data: '<a/>' })),
@@ -233,7 +233,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     );
   });
 
-  it('is refused with 422: a type that the handler does not take', async () => {
+  it('responds with 422 to a type that the handler does not subscribe to', async () => {
     const paid = { ...orderPlaced(), type: 'order.paid' };
     await expectNothing(await app.deliver(paid), 422, 'does not accept events of type "order.paid"');
     await expectNothing(await app.deliver(orderPlaced(), { path: '/named' }), 422, '"order.placed"');
@@ -241,7 +241,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     expect((await app.deliver({ ...orderPlaced(), type: 'legacy.order' }, { path: '/named' })).status).toBe(201);
   });
 
-  it('is refused with 422 and one line for each wrong field, without their values', async () => {
+  it('responds with 422 and one line for each invalid field, without the values', async () => {
     const answer = await app.deliver({
       ...orderPlaced(),
       type: 'order.addressed',
@@ -258,11 +258,11 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     ['a list', [1]],
     ['text', 'hello'],
     ['nothing', undefined],
-  ])('is refused with 422: %s where the class wants an object', async (_, data) => {
+  ])('responds with 422 to %s where the event class expects an object', async (_, data) => {
     await expectNothing(await app.deliver({ ...orderPlaced(), data }), 422, 'not a JSON object');
   });
 
-  it('is not a newer payload: what the class does not know is kept, not refused', async () => {
+  it('accepts and keeps payload fields that the event class does not declare', async () => {
     const { data } = orderPlaced();
     const answer = await app.deliver({ ...orderPlaced(), data: { ...(data as object), since: 'v2' } });
 
@@ -271,7 +271,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     expect(seen.events[0]).toMatchObject({ since: 'v2' });
   });
 
-  it('is not an event that was processed before the rules became stricter: it is a duplicate', async () => {
+  it('treats a processed event as a duplicate, even if it fails newer validation rules', async () => {
     const before = { ...orderPlaced(), type: 'order.tightened', data: { total: 1 } };
     rules.isStrict = false;
     expect((await app.deliver(before)).status).toBe(201);
@@ -281,14 +281,14 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     expect((await app.deliver({ ...before, id: 'message-2' })).status).toBe(422);
   });
 
-  it('is not a class without rules: it takes any object', async () => {
+  it('accepts any object for an event class without validation rules', async () => {
     const answer = await app.deliver({ ...orderPlaced(), type: 'order.free-form', data: { a: 1 } });
 
     expect(answer.status).toBe(201);
     expect(seen.events[0]).toBeInstanceOf(FreeForm);
   });
 
-  it('is not an event in binary mode: attributes come from percent-encoded headers', async () => {
+  it('accepts an event in binary mode, and reads its attributes from percent-encoded headers', async () => {
     const body = JSON.stringify({ total: 1 });
     const answer = await app.post('/any', body, {
       'content-type': 'application/json; charset=utf-8',
@@ -317,7 +317,7 @@ describe.each(PLATFORMS)('What is no message for the inbox, on %s', (platform) =
     });
   });
 
-  it('is refused with 400: headers of the binary mode that are incomplete or not encoded', async () => {
+  it('responds with 400 to headers of the binary mode that are incomplete or not encoded', async () => {
     const body = '{}';
     const headers = { 'content-type': 'application/json', 'webhook-id': 'm', ...signature('m', body) };
     await expectNothing(await app.post('/any', body, headers), 400, 'neither content-type');

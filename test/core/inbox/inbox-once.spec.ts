@@ -34,7 +34,7 @@ import {
 } from './inbox-app.js';
 
 /** Where the next delivery is cut off. */
-type Cut = 'after the record' | 'after the effect' | 'after the commit, before the answer';
+type Cut = 'after the record' | 'after the effect' | 'between the commit and the response';
 
 @Injectable()
 class Cuts {
@@ -56,7 +56,7 @@ class CutTheAnswer implements NestInterceptor {
   intercept(_: ExecutionContext, next: CallHandler): Observable<unknown> {
     return next.handle().pipe(
       mergeMap((value) => {
-        this.cuts.at('after the commit, before the answer');
+        this.cuts.at('between the commit and the response');
         return [value];
       }),
     );
@@ -114,7 +114,7 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
 
   afterAll(() => app.close());
 
-  it("has its effect once; the first answer is the handler's, a duplicate is told 200 and nothing more", async () => {
+  it("takes effect once: the first delivery gets the handler's response, and a duplicate only gets 200", async () => {
     const message = orderPlaced();
 
     const first = await app.deliver(message);
@@ -133,8 +133,8 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
   it.each<[Cut, number]>([
     ['after the record', 0],
     ['after the effect', 0],
-    ['after the commit, before the answer', 1],
-  ])('has one effect when the first delivery is cut off %s and two more follow', async (cut, effectsAtCut) => {
+    ['between the commit and the response', 1],
+  ])('has one effect when the first delivery is interrupted %s and two more follow', async (cut, effectsAtCut) => {
     const message = orderPlaced();
     cuts.next = cut;
 
@@ -149,7 +149,7 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('is refused with 409 and an error in the log when the same id comes with other content', async () => {
+  it('is rejected with 409 and an error in the log when the same id comes with other content', async () => {
     const message = orderPlaced(100);
     await app.deliver(message);
 
@@ -177,7 +177,7 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
     expect(again.status).toBe(200);
   });
 
-  it('leaves no record when the business refuses it, so that it can be delivered again', async () => {
+  it('leaves no record when the handler rejects it, so that it can be delivered again', async () => {
     const tooExpensive = orderPlaced(20_000);
 
     const first = await app.deliver(tooExpensive);
@@ -189,7 +189,7 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
-  it('gets the first result back where the consumer keeps it', async () => {
+  it('gets the first result if the consumer stores results', async () => {
     const message = orderPlaced();
 
     const first = await app.deliver(message, { path: '/receipts' });

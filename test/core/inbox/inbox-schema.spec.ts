@@ -39,7 +39,7 @@ describe('The table of processed events', () => {
   }
 
   it.each(NAMES)(
-    'works in schema $schema under the name $table, and never touches a decoy in public',
+    'works in schema $schema under the name $table, and never touches a table of the same name in public',
     async (names) => {
       if (names.schema !== undefined) await database.query('create table processed_events (decoy int)');
       const source = await connect();
@@ -60,7 +60,7 @@ describe('The table of processed events', () => {
     },
   );
 
-  it.each(NAMES)('in schema $schema as $table comes and goes with migrations: up, down, up', async (names) => {
+  it.each(NAMES)('is created, dropped and recreated by migrations in schema $schema as $table', async (names) => {
     const source = await connect(inboxMigrations(names));
     await source.runMigrations();
     for (const _ of inboxMigrations()) await source.undoLastMigration();
@@ -72,7 +72,7 @@ describe('The table of processed events', () => {
     await ensureSchema(source, inboxComponent(resolveInboxNames(names)), 'verify');
   });
 
-  it('lives beside the tables of the outbox, with a version of its own', async () => {
+  it('coexists with the outbox tables, and has its own schema version', async () => {
     const source = await connect([...outboxMigrations(), ...inboxMigrations()]);
     await source.runMigrations();
     const versions = await database.query('select component, version from outbox_schema_version order by 1');
@@ -84,19 +84,19 @@ describe('The table of processed events', () => {
     expect(await database.query('select component from outbox_schema_version')).toEqual([{ component: 'outbox' }]);
   });
 
-  it('can be made from plain SQL, once', async () => {
+  it('can be created from plain SQL, once', async () => {
     await database.query(inboxSchemaSql({ schema: 'messages' }));
     await ensureSchema(await connect(), inboxComponent(resolveInboxNames({ schema: 'messages' })), 'verify');
   });
 
-  it('is made once by five applications that start at the same time', async () => {
+  it('is created once by five applications that startup at the same time', async () => {
     const source = await connect();
     const component = inboxComponent(resolveInboxNames());
     await Promise.all(Array.from({ length: 5 }, () => ensureSchema(source, component, 'auto')));
     await ensureSchema(source, component, 'verify');
   });
 
-  it('is found by its primary key when a duplicate is looked up', async () => {
+  it('is searched by its primary key in the duplicate check', async () => {
     const source = await connect();
     await ensureSchema(source, inboxComponent(resolveInboxNames()), 'auto');
     await database.query("insert into processed_events select 'c', i::text, 't', '' from generate_series(1, 20000) i");

@@ -76,7 +76,7 @@ describe('InboxService.process()', () => {
     expect(row).toEqual({ events: 0, ...expected });
   }
 
-  it('runs the handler once and says which of both it was', async () => {
+  it('runs the handler once, and returns the outcome "processed" or "duplicate"', async () => {
     const one = message();
 
     expect(await inbox.process(one, ship)).toEqual({
@@ -87,7 +87,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 1 });
   });
 
-  it('asks PostgreSQL three times for a duplicate, and keeps the statement that records prepared', async () => {
+  it('sends three statements for a duplicate, and records events with a prepared statement', async () => {
     const one = message({ keepResult: true });
     await inbox.process(one, ship);
     await inbox.process(one, ship);
@@ -129,7 +129,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 1, events: 1 });
   });
 
-  it('joins the transaction that outbox.transaction() opened, and goes with it', async () => {
+  it('joins the transaction that outbox.transaction() opened, and is rolled back with it', async () => {
     const one = message();
     const attempt = outbox.transaction(async () => {
       await inbox.process(one, ship);
@@ -152,7 +152,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 1 });
   });
 
-  it('refuses a manager that has no transaction, or another one than it is called in', async () => {
+  it('rejects a manager that has no transaction, or whose transaction is not the ambient one', async () => {
     await expect(inbox.process(message(), ship, { manager: dataSource.manager })).rejects.toThrow(
       NoActiveTransactionError,
     );
@@ -168,7 +168,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 0, records: 0 });
   });
 
-  it('tells a caller with its own transaction when that can no longer be committed', async () => {
+  it("rejects with TransactionNotCommittedError if the handler swallows a database error in the caller's transaction", async () => {
     const swallowing = async (): Promise<void> => {
       await dataSource.query('select 1 / 0').catch(() => undefined);
     };
@@ -180,7 +180,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 0, records: 0 });
   });
 
-  it('tells a handler that swallowed a database error, when the transaction is its own', async () => {
+  it("rejects with TransactionNotCommittedError if the handler swallows a database error in the inbox's transaction", async () => {
     const swallowing = async (): Promise<void> => {
       await dataSource.query('select 1 / 0').catch(() => undefined);
     };
@@ -188,7 +188,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 0, records: 0 });
   });
 
-  it('does not mind an error that the handler caught around a nested transaction', async () => {
+  it('commits if the handler catches the error of a nested transaction', async () => {
     await inbox.process(message(), async (manager) => {
       await manager.transaction((nested) => nested.query('select 1 / 0')).catch(() => undefined);
       await ship();
@@ -196,7 +196,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 1 });
   });
 
-  it('takes an event that the handler processes once more by itself for a duplicate, and does not wait for it', async () => {
+  it('returns "duplicate" without waiting when the handler calls it again for the same event', async () => {
     const one = message();
     const { outcome } = await inbox.process(one, async () => {
       expect((await inbox.process(one, ship)).outcome).toBe('duplicate');
@@ -204,7 +204,7 @@ describe('InboxService.process()', () => {
     expect(outcome).toBe('processed');
   });
 
-  it('refuses the same id with another payload or another type', async () => {
+  it('rejects the same id with another payload or another type', async () => {
     const one = message({}, 100);
     await inbox.process(one, ship);
 
@@ -215,7 +215,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 1 });
   });
 
-  it('gives duplicates the JSON form of the first result where it is kept', async () => {
+  it('returns the first result as JSON for a duplicate, if results are stored', async () => {
     const one = message({ keepResult: true });
     const result = { at: new Date(0), none: null, list: [1, 'é'] };
 
@@ -226,7 +226,7 @@ describe('InboxService.process()', () => {
     expect(second).toEqual({ outcome: 'duplicate', result: { ...result, at: '1970-01-01T00:00:00.000Z' } });
   });
 
-  it('keeps nothing when the handler has no result', async () => {
+  it('stores no result when the handler returns none', async () => {
     const one = message({ keepResult: true });
     await inbox.process(one, async () => undefined);
     expect(await inbox.process(one, async () => undefined)).toEqual({ outcome: 'duplicate', result: undefined });
@@ -236,7 +236,7 @@ describe('InboxService.process()', () => {
     ['a BigInt', { total: 1n }, UnserializablePayloadError, /result\.total/],
     ['NUL', 'a\u0000b', UnserializablePayloadError, /result/],
     ['more than 1 MiB', 'x'.repeat(1_048_577), LimitExceededError, /result has/],
-  ])('rolls back when the result that it should keep is %s', async (_, result, errorClass, reason) => {
+  ])('rolls back when the result to store is %s', async (_, result, errorClass, reason) => {
     const failure = inbox.process(message({ keepResult: true }), () => ship().then(() => result));
     await expect(failure).rejects.toThrow(errorClass);
     await expect(failure).rejects.toThrow(reason);
@@ -247,7 +247,7 @@ describe('InboxService.process()', () => {
     ['consumer', (length) => text(length), 100],
     ['event id', (length) => ({ id: text(length) }), 255],
     ['event type', (length) => ({ type: text(length) }), 255],
-  ])('limits the length of the %s before any SQL, with random text', async (field, make, limit) => {
+  ])('checks the length of the %s before it sends any SQL', async (field, make, limit) => {
     const withLength = (length: number): InboxMessage => {
       const made = make(length);
       const base = message();
@@ -270,7 +270,7 @@ describe('InboxService.process()', () => {
     ['a type with NUL', { type: '\u0000' }],
     ['a payload with a BigInt', { payload: 1n }],
     ['a payload with NaN', { payload: { a: Number.NaN } }],
-  ])("refuses %s with 400 and leaves the caller's transaction usable", async (_, event) => {
+  ])("rejects %s with 400 and leaves the caller's transaction usable", async (_, event) => {
     const one = message();
     await outbox.transaction(async () => {
       const refused = inbox.process({ ...one, event: { ...one.event, ...event } }, ship);
@@ -280,7 +280,7 @@ describe('InboxService.process()', () => {
     await expectRows({ shipments: 1, records: 0 });
   });
 
-  it('waits for another connection at most waitMs and is then unavailable, which is retryable', async () => {
+  it('waits at most waitMs for another connection, then rejects with a retryable error', async () => {
     const one = message();
     const holder = dataSource.createQueryRunner();
     await holder.startTransaction();
@@ -299,7 +299,7 @@ describe('InboxService.process()', () => {
     expect((await inbox.process(one, ship)).outcome).toBe('processed');
   });
 
-  it('writes down what was processed, by whom and when, and no content', async () => {
+  it('records the event, the consumer and the time, but not the payload', async () => {
     const one = message({ consumer: 'bookkeeper' });
     await inbox.process(one, ship);
     const rows = await database.query(

@@ -28,7 +28,7 @@ class Stock {
   quantity: number;
 }
 
-type Cut = 'after the record' | 'after the effect' | 'after the commit, before the answer';
+type Cut = 'after the record' | 'after the effect' | 'between the commit and the response';
 
 function message(id: string, delta: number, keepResult = false): InboxMessage {
   const event: ReceivedEvent = {
@@ -90,7 +90,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
       await move(delta);
       if (cut === 'after the effect') throw new Error('cut off');
     });
-    if (cut === 'after the commit, before the answer') throw new Error('cut off');
+    if (cut === 'between the commit and the response') throw new Error('cut off');
   };
   const state = async (): Promise<{ quantity: number; records: number }> => {
     const [row] = await module.get(DataSource).query('select count(*) as records from processed_events');
@@ -147,10 +147,10 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     expect(await failed.list({}, 10)).toHaveLength(1);
   });
 
-  for (const cut of ['after the record', 'after the effect', 'after the commit, before the answer'] as const) {
-    it(`has one effect when the first delivery is cut off ${cut}`, async () => {
+  for (const cut of ['after the record', 'after the effect', 'between the commit and the response'] as const) {
+    it(`has one effect when the first delivery is interrupted ${cut}`, async () => {
       await expect(deliver('E42', -3, cut)).rejects.toThrow('cut off');
-      const isCommitted = cut === 'after the commit, before the answer';
+      const isCommitted = cut === 'between the commit and the response';
       expect(await state()).toEqual(isCommitted ? { quantity: 97, records: 1 } : { quantity: 100, records: 0 });
       await deliver('E42', -3);
       await deliver('E42', -3);
@@ -158,14 +158,14 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     });
   }
 
-  it('refuses the same id with another content, and a refused operation leaves no record', async () => {
+  it('rejects the same id with different content, and records nothing for a rejected operation', async () => {
     await deliver('E42', -3);
     await expect(deliver('E42', -4)).rejects.toBeInstanceOf(InboxConflictError);
     await expect(deliver('E43', -200)).rejects.toThrow('not enough in stock');
     expect(await state()).toEqual({ quantity: 97, records: 1 });
   });
 
-  it('gives duplicates the first result where it is kept', async () => {
+  it('returns the first result for a duplicate, if results are stored', async () => {
     const first = await inbox.process(message('E42', -3, true), () => move(-3));
     const second = await inbox.process(message('E42', -3, true), () => move(-3));
     expect([first, second]).toEqual([
@@ -174,14 +174,14 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     ]);
   });
 
-  it('has one effect of twenty simultaneous deliveries, and one of each of twenty events', async () => {
+  it('applies twenty concurrent deliveries of one event once, and each of twenty different events once', async () => {
     await Promise.all(Array.from({ length: 20 }, () => deliver('E42', -3)));
     expect(await state()).toEqual({ quantity: 97, records: 1 });
     await Promise.all(Array.from({ length: 20 }, (_, index) => deliver(`E${index + 100}`, -1)));
     expect(await state()).toEqual({ quantity: 77, records: 21 });
   });
 
-  it('asks to try again while another process writes to the file, and then takes the event', async () => {
+  it('requests a retry while another process writes to the file, and processes the event afterwards', async () => {
     const other = new Database(join(folder, 'inventory.sqlite'));
     other.exec('begin immediate');
     await module.get(DataSource).query('pragma busy_timeout = 20');
@@ -192,7 +192,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     expect(await state()).toEqual({ quantity: 97, records: 1 });
   });
 
-  it('can be made by a migration, and goes again', async () => {
+  it('can be created and dropped by a migration', async () => {
     const dataSource = new DataSource({
       type: 'better-sqlite3',
       driver: Database,
@@ -209,7 +209,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     await dataSource.destroy();
   });
 
-  it('refuses a schema, which SQLite does not have', () => {
+  it('rejects a schema, which SQLite does not have', () => {
     expect(() => inboxMigrations({ database: 'sqlite', schema: 'messaging' })).toThrow('SQLite has no schemas');
   });
 });

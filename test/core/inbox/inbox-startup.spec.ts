@@ -100,8 +100,8 @@ describe('An application with an inbox', () => {
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   }
 
-  describe('is refused at start', () => {
-    it('when a guarded handler has no consumer name', async () => {
+  describe('the startup checks', () => {
+    it('startup fails when a guarded handler has no consumer name', async () => {
       @Controller()
       class Nameless {
         @Post('events')
@@ -113,7 +113,7 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(Nameless)).toMatch(/Nameless.handle is guarded by InboxGuard, but has no consumer name/);
     });
 
-    it('when a handler has a consumer name or asks for a message, but is not guarded', async () => {
+    it('startup fails when a handler has a consumer name or an inbox parameter, but no guard', async () => {
       @Controller()
       class Unguarded {
         @Post('events')
@@ -142,7 +142,7 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(NamedClass)).toMatch(/NamedClass has @InboxConsumer, but InboxGuard guards none/);
     });
 
-    it('when two handlers are the same consumer of the same event type', async () => {
+    it('startup fails when two handlers have the same consumer name and event type', async () => {
       @Controller()
       class Twins {
         @Post('one')
@@ -172,7 +172,7 @@ describe('An application with an inbox', () => {
     it.each<[string, MethodDecorator, string]>([
       ['@Redirect', Redirect('/elsewhere'), '@Redirect'],
       ['@Render', Render('page'), '@Render'],
-    ])('when a handler answers by itself with %s', async (_, decorator, reason) => {
+    ])('startup fails when a handler sends its own response with %s', async (_, decorator, reason) => {
       @Controller()
       class Early {
         @Post('events')
@@ -185,7 +185,7 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(Early)).toContain(`Early.handle uses ${reason}, so it would respond before the commit`);
     });
 
-    it('when a handler answers by itself with @Sse, @Res or @Next', async () => {
+    it('startup fails when a handler sends its own response with @Sse, @Res or @Next', async () => {
       @Controller()
       class Stream {
         @Sse('events')
@@ -215,7 +215,7 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(NextHandler)).toContain('uses @Next()');
     });
 
-    it('when "events" names a type for which @InboxEvent has no class', async () => {
+    it('startup fails when "events" names a type for which @InboxEvent has no class', async () => {
       @Controller()
       class Contradiction {
         @Post('events')
@@ -227,7 +227,7 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(Contradiction)).toMatch(/names the type "order.lost" in "events"/);
     });
 
-    it('when a handler names a DataSource that has no inbox', async () => {
+    it('startup fails when a handler names a DataSource that has no inbox', async () => {
       @Controller()
       class Foreign {
         @Post('events')
@@ -239,39 +239,43 @@ describe('An application with an inbox', () => {
       expect(await refusalOf(Foreign)).toMatch(/uses the DataSource OtherDataSource, which has no inbox/);
     });
 
-    it('when InboxModule is registered twice for one DataSource, with the same table or with another', async () => {
+    it('startup fails when InboxModule is registered twice for one DataSource, with the same table or with another', async () => {
       for (const table of ['processed_events', 'other_events']) {
         const imports = [InboxModule.forRoot({ secret: SECRET, table, migrate: 'off' })];
         await expect(start({ imports })).rejects.toThrow(/registered twice for the DataSource DataSource/);
       }
     });
 
-    it('when the table is missing, with what to run', async () => {
+    it('startup fails when the table is missing, and the error explains how to create it', async () => {
       const failure = start({ inbox: { migrate: 'verify', schema: 'nowhere' } });
       await expect(failure).rejects.toThrow(SchemaVersionError);
       await expect(failure).rejects.toThrow(/inboxMigrations\(\)/);
     });
   });
 
-  describe('refuses options', () => {
+  describe('option validation', () => {
     it.each<[string, InboxModuleOptions, RegExp]>([
       [
         'that require a signature without a secret',
         { requireSignature: true, allowUnsigned: true },
         /there is no "sec/,
       ],
-      ['that allow and require', { secret: SECRET, allowUnsigned: true }, /Remove one/],
+      [
+        'that both allow unsigned messages and require a signature',
+        { secret: SECRET, allowUnsigned: true },
+        /Remove one/,
+      ],
       ['with an empty list of secrets', { secret: [] }, /empty list/],
       ['with a wait of 0', { secret: SECRET, waitMs: 0 }, /waitMs is 0/],
       ['with a table name that is too long', { secret: SECRET, table: 'x'.repeat(49) }, /"table"/],
       ['with a mode that does not exist', { secret: SECRET, migrate: 'maybe' as 'auto' }, /"migrate" is "maybe"/],
-    ])('%s', (_, options, reason) => {
+    ])('rejects options %s', (_, options, reason) => {
       expect(() => resolveInboxOptions(options)).toThrow(ConfigurationError);
       expect(() => resolveInboxOptions(options)).toThrow(reason);
     });
 
     it.each(['', 'whsec_', 'not base64 at all, not base64 at all'])(
-      'whose secret is %j, and never repeats it',
+      'rejects the secret %j without quoting it',
       async (secret) => {
         const failure = start({ inbox: { secret: [SECRET, secret] } });
         await expect(failure).rejects.toThrow(ConfigurationError);
@@ -281,26 +285,26 @@ describe('An application with an inbox', () => {
     );
 
     it.each([() => InboxConsumer(''), () => InboxConsumer('x'.repeat(101)), () => Inbox(' ')])(
-      'of a consumer name that is empty or too long, while the class is defined',
+      'rejects an empty or overlong consumer name at class definition',
       (decorate) => {
         expect(() => decorate()(class Target {})).toThrow(/1 to 100 characters/);
       },
     );
 
-    it('of @InboxEvent with a class that is no event, while the class is defined', () => {
+    it('rejects @InboxEvent with a class that is not an event, at class definition', () => {
       expect(() => InboxEvent(class NoEvent {})).toThrow(/NoEvent.*no @OutboxEvent/);
     });
   });
 
-  describe('keeps the promise of the guard', () => {
-    it('when there is no InboxModule: the start is refused, and says which module has the guarded handlers', async () => {
+  describe('InboxGuard', () => {
+    it('fails at startup without InboxModule, and names the module with the guarded handlers', async () => {
       const failure = start({ withoutInbox: true });
       await expect(failure).rejects.toThrow(ConfigurationError);
       await expect(failure).rejects.toThrow(/handlers of RootTestModule, .*Import InboxModule\.forRoot/);
     });
 
     it.each([{ secret: undefined }, { secret: undefined, allowUnsigned: false }])(
-      'when a handler takes requests and there is no secret (%j): the start is refused, and names the handler',
+      'fails at startup for an HTTP handler without a secret (%j), and names the handler',
       async (inbox) => {
         const failure = start({ inbox });
         await expect(failure).rejects.toThrow(ConfigurationError);
@@ -310,7 +314,7 @@ describe('An application with an inbox', () => {
       },
     );
 
-    it('when the interceptor is not there: the guard refuses and the handler does not run', async () => {
+    it('rejects the request without running the handler if the inbox interceptor is missing', async () => {
       @Controller()
       class Stripped extends ShippingController {}
       const handler = Stripped.prototype.onOrderPlaced;
@@ -327,7 +331,7 @@ describe('An application with an inbox', () => {
       }
     });
 
-    it('on a class, for each of its routes, beside methods that are none', async () => {
+    it('protects each route of a decorated class, and ignores methods that are not routes', async () => {
       @Controller()
       @Inbox('shipping')
       class WholeClass {
@@ -350,7 +354,7 @@ describe('An application with an inbox', () => {
       await delivers(await start({ controllers: [WholeClass] }));
     });
 
-    it('for a method that is inherited, under the name that each subclass gives', async () => {
+    it('protects an inherited method under the consumer name of each subclass', async () => {
       abstract class Base {
         constructor(@InjectRepository(Shipment) protected readonly shipments: Repository<Shipment>) {}
 
@@ -371,13 +375,13 @@ describe('An application with an inbox', () => {
       await delivers(app, '/two');
     });
 
-    it('for a controller that is made for each request', async () => {
+    it('protects a request-scoped controller', async () => {
       @Controller({ scope: Scope.REQUEST })
       class RequestScoped extends ShippingController {}
       await delivers(await start({ controllers: [RequestScoped] }));
     });
 
-    it('for a subclass of the guard', async () => {
+    it('can be subclassed', async () => {
       @Injectable()
       class StrictGuard extends InboxGuard {}
       @Controller()
@@ -394,7 +398,7 @@ describe('An application with an inbox', () => {
       await delivers(await start({ controllers: [Strict] }));
     });
 
-    it('in two applications of one process that share a controller class and differ in their secrets', async () => {
+    it("uses each application's own secret when two applications in one process share a controller class", async () => {
       const other = 'whsec_CCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCC';
       const one = await start();
       const two = await start({ inbox: { secret: other } });
@@ -412,7 +416,7 @@ describe('An application with an inbox', () => {
       }
     });
 
-    it('in contexts that it does not know: it refuses', async () => {
+    it('throws in an unsupported type of execution context', async () => {
       const app = await start();
       const guard = new InboxGuard(app.app.get(ModuleRef));
       const context = {
@@ -424,7 +428,7 @@ describe('An application with an inbox', () => {
     });
   });
 
-  describe('can be configured', () => {
+  describe('InboxModule', () => {
     @Injectable()
     class Settings implements InboxOptionsFactory {
       createInboxOptions(): InboxModuleOptions {
@@ -437,7 +441,7 @@ describe('An application with an inbox', () => {
 
     it.each([
       [
-        'a factory with what it injects',
+        'a factory with injected providers',
         () =>
           InboxModule.forRootAsync({
             imports: [SettingsModule],
@@ -447,11 +451,11 @@ describe('An application with an inbox', () => {
       ],
       ['a class', () => InboxModule.forRootAsync({ useClass: Settings })],
       ['an existing provider', () => InboxModule.forRootAsync({ imports: [SettingsModule], useExisting: Settings })],
-    ])('asynchronously by %s', async (_, register) => {
+    ])('can be configured asynchronously with %s', async (_, register) => {
       await delivers(await start({ withoutInbox: true, imports: [register()] }));
     });
 
-    it('to be seen only by the modules that import it', async () => {
+    it('can be made visible only to the modules that import it', async () => {
       @Injectable()
       class Consumer {
         constructor(@InjectInbox() readonly inbox: InboxService) {}
@@ -468,7 +472,7 @@ describe('An application with an inbox', () => {
       await expect(start({ withoutInbox: true, imports: [Importing, NotImporting] })).rejects.toThrow(/InboxService/);
     });
 
-    it('for several DataSources, each with its own inbox', async () => {
+    it('can be registered for several DataSources, each with its own inbox', async () => {
       const second = await createMigratedDatabase();
       try {
         @Controller()
@@ -519,7 +523,7 @@ describe('An application with an inbox', () => {
       }
     });
 
-    it('so that other routes of the application stay as they are', async () => {
+    it('does not affect the other routes of the application', async () => {
       @Controller()
       class Health {
         @Get('health')
@@ -532,7 +536,7 @@ describe('An application with an inbox', () => {
       expect([response.status, await response.text()]).toEqual([200, 'ok']);
     });
 
-    it('with a warning when Fastify would answer structured events with 415 by itself', async () => {
+    it('warns when Fastify has no parser for application/cloudevents+json', async () => {
       const warningsOf = async (options: Partial<InboxAppOptions>): Promise<string[]> => {
         const logs: { warnings: string[] }[] = [];
         await start({ platform: 'fastify', prepare: (app) => logs.push(captureLog(app)), ...options });
@@ -546,7 +550,7 @@ describe('An application with an inbox', () => {
       expect(await warningsOf({ bodyParser: false, controllers: [] })).toEqual([]);
     });
 
-    it('without HTTP: a context of providers only', async () => {
+    it('works in an application context without HTTP', async () => {
       const module = await Test.createTestingModule({ imports: inboxImports(database, { database }) ?? [] }).compile();
       await module.init();
       expect(module.get(InboxService)).toBeInstanceOf(InboxService);

@@ -31,14 +31,14 @@ function raiseSql(sqlState: string): string {
   return `begin raise exception 'planted' using errcode = '${sqlState}'; end`;
 }
 
-describe.each(PLATFORMS)('a 503 on %s', (platform) => {
+describe.each(PLATFORMS)('a 503 response of the inbox on %s', (platform) => {
   let app: BackgroundApp;
   beforeAll(async () => {
     app = await startBackgroundApp({ platform, controllers: [events, route('github', GITHUB)], inbox: INBOX });
   });
   afterAll(() => app.close());
 
-  it('concerns one event while another delivery of it is in progress, here or on another replica', async () => {
+  it('defers only one event while another delivery of it is in progress, here or on another replica', async () => {
     const replica = closedAfterTest(
       await startInboxApp({ platform, controllers: [events], inbox: INBOX, database: app.database }),
     );
@@ -66,18 +66,23 @@ describe.each(PLATFORMS)('a 503 on %s', (platform) => {
     ['a lock timeout', '55P03', ONE_EVENT],
     ['a read-only database', '25006', EVERY_EVENT],
     ['a full disk', '53100', EVERY_EVENT],
-  ])('has the scope of %s, in a handler and in a background route', async (_, sqlState, expected) => {
-    work = () => app.dataSource.query(`do $$ ${raiseSql(sqlState)} $$`);
-    await app.database.query(`create function plant() returns trigger language plpgsql as $$ ${raiseSql(sqlState)} $$`);
-    onTestFinished(async () => void (await app.database.query('drop function plant cascade')));
-    await app.database.query('create trigger plant before insert on outbox_event execute function plant()');
+  ])(
+    'defers one event or all events, as appropriate for %s, in a handler and in a background route',
+    async (_, sqlState, expected) => {
+      work = () => app.dataSource.query(`do $$ ${raiseSql(sqlState)} $$`);
+      await app.database.query(
+        `create function plant() returns trigger language plpgsql as $$ ${raiseSql(sqlState)} $$`,
+      );
+      onTestFinished(async () => void (await app.database.query('drop function plant cascade')));
+      await app.database.query('create trigger plant before insert on outbox_event execute function plant()');
 
-    const responses = [await app.deliver(orderPlaced()), await app.github()];
+      const responses = [await app.deliver(orderPlaced()), await app.github()];
 
-    expect(responses.map(headersOf)).toEqual([expected, expected]);
-  });
+      expect(responses.map(headersOf)).toEqual([expected, expected]);
+    },
+  );
 
-  it('concerns one event if its record is deleted during the duplicate check', async () => {
+  it('defers only one event if its record is deleted during the duplicate check', async () => {
     const record = vi.spyOn(PostgresInboxStore.prototype, 'record');
     onTestFinished(() => record.mockRestore());
     record.mockResolvedValue({ isRecorded: false, earlier: undefined });
@@ -89,34 +94,34 @@ describe.each(PLATFORMS)('a 503 on %s', (platform) => {
     [new RetryLaterError('its predecessor is missing', 1500), [503, '2', '1500']],
     [new InboxUnavailableError('busy', 3), [503, '3', '3000']],
     [new DestinationUnavailableError('the carrier is down'), [503, '5', null]],
-  ])('has the scope of %s', async (error, expected) => {
+  ])('has the retry headers that correspond to %s', async (error, expected) => {
     work = () => Promise.reject(error);
 
     expect(headersOf(await app.deliver(orderPlaced()))).toEqual(expected);
   });
 
-  it('concerns every event if the raw body is not kept', async () => {
+  it('defers every event if the raw body is not kept', async () => {
     const misconfigured = await startInboxApp({ platform, controllers: [events], inbox: INBOX, rawBody: false });
 
     expect(headersOf(await closedAfterTest(misconfigured).deliver(orderPlaced()))).toEqual(EVERY_EVENT);
   });
 });
 
-describe('a replica that is shutting down does not pause the endpoint', () => {
+describe('a replica that is shutting down', () => {
   async function startStopping(): Promise<InboxApp> {
     const app = closedAfterTest(await startInboxApp({ controllers: [events], inbox: INBOX }));
     await app.app.get(InboxShutdown).stop();
     return app;
   }
 
-  it('when its handler fails', async () => {
+  it('does not pause the endpoint when its handler fails', async () => {
     const app = await startStopping();
     work = () => Promise.reject(new Error('the mail client is closed'));
 
     expect(headersOf(await app.deliver(orderPlaced()))).toEqual(ONE_EVENT);
   });
 
-  it('when its pool is closed', async () => {
+  it('does not pause the endpoint when its pool is closed', async () => {
     const app = await startStopping();
     await app.dataSource.destroy();
 

@@ -68,7 +68,7 @@ const COUNTING_SENDERS = [
 
 describe('retry control when the sender retries', () => {
   it.each([...COUNTING_SENDERS, { name: '@MessagePattern', open: overRequests }])(
-    '$name: the errors defer and dead-letter the event, and record nothing',
+    '$name: RetryLaterError defers the event, NonRetryableError makes it a dead letter, and neither is recorded',
     async ({ open }) => {
       const transport = await open();
       const event = outgoingEvent();
@@ -82,7 +82,7 @@ describe('retry control when the sender retries', () => {
   );
 
   it.each(COUNTING_SENDERS)(
-    '$name: the handler gets the attempt, and an abort when the sender stops waiting',
+    '$name: the handler gets the attempt number, and its signal aborts when the sender stops waiting',
     async ({ open }) => {
       const sender = new AbortController();
       const seen: unknown[] = [];
@@ -150,22 +150,27 @@ describe('RetryLaterError', () => {
     await expect.poll(() => service.get(ParkedMessageService).list(), PATIENT).toMatchObject([{ attempts: 0 }]);
   });
 
-  it.skipIf(REDIS.mayLack)('keeps the slot free while one of two handlers of a message still waits', async () => {
-    const queue = await REDIS.open();
-    const delays = [300, 3_600_000];
-    let succeeded = 0;
-    work = () => {
-      const delayMs = delays.shift();
-      if (delayMs !== undefined) throw new RetryLaterError('not yet', delayMs);
-      succeeded += 1;
-    };
-    const controllers = ['one', 'two'].map((name) => controllerWith(EventPattern<string>('order.placed'), Inbox(name)));
-    closedAfterTest(await startInboxMicroservice(queue.consumer(), {}, controllers));
-    await publish(queue, 'a');
-    await expect.poll(() => succeeded, PATIENT).toBe(1);
-    await publish(queue, 'b');
-    await expect.poll(() => succeeded, PATIENT).toBe(3);
-  });
+  it.skipIf(REDIS.mayLack)(
+    'keeps the concurrency slot free while one of two handlers of a message still waits',
+    async () => {
+      const queue = await REDIS.open();
+      const delays = [300, 3_600_000];
+      let succeeded = 0;
+      work = () => {
+        const delayMs = delays.shift();
+        if (delayMs !== undefined) throw new RetryLaterError('not yet', delayMs);
+        succeeded += 1;
+      };
+      const controllers = ['one', 'two'].map((name) =>
+        controllerWith(EventPattern<string>('order.placed'), Inbox(name)),
+      );
+      closedAfterTest(await startInboxMicroservice(queue.consumer(), {}, controllers));
+      await publish(queue, 'a');
+      await expect.poll(() => succeeded, PATIENT).toBe(1);
+      await publish(queue, 'b');
+      await expect.poll(() => succeeded, PATIENT).toBe(3);
+    },
+  );
 
   it('bounds its delay, and rejects one that is not a number', () => {
     expect([-5, 1.2, 1e15].map((ms) => new RetryLaterError('', ms).delayMs)).toEqual([1, 2, 2 ** 31 - 1]);

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { eventually } from '../../support/eventually.js';
 import { OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 
-describe('a send of a dispatcher that lost its lease', () => {
+describe('a late publish by a dispatcher that lost its lease', () => {
   let stale: OutboxApp;
   let successor: OutboxApp;
   let letGo: () => void;

@@ -104,7 +104,7 @@ describe.each([
     ],
   ],
 ])('the parameters of a batch listener, %s', (_, enhancers) => {
-  it('an undecorated one is an array of instances of the event classes, after their upcast', async () => {
+  it('an undecorated parameter is an array of instances of the event classes, after their upcast', async () => {
     const app = await start({ outbox: listening(), providers: [Undecorated, ...enhancers] });
     await emit(app, [posted('a1'), new ChargedInEuros(), new Charged()]);
     await drain(app);

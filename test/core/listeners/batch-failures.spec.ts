@@ -41,7 +41,7 @@ function failOn(culprit: string, error: Error): Ledger['work'] {
   };
 }
 
-describe('when one event of a batch fails, the others are applied once and its aggregate waits', () => {
+describe('when one event of a batch fails', () => {
   it.each<{ cause: string; work?: Ledger['work']; sql?: string; culprit: string }>([
     { cause: 'an error', work: failOn('b2', new Error('rejected')), culprit: 'pending 1' },
     { cause: 'NonRetryableError', work: failOn('b2', new NonRetryableError('rejected')), culprit: 'dead 1' },
@@ -62,7 +62,7 @@ describe('when one event of a batch fails, the others are applied once and its a
       work: (names, manager) => names.includes('b2') && manager.query('select 1 / 0').catch(() => undefined),
       culprit: 'pending 1',
     },
-  ])('$cause', async ({ work, sql, culprit }) => {
+  ])('the other events are applied once and its aggregate waits, after $cause', async ({ work, sql, culprit }) => {
     const { app, ledger } = await startLedger(LATE_RETRY);
     await post(app, NAMES);
     if (sql) await query(app, sql);
@@ -72,7 +72,7 @@ describe('when one event of a batch fails, the others are applied once and its a
     expect(await deliveries(app)).toEqual({ ...doneAtFirstAttempt(UNAFFECTED), b2: culprit, b3: 'pending 0' });
   });
 
-  it('a timeout, after which the listener can write nothing more', async () => {
+  it('the other events are applied once after a timeout, and the timed-out call can no longer write', async () => {
     const { app, ledger } = await startLedger({ ...LATE_RETRY, publishTimeoutMs: 700 });
     const hang = gate();
     const lateWrites: Promise<unknown>[] = [];
@@ -106,8 +106,8 @@ describe('an event that has timed out', () => {
   });
 });
 
-describe('an outage spends no attempts', () => {
-  it('DestinationUnavailableError ends the claim after one call', async () => {
+describe('an outage during a batch', () => {
+  it('DestinationUnavailableError ends the claim after one call, and spends no attempt', async () => {
     const { app, ledger } = await startLedger({ maxAttempts: 1, batch: { groupBy: (event) => event.aggregateId } });
     ledger.work = () => Promise.reject(new DestinationUnavailableError('the search index is down'));
     await post(app, NAMES);
@@ -119,7 +119,7 @@ describe('an outage spends no attempts', () => {
     expect(await deliveries(app)).toEqual(doneAtFirstAttempt(NAMES));
   });
 
-  it('the database ends the session during a call, and refuses new ones', async () => {
+  it('no attempt is spent if the database terminates the session during a call and refuses new ones', async () => {
     const { app, ledger } = await startLedger({ maxAttempts: 1 });
     const { driver } = app.get(DataSource);
     ledger.work = (_, manager) => {
@@ -169,7 +169,7 @@ describe('a shutdown during a batch', () => {
     return { observer, app, finish };
   }
 
-  it('lets it commit within the grace period', async () => {
+  it('lets the batch commit within the grace period', async () => {
     const { observer, app, finish } = await startRunningBatch(20_000);
     const closed = app.close();
     await deliveries(observer);
@@ -179,7 +179,7 @@ describe('a shutdown during a batch', () => {
     expect(await deliveries(observer)).toEqual(doneAtFirstAttempt(NAMES));
   });
 
-  it('rolls it back after the grace period, and spends no attempt', async () => {
+  it('rolls the batch back after the grace period, and spends no attempt', async () => {
     const { observer, app } = await startRunningBatch(50);
     await app.close();
     expect(await applied(observer)).toEqual([]);
@@ -190,7 +190,7 @@ describe('a shutdown during a batch', () => {
 });
 
 describe('SIGKILL in the middle of a batch', () => {
-  it('leaves each effect exactly once', async () => {
+  it('still applies each event exactly once', async () => {
     const { app, ledger } = await startLedger();
     await post(app, NAMES);
     const { url } = app.get(DataSource).options as { url: string };

@@ -23,8 +23,8 @@ async function startTenants(tenantOf: (event: HookEvent) => unknown, options: On
   return { app, calls };
 }
 
-describe('with aroundHandler, a batch never mixes tenants', () => {
-  it('that are in a header, although each event has its own correlation id', async () => {
+describe('a batch listener with aroundHandler', () => {
+  it('gets separate batches for each tenant header, although each event has its own correlation id', async () => {
     const { app, calls } = await startTenants(({ headers }) => headers.tenant);
     for (const name of ['a1', 'b1', 'a2', 'b2']) {
       await post(app, [name], { headers: { tenant: name.charAt(0), 'correlation-id': name } });
@@ -33,7 +33,7 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
     expect(calls).toEqual(['a: a1 a2', 'b: b1 b2']);
   });
 
-  it('and keeps the order of an aggregate whose tenant changes', async () => {
+  it('keeps the order of an aggregate whose tenant changes', async () => {
     const { app, calls } = await startTenants(({ headers }) => headers.tenant);
     await post(app, ['a1'], { headers: { tenant: 'x' } });
     await post(app, ['a2'], { headers: { tenant: 'y' } });
@@ -42,7 +42,7 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
     expect(calls).toEqual(['x: a1', 'y: a2', 'x: a3 a4']);
   });
 
-  it('that groupBy reads from the payload', async () => {
+  it('gets separate batches for each tenant that groupBy reads from the payload', async () => {
     const { app, calls } = await startTenants(accountOf, { batch: { groupBy: accountOf } });
     await post(app, ['a1', 'b1', 'a2', 'b2']);
     await drain(app);
@@ -62,7 +62,7 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
         }
       },
     ],
-  ])('if the hook reads %s: without groupBy, the batch is split and the log says why', async (_, tenantOf) => {
+  ])('gets a split batch, and the reason is logged, if the hook reads %s without groupBy', async (_, tenantOf) => {
     const { app, calls } = await startTenants(tenantOf);
     await post(app, ['a1', 'b1', 'a2']);
     await drain(app);
@@ -74,7 +74,7 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
   it.each<[string, (event: HookEvent) => unknown]>([
     ['a header', ({ headers }) => headers.tenant],
     ['the payload', accountOf],
-  ])('that are in %s, if groupBy returns something else', async (_, tenantOf) => {
+  ])('gets separate batches for each tenant in %s, even if groupBy returns something else', async (_, tenantOf) => {
     const { app, calls } = await startTenants(tenantOf, { batch: { groupBy: ({ type }) => type } });
     await post(app, ['a1', 'a2'], { headers: { tenant: 'a' } });
     await post(app, ['b1', 'b2'], { headers: { tenant: 'b' } });
@@ -82,7 +82,7 @@ describe('with aroundHandler, a batch never mixes tenants', () => {
     expect(calls).toEqual(['a: a1 a2', 'b: b1 b2']);
   });
 
-  it('that the hook looks up by the event id', async () => {
+  it('gets separate batches for each tenant that the hook looks up by event id', async () => {
     const { app, calls } = await startTenants(({ id }) => id.length);
     await post(app, ['a1', 'b1']);
     await drain(app);

@@ -52,14 +52,14 @@ describe('a batch listener in OutboxTestingModule', () => {
     expect(sales.calls).toStrictEqual([events.slice(0, 3), events.slice(3)]);
   });
 
-  it('gets an event once that is in the batch twice', async () => {
+  it('gets an event only once if it is in the batch twice', async () => {
     const { listeners, sales } = await compile();
     const events = await recorded('a1');
     expect(await listeners.deliverAll([...events, ...events])).toEqual({ sales: ['processed', 'duplicate'] });
     expect(sales.calls).toEqual([[posted('a1')]]);
   });
 
-  it('throws the error of the culprit, and keeps the records and emitted events of the others', async () => {
+  it('throws the error of the failing event, and keeps the records and emitted events of the others', async () => {
     const { listeners, sales, outbox } = await compile();
     const events = await recorded('a1', 'b1', 'c1');
     sales.rejected = 'b1';

@@ -23,7 +23,7 @@ class Witness {
   }
 }
 
-describe('a lone event', () => {
+describe('a single event for a batch listener', () => {
   it.each([
     ['at once without waitMs', {}],
     ['after waitMs', { waitMs: 30 }],
@@ -38,7 +38,7 @@ describe('a lone event', () => {
 });
 
 describe('with waitMs', () => {
-  it('events of separate transactions gather, and other listeners do not wait', async () => {
+  it('events of separate transactions are collected in one batch, and other listeners do not wait', async () => {
     const { app: producer } = await startLedger({}, { providers: [Witness] });
     await post(producer, ['a1']);
     const { app, ledger } = await startLedger({ batch: { waitMs: NEVER_MS } }, { ...inLoop(), providers: [Witness] });
@@ -60,13 +60,13 @@ describe('with waitMs', () => {
   ])('a backlog of %s', (_, names) => {
     const options = { batch: { size: 10, waitMs: NEVER_MS } };
 
-    it('does not wait', async () => {
+    it('is delivered without waiting for waitMs', async () => {
       await post((await startLedger()).app, names);
       const { app } = await startLedger(options, { outbox: listening({ wakeUp: false, pollIntervalMs: NEVER_MS }) });
       await eventually(async () => expect(byAccount(await applied(app))).toEqual(byAccount(names)));
     });
 
-    it('does not wait when the dispatcher is woken meanwhile', async () => {
+    it('is delivered without waiting for waitMs when a wake-up arrives meanwhile', async () => {
       await post((await startLedger()).app, names);
       const { app, ledger } = await startLedger(options, { outbox: listening({ pollIntervalMs: 10 }) });
       // The last events may wait: they fill no batch.

@@ -83,17 +83,20 @@ async function deliver(providers: Provider[], setup: Setup = {}, work?: Stock['w
 const DELIVERED = { errors: [], seen: ['lamp'] };
 
 describe('global enhancers on a listener', () => {
-  it.each(BY_NAME)('apply by default, and the failure names %s and the opt-out', async (name, provider) => {
-    expect(await deliver([provider])).toEqual({
-      errors: [expect.stringMatching(`${name}.*Stock.onSold.*globalEnhancers: false`)],
-      seen: [],
-    });
-  });
+  it.each(BY_NAME)(
+    'apply by default, and the error names %s and the option that disables them',
+    async (name, provider) => {
+      expect(await deliver([provider])).toEqual({
+        errors: [expect.stringMatching(`${name}.*Stock.onSold.*globalEnhancers: false`)],
+        seen: [],
+      });
+    },
+  );
 
   it.each([
     ['ThrottlerGuard', ThrottlerGuard],
     ['PassportGuard', PassportGuard],
-  ])('%s is named by the failure and skipped after the opt-out', async (name, useClass) => {
+  ])('%s is named in the error, and skipped if global enhancers are disabled', async (name, useClass) => {
     const leftWith = async (inbox: Setup['inbox']) => {
       const imports = [ThrottlerModule.forRoot([{ ttl: 60_000, limit: 1 }])];
       const app = await start({
@@ -109,11 +112,11 @@ describe('global enhancers on a listener', () => {
     expect((await leftWith({}))[0]?.error).toContain(name);
   });
 
-  it('are skipped after the opt-out', async () => {
+  it('are skipped if they are disabled', async () => {
     expect(await deliver(HTTP_ONLY, { inbox: OPT_OUT })).toEqual(DELIVERED);
   });
 
-  it("the opt-out keeps the listener's own guards", async () => {
+  it("disabling them keeps the listener's own guards", async () => {
     @UseGuards(ClosedGuard)
     class GuardedMail extends Mail {}
     const { errors } = await deliver([GuardedMail], { inbox: OPT_OUT, outbox: routedTo(['mail']) });
@@ -162,14 +165,14 @@ describe('global enhancers on a redriven message', () => {
     return { parked: app.get(ParkedMessageService), consumer: app.get(BrokerConsumer) };
   }
 
-  it.each(BY_NAME)('%s is named, and the message stays parked', async (name, provider) => {
+  it.each(BY_NAME)('%s is named in the error, and the message stays parked', async (name, provider) => {
     const { parked } = await park({ providers: [provider] });
     const report = await parked.redrive().then(() => logs.join(), String);
     expect(await parked.list()).toHaveLength(1);
     expect(report).toMatch(new RegExp(`${name}.*globalEnhancers: false`));
   });
 
-  it('are skipped after the opt-out', async () => {
+  it('are skipped if they are disabled', async () => {
     const { parked, consumer } = await park({ providers: HTTP_ONLY, inbox: OPT_OUT });
     expect((await parked.redrive()).processed).toHaveLength(1);
     expect(consumer.calls).toBe(1);

@@ -43,6 +43,9 @@ it('a listener that declares an array without "batch" is reported at startup', a
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('Mail.onSold declares an array'));
 });
 
-it.each([{ transaction: false }, { maxAttempts: 3 }])('%j beside "background" is an error', (setting) => {
-  expect(() => Inbox('github', { background: true, ...setting })(class {})).toThrow('belongs inside "background"');
-});
+it.each([{ transaction: false }, { maxAttempts: 3 }])(
+  '@Inbox() throws if %j is set next to "background" instead of inside it',
+  (setting) => {
+    expect(() => Inbox('github', { background: true, ...setting })(class {})).toThrow('belongs inside "background"');
+  },
+);

@@ -53,7 +53,7 @@ function mailWith(sold: OnOutboxEventOptions, returned: OnOutboxEventOptions, lo
 
 const entry = (settings: object) => ({ destinations: { mail: { transport: new InProcessTransport(), ...settings } } });
 
-describe('at class definition', () => {
+describe('listener options at class definition', () => {
   it.each<[unknown, string]>([
     [null, 'the options are null'],
     [[], 'the options are []'],
@@ -93,7 +93,7 @@ describe('the method of a listener', () => {
     return module.init();
   };
 
-  it('cannot take a transaction that it has declined', async () => {
+  it('cannot use @InboxTransaction() with transaction: false', async () => {
     @Controller()
     class Mail {
       @OnOutboxEvent('mail', ItemSold, { transaction: false })
@@ -129,7 +129,7 @@ describe('the method of a listener', () => {
       mailWith({ concurrency: 1 }, {}, { concurrency: 2 }),
       /onSold and Mail\.onLost .* differ in "concurrency"/,
     ],
-  ])('must agree with the others of its consumer in %s', async (_, listener, message) => {
+  ])('must match the other methods of its consumer in %s', async (_, listener, message) => {
     await expect(startupOf(listener)).rejects.toThrow(message);
   });
 });
@@ -147,7 +147,12 @@ describe('the settings of a destination', () => {
     ['"listeners" provides the default', automatic({ maxAttempts: 1 }), { concurrency: 2 }, 1],
     ['the listener overrides "listeners"', automatic({ maxAttempts: 1 }), { maxAttempts: 2 }, 2],
     ['"destinations" overrides the listener', { ...automatic(), ...entry({ maxAttempts: 3 }) }, { maxAttempts: 2 }, 3],
-    ['the listener completes "destinations"', { ...automatic(), ...entry({ concurrency: 3 }) }, { maxAttempts: 2 }, 2],
+    [
+      'the listener supplies settings that "destinations" omits',
+      { ...automatic(), ...entry({ concurrency: 3 }) },
+      { maxAttempts: 2 },
+      2,
+    ],
     ['undefined overrides nothing', routedTo(['mail'], { maxAttempts: undefined }), { maxAttempts: 2 }, 2],
   ])('%s', async (_, outbox, options, attempts) => {
     expect(await attemptsWith(outbox, mailWith(options, {}))).toBe(attempts);
@@ -167,8 +172,11 @@ describe('the settings of a destination', () => {
     [{ concurrency: 0 }, { maxAttempts: 3 }, 'Mail.onSold: options.concurrency is 0'],
     [{ concurrency: 2 }, { maxAttempts: 0 }, 'destinations.mail.maxAttempts is 0'],
     [{ publishTimeoutMs: 5000 }, { leaseMs: 1000 }, 'Mail.onSold: options and destinations.mail: "publishTimeoutMs"'],
-  ])('%j with the entry %j is reported where it was written', async (options, configured, message) => {
-    const outbox = { ...automatic(), ...(configured && entry(configured)) };
-    await expect(start({ outbox, providers: [mailWith(options, {})] })).rejects.toThrow(message);
-  });
+  ])(
+    'the error for the listener options %j with the destination entry %j names where the invalid setting is',
+    async (options, configured, message) => {
+      const outbox = { ...automatic(), ...(configured && entry(configured)) };
+      await expect(start({ outbox, providers: [mailWith(options, {})] })).rejects.toThrow(message);
+    },
+  );
 });

@@ -46,7 +46,7 @@ it.each<[string, Provider[], number]>([
   ['a guard on its class', [GuardedMail], 3],
   ['an interceptor on its method', [InterceptedMail], 3],
 ])(
-  'a listener with %s is prepared at startup, and passes only the layers that it needs',
+  'a listener with %s is prepared at startup, and runs through only the guards and interceptors that it needs',
   async (_, providers, calls) => {
     const inbox = { allowUnsigned: true };
     const app = await start({ outbox: routedTo(['mail']), inbox, providers, controllers: [Webhooks] });

@@ -24,7 +24,7 @@ it.each([
   ['slave', { plain: false, inTransaction: true }],
   ['master', { plain: true, inTransaction: true }],
 ] as const)(
-  'with a lagging replica and defaultMode %s, a listener finds its row as in %j',
+  'with a lagging replica and defaultMode %s, the visibility of a new row to a listener is %j',
   async (defaultMode, found) => {
     const [primary, replica] = [await createMigratedDatabase(), await createMigratedDatabase()];
     for (const database of [primary, replica]) {

@@ -35,7 +35,7 @@ describe('automatic listeners', () => {
   it.each<[string, Setup]>([
     ['lists their classes', { outbox: { ...automatic([Stock, Mail]), ...API_ONLY } }],
     ['provides them', { outbox: { ...automatic('provided'), ...API_ONLY }, providers: [Stock, Mail] }],
-  ])('in separate workers receive the events of an API-only process that %s', async (_name, api) => {
+  ])('receive, in separate workers, the events of an API-only process that %s', async (_name, api) => {
     await sell(await start(api));
     for (const listener of [Stock, Mail]) {
       const worker = await start({ outbox: automatic([Stock, Mail]), providers: [listener] });
@@ -47,13 +47,13 @@ describe('automatic listeners', () => {
   it.each<[string, Setup, RegExp]>([
     ['an API-only process does not declare them', { outbox: { ...automatic(), ...API_ONLY } }, /listeners\.classes/],
     [
-      'the list omits one',
+      'the list of classes omits a listener',
       { outbox: automatic([Stock]), providers: [Stock, Mail] },
       /Mail\.onSold.*listeners\.classes/,
     ],
-    ['a listed class has none', { outbox: automatic([ItemSold]) }, /classes\[0\].*@OnOutboxEvent/],
+    ['a listed class has no listener', { outbox: automatic([ItemSold]) }, /classes\[0\].*@OnOutboxEvent/],
     [
-      'a factory provides one',
+      'a factory provides a listener',
       { outbox: automatic(), providers: [{ provide: Mail, useFactory: () => new Mail() }] },
       /Mail\.onSold.*useFactory/,
     ],

@@ -25,7 +25,7 @@ describe('with a pool of 10 connections', () => {
     return { app, slow, release };
   }
 
-  it.each([2, 4])('a listener does not wait for the slow calls of %i others', async (count) => {
+  it.each([2, 4])('a listener does not wait for the slow calls of %i other listeners', async (count) => {
     const quick = recordingListener('quick');
     const { app, slow, release } = await startBlocked(count, { providers: [quick.provider] });
     await sell(app, 8);

@@ -37,7 +37,7 @@ async function startMail(options: OnOutboxEventOptions, hooks = {}) {
 }
 
 describe('a listener that outlasts its timeout', () => {
-  it('is called once if it succeeds, and keeps its aggregate until then', async () => {
+  it('is called once if it succeeds, and blocks its aggregate until then', async () => {
     const payments = recordingListener('payments', { transaction: false, publishTimeoutMs: 500 }, PaymentChanged);
     const app = await start({ outbox: automatic(), providers: [payments.provider] });
     payments.work = async (call) => {

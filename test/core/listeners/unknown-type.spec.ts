@@ -43,7 +43,7 @@ describe.each<OnOutboxEventOptions>([{}, { transaction: false }, { batch: {} }])
 
     const drain = (app: TestingModule) => app.get(OutboxDispatcher).drain();
 
-    it('waits with its reason and without an attempt, until that process takes it', async () => {
+    it('is deferred with a reason and spends no attempt, until the newer process handles it', async () => {
       const { older, newer } = await rollOut();
       expect(await drain(older)).toMatchObject({ delivered: 1, dead: 0, retried: 0 });
       const reason = 'no handler of consumer "stock" accepts "item.returned"';

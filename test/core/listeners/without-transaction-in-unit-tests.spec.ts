@@ -15,7 +15,7 @@ async function compile(provider: Provider) {
 }
 
 describe('a listener without a transaction in OutboxTestingModule', () => {
-  it('is called again for a repeated event, with the same key', async () => {
+  it('is called again for a repeated event, with the same idempotency key', async () => {
     const mail = recordingListener('mail', { transaction: false, concurrency: 4 });
     const { listeners } = await compile(mail.provider);
     for (const id of ['e1', 'e1', 'e2']) expect(await listeners.deliver(sold, { id })).toEqual({ mail: 'processed' });

@@ -6,7 +6,7 @@ import { eventually } from '../../support/eventually.js';
 const PROGRAM = new URL('../../processes/dist/crash-mail-listener.js', import.meta.url);
 const sentBy = ({ lines }: ChildProgram): string[] => lines.filter((line) => line.startsWith('sent '));
 
-it('after SIGKILL in a listener without a transaction, every event arrives at least once, with one key', async () => {
+it('after SIGKILL in a listener without a transaction, every event arrives at least once, with the same idempotency key', async () => {
   const database = await createMigratedDatabase();
   onTestFinished(() => database.drop());
   const doomed = startChild(PROGRAM, { env: { DATABASE: database.url, ORDERS: 'a,b,c', HANG_AFTER: 'b' } });

@@ -51,8 +51,8 @@ async function emit(app: TestingModule, events: object[], headers?: Record<strin
   await outbox.transaction(() => outbox.emit(events, { headers }));
 }
 
-describe('the resources of a listener without a transaction', () => {
-  it('include no connection: 32 calls run at once while the application holds its whole pool', async () => {
+describe('a listener without a transaction', () => {
+  it('holds no connection: 32 calls run at once while the application holds its whole pool', async () => {
     const { app, mail } = await startMail({ concurrency: 32 }, { inbox: { listenerConcurrency: 1 } });
     const release = mail.block();
     await sell(app, 32);
@@ -68,7 +68,7 @@ describe('the resources of a listener without a transaction', () => {
     }
   });
 
-  it('include no slot: it and a transactional listener do not wait for each other', async () => {
+  it('uses no listener slot, so it and a transactional listener do not wait for each other', async () => {
     const mail = recordingListener('mail', { transaction: false });
     const stock = recordingListener('stock');
     const providers = [mail.provider, stock.provider];
@@ -86,7 +86,7 @@ describe('the destination of a listener without a transaction', () => {
   it.each([
     [3, { concurrency: 3, batchesInFlight: 1 }],
     [6, { concurrency: 3 }],
-  ])('limits it to %i calls at once with %j', async (limit, settings) => {
+  ])('limits the listener to %i concurrent calls with %j', async (limit, settings) => {
     const { app, mail } = await startMail(settings);
     const release = mail.block();
     await sell(app, 12);
@@ -97,7 +97,7 @@ describe('the destination of a listener without a transaction', () => {
     expect(mail.mostAtOnce).toBe(limit);
   });
 
-  it('limits its rate', async () => {
+  it('limits the rate of calls', async () => {
     const { app, mail } = await startMail({ rateLimit: { limit: 1, intervalMs: HOUR_MS } });
     await sell(app, 5);
     await app.get(OutboxDispatcher).dispatchOnce();
@@ -117,7 +117,7 @@ describe('the destination of a listener without a transaction', () => {
     expect(mail.calls.at(-1)?.signal.aborted).toBe(false);
   });
 
-  it('retries it up to maxAttempts, with the backoff beside the listener', async () => {
+  it("retries up to maxAttempts, with the backoff in the listener's options", async () => {
     const failedAttempts: number[] = [];
     const backoff = ({ attempt }: { attempt: number }): number => failedAttempts.push(attempt);
     const { app, mail } = await startMail({ maxAttempts: 3, backoff });
@@ -165,7 +165,7 @@ describe('the input of a listener without a transaction', () => {
     expect(mail.calls).toEqual([]);
   });
 
-  it('includes injected services and the context of its event, which causes the events that it emits', async () => {
+  it("includes injected services and the event's context, so emitted events name that event as their cause", async () => {
     const tenants = new AsyncLocalStorage<string | undefined>();
     const seen: { tenant: string | undefined; envelope: ReceivedEvent }[] = [];
     @Injectable()
@@ -300,7 +300,7 @@ describe('at shutdown, a listener without a transaction', () => {
     expect(await drain(successor.app)).toMatchObject({ claimed: 0, left: [] });
   });
 
-  it('is aborted after the grace period, and the event keeps its attempt and its key', async () => {
+  it('is aborted after the grace period, and the event spends no attempt and keeps its idempotency key', async () => {
     const { app, mail } = await startSending(20);
     mail.work = ({ signal }) => once(signal, 'abort').then(() => signal.throwIfAborted());
     await sell(app);

@@ -103,7 +103,7 @@ describe.each(PLATFORMS)('a source on %s', (platform) => {
 describe('a source on Express without enableInboxRoutes', () => {
   const receiver = useReceiver({ text }, { prepare: undefined });
 
-  it('defers a body that no parser has kept', async () => {
+  it('responds with 503 and names enableInboxRoutes if no parser kept the raw body', async () => {
     const response = await receiver.app.post('/text', TEXT, { 'content-type': 'text/plain' });
     expect([response.status, response.text]).toEqual([503, expect.stringContaining('enableInboxRoutes')]);
   });

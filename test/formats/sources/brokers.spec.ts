@@ -97,7 +97,7 @@ describe('over SQS', () => {
   });
 });
 
-describe('a plain client.emit is processed once, also after parking', () => {
+describe('a message from a plain client.emit()', () => {
   async function check(
     options: ClientOptions & MicroserviceOptions,
     source: InboxSource | undefined,
@@ -122,7 +122,7 @@ describe('a plain client.emit is processed once, also after parking', () => {
     expect(seen).toMatchObject([{ id: 'e1', type: pattern, payload }]);
   }
 
-  it.skipIf(rabbitmq.mayLack)('with an AMQP messageId', async () => {
+  it.skipIf(rabbitmq.mayLack)('is processed once by its AMQP messageId, even after it was parked', async () => {
     const queue = await openRabbitmqQueue();
     onTestFinished(() => queue.close());
     const options = { urls: [rabbitmq.url], queue: queue.name, queueOptions: { durable: false }, noAck: false };
@@ -131,7 +131,7 @@ describe('a plain client.emit is processed once, also after parking', () => {
     );
   });
 
-  it.skipIf(redis.mayLack)('with an id in its data', async () => {
+  it.skipIf(redis.mayLack)('is processed once by the id in its data, even after it was parked', async () => {
     const { hostname: host, port } = new URL(redis.url);
     const source = nestClientSource({ map: ({ id }) => ({ id }) });
     await check({ transport: Transport.REDIS, options: { host, port: Number(port || 6379) } }, source, (data) => data);

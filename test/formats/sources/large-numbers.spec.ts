@@ -36,7 +36,7 @@ async function read({ read }: InboxSource, body: string, origin = 'a queue'): Pr
   return readWithSource({ read }, { source: origin, contentType: '', headers, body: Buffer.from(body) });
 }
 
-describe('a source reads a number that JavaScript would round as text', () => {
+describe('a number that JavaScript would round', () => {
   const sns = (Message: string): string =>
     JSON.stringify({ Type: 'Notification', MessageId: 'e1', TopicArn: 'arn', Message });
   const bridged = `{"id":"e1","detail-type":"paid","detail":${BODY}}`;
@@ -51,18 +51,18 @@ describe('a source reads a number that JavaScript would round as text', () => {
     ['EventBridge', eventBridgeSource(), bridged],
     ['EventBridge through SNS', eventBridgeSource(), sns(bridged)],
     ['a Nest packet', nestClientSource(), `{"pattern":"paid","data":${BODY}}`],
-  ])('with %s', async (_, source, body) => {
+  ])('is read as a string with %s', async (_, source, body) => {
     expect((await read(source, body)).payload).toEqual(PAYLOAD);
   });
 
-  it('in every notation, and leaves all other values unchanged', async () => {
+  it('is read as a string in every notation, and all other values are unchanged', async () => {
     const rounded = [`-${LARGE}`, '0.1234567890123456789', '1e999', '-1E-999'];
     const exact = `9007199254740992, 0.10000000000000001, -1.5, "\\" ${LARGE}"`;
     const { payload } = await read(custom, `\uFEFF{"id":1, "${LARGE}":[${rounded}, ${exact}]}`);
     expect(payload).toEqual({ id: 1, [LARGE]: [...rounded, ...JSON.parse(`[${exact}]`)] });
   });
 
-  it('and keeps the digits of any integer id and sequence', async () => {
+  it('keeps its digits as an event id or a sequence', async () => {
     const ordered = nestClientSource({ map: ({ id }) => ({ id, sequence: id }) });
     const examples: [bigint][] = [[712345678901234600n], [2n ** 53n], [10n ** 21n]];
     const keepsDigits = fc.asyncProperty(fc.bigInt({ min: 1n, max: 2n ** 64n }), async (id) => {
@@ -71,12 +71,12 @@ describe('a source reads a number that JavaScript would round as text', () => {
     await fc.assert(keepsDigits, { examples, seed: 1 });
   });
 
-  it('and accepts a bigint id, but not an id that the source has rounded', async () => {
+  it('is accepted as a bigint id, but rejected as an id that the source has rounded', async () => {
     expect((await read(nestClientSource({ map: ({ id }) => ({ id: BigInt(id) }) }), BODY)).id).toBe(LARGE);
     await expect(read(nestClientSource({ map: ({ id }) => ({ id: Number(id) }) }), BODY)).rejects.toThrow('event id');
   });
 
-  it('in a packet that an earlier version parked whole', async () => {
+  it('is read as a string from a Nest packet that an earlier version parked whole', async () => {
     const event = await read(fromData, `{"pattern":"paid","data":${BODY}}`, 'Redis channel "paid"');
     expect(event).toMatchObject({ id: LARGE, type: 'paid', payload: PAYLOAD });
   });
@@ -90,7 +90,7 @@ describe.each(PLATFORMS)('large ids on %s', (platform) => {
   const receiver = useReceiver({ custom }, { platform, inbox: { requireSignature: false } });
   const send = (body: string) => receiver.post('/custom', body, { 'content-type': 'application/json' });
 
-  it('are told apart by their last digit', async () => {
+  it('are different events even if only their last digit differs', async () => {
     const next = '712345678901234568';
     expect([await send(BODY), await send(BODY.replace(LARGE, next)), await send(BODY)]).toEqual([
       201,

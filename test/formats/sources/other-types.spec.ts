@@ -47,17 +47,17 @@ describe.each(PLATFORMS)('an unreadable request on %s', (platform) => {
     receiver.post(path, body, { 'webhook-id': 'e1', ...signature('e1', body, secret), ...headers });
 
   it.each([
-    ['no id', '"data":1'],
+    ['a missing id', '"data":1'],
     ['a bad version', '"id":1,"version":"2024-01-01"'],
     ['excessive nesting', `"id":1,"data":${DEEP}`],
-  ])('with %s is ignored if it is verified and of another type', async (_, members) => {
+  ])('is ignored despite %s if it is verified and has an unsubscribed type', async (_, members) => {
     expect(await send('/standard', `{"type":"ping",${members}}`)).toBe('ignored');
     expect(await send('/standard', `{"type":"ping",${members}}`, OTHER_SECRET)).toBe(401);
     expect(await send('/standard', `{"type":"paid",${members}}`)).toBe(400);
     expect(await send('/standard', `{${members}}`)).toBe(400);
   });
 
-  it('that is not JSON is ignored if a header has another type', async () => {
+  it('is ignored if its body is not JSON and a header has an unsubscribed type', async () => {
     const signed = { 'x-github-delivery': 'e1', 'x-hub-signature-256': await sign(SECRET, '<a/>') };
     expect(await receiver.post('/github', '<a/>', { ...signed, 'x-github-event': 'ping' })).toBe('ignored');
     expect(await receiver.post('/github', '<a/>', { ...signed, 'x-github-event': 'paid' })).toBe(400);
@@ -66,7 +66,7 @@ describe.each(PLATFORMS)('an unreadable request on %s', (platform) => {
     expect(await receiver.post('/custom', BINARY, { topic: 'paid' })).toBe(400);
   });
 
-  it('is rejected if map() throws, because map() may have chosen a type that the handler takes', async () => {
+  it('is rejected if map() throws, because map() may have chosen a type that the handler subscribes to', async () => {
     expect(await send('/renamed', '{"type":"ping"}')).toBe(400);
   });
 
@@ -134,7 +134,7 @@ describe('the type of an unreadable broker message', () => {
   });
 });
 
-it('an unreadable broker message is parked only for the consumer that takes its type', async () => {
+it('an unreadable broker message is parked only for the consumer that subscribes to its type', async () => {
   @Controller()
   class Consumers {
     @EventPattern<string>('orders')

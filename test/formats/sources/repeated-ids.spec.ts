@@ -32,7 +32,7 @@ describe.each(PLATFORMS)('a repeated id header on %s', (platform) => {
     ['/events', ['ce-id', 'webhook-id']],
     ['/custom', ['x-id']],
     ['/github', ['x-github-delivery']],
-  ])('is a duplicate, joined or on separate lines: %s with %s', async (path, names) => {
+  ])('is read as one id, whether joined or on separate lines: %s with %s', async (path, names) => {
     const outcomes: unknown[] = [];
     for (const id of ['Z', 'Z, Z', 'Z, Z, Z', ['Z', 'Z']]) {
       const headers = { ...BINARY, 'x-github-event': 'paid', ...Object.fromEntries(names.map((name) => [name, id])) };
@@ -43,7 +43,7 @@ describe.each(PLATFORMS)('a repeated id header on %s', (platform) => {
     expect([outcomes, ids()]).toEqual([[201, 'duplicate', 'duplicate', 'duplicate'], ['Z']]);
   });
 
-  it('is not assumed for an id that contains a comma', async () => {
+  it('an id that contains a comma is not treated as a repeated header', async () => {
     for (const id of ['a,b', 'a, b', '1,1', '2,%202', '"3, 3"', 'x, y, x, y']) {
       await receiver.post('/events', BODY, { ...BINARY, 'ce-id': id });
     }
@@ -77,7 +77,7 @@ describe('a repeated id header of a broker message', () => {
     [[Buffer.from('Z'), Buffer.from('Z')], 'Z'],
     ['a, b', 'a, b'],
     ['1,1', '1,1'],
-  ])('%j is the id %j', (sent, id) => {
+  ])('%j is read as the id %j', (sent, id) => {
     for (const prefix of ['ce-', 'ce_', 'cloudEvents_', 'cloudEvents:', '']) {
       expect(readMessage(message(attributes(prefix, sent))).id).toBe(id);
     }
@@ -92,7 +92,7 @@ describe('a repeated id header of a broker message', () => {
     expect(readMessage({ source: 'Kafka', contentType: 'application/json', ...content }).id).toBe('Z');
   });
 
-  it('is not assumed for the AMQP messageId, which cannot be repeated', () => {
+  it('an AMQP messageId is never treated as a repeated header', () => {
     expect(readWithSource(nestClientSource(), message({}, '1, 1'))).toMatchObject({ id: '1, 1' });
   });
 });

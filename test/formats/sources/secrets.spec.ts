@@ -70,10 +70,13 @@ it.each([
   expect(create).toThrow(cause);
 });
 
-it.each(['undefined', 'whsec_undefined', 'null', 'NaN'])('the text of a missing value, %s, is no secret', (secret) => {
-  expect(() => standardWebhooksSource({ secret })).toThrow('an unset variable');
-  expect(() => new WebhookSigner(secret)).toThrow('an unset variable');
-});
+it.each(['undefined', 'whsec_undefined', 'null', 'NaN'])(
+  'the secret "%s", which comes from an unset variable, is rejected',
+  (secret) => {
+    expect(() => standardWebhooksSource({ secret })).toThrow('an unset variable');
+    expect(() => new WebhookSigner(secret)).toThrow('an unset variable');
+  },
+);
 
 describe('a public key', () => {
   const source = { useFactory: () => standardWebhooksSource({ secret: [SECRET, PUBLIC_KEY] }) };

@@ -219,7 +219,7 @@ describe.each(PLATFORMS)("routes that use the module's secret on %s", (platform)
     ['an id that JavaScript would round', '{"id":9007199254740993}', 201],
     ['no object', 'null', 400],
     ['too many bytes', `"${'x'.repeat(1000)}"`, 413],
-  ])('check what a source without verify() reads: %s', async (_, body, status) => {
+  ])('validate the event that a source without verify() returns: %s', async (_, body, status) => {
     expect((await app.post('/plain', body, JSON_BODY)).status).toBe(status === 413 ? 413 : 401);
     expect((await app.post('/plain', body, { ...JSON_BODY, ...signed(body) })).status).toBe(status);
   });

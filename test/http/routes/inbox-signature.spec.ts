@@ -76,7 +76,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect((await app.counts()).records).toBe(0);
   }
 
-  it('covers the exact bytes: an independent HMAC over them is accepted, however they are spaced', async () => {
+  it('is accepted if an independent HMAC covers the exact bytes, whatever their whitespace', async () => {
     for (const [index, body] of [
       structured(message),
       JSON.stringify(JSON.parse(structured(message)), null, 3),
@@ -90,19 +90,19 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect(seen.messages[0]?.payload).toEqual(message.data);
   });
 
-  it('is refused over the same content written otherwise', async () => {
+  it('is rejected if the same content is serialized differently', async () => {
     const signed = structured(message);
     const sent = JSON.stringify(JSON.parse(signed), null, 1);
     await expectRefused(await post(sent, signature('message-1', signed)), 'no signature matches');
   });
 
-  it('is refused when the body was tampered with', async () => {
+  it('is rejected when the body was tampered with', async () => {
     const body = structured(message);
     await expectRefused(await post(body.replace('1.5', '2.5'), signature('message-1', body)), 'no signature matches');
   });
 
   it.each(['webhook-id', 'webhook-timestamp', 'webhook-signature'])(
-    'is refused without the header %s',
+    'is rejected without the header %s',
     async (name) => {
       const body = structured(message);
       const { [name]: _, ...headers } = { ...cloudEventHeaders(message), ...signature('message-1', body) };
@@ -111,7 +111,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
   );
 
   it.each(['', 'v1', 'v1,', 'v1,AAAA', `v1,${'A'.repeat(10_000)}`, 'v1a,AAAA', 'nonsense', 'v2,x v1,é'.normalize()])(
-    'is refused, and nothing breaks, when it is %j',
+    'is rejected without a server error when it is %j',
     async (given) => {
       const headers = { 'webhook-timestamp': now(), 'webhook-signature': Buffer.from(given).toString('latin1') };
       await expectRefused(
@@ -121,7 +121,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     },
   );
 
-  it('is refused with another secret, and accepted with either of two while they are exchanged', async () => {
+  it('is rejected with the wrong secret, and accepted with either secret during a rotation', async () => {
     const body = structured(message);
     const unknown = 'whsec_BBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBB';
     await expectRefused(await post(body, signature('message-1', body, unknown)), 'no signature matches');
@@ -138,19 +138,19 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     [299, 201],
     [-302, 401],
     [302, 401],
-  ])('whose timestamp is %i seconds off is answered %i', async (seconds, status) => {
+  ])('a timestamp that is %i seconds off gets status %i', async (seconds, status) => {
     const body = structured(message);
     const at = new Date(Date.now() + seconds * 1000);
     expect((await post(body, signature('message-1', body, SECRET, at))).status).toBe(status);
   });
 
-  it.each(['', 'soon', '12e3', '-5', '1764417600.5'])('is refused when its timestamp is %j', async (timestamp) => {
+  it.each(['', 'soon', '12e3', '-5', '1764417600.5'])('is rejected when its timestamp is %j', async (timestamp) => {
     const body = structured(message);
     const headers = { 'webhook-timestamp': timestamp, 'webhook-signature': hmac('message-1', timestamp, body) };
     await expectRefused(await post(body, headers), timestamp === '' ? 'must have the headers' : 'Unix seconds');
   });
 
-  it('is refused when webhook-id contains a dot, with which the signed text could be cut elsewhere', async () => {
+  it('is rejected when webhook-id contains a dot, which would make the signed text ambiguous', async () => {
     const body = structured({ ...message, id: 'a.1' });
     const answer = await app.post('/events', body, {
       ...cloudEventHeaders({ ...message, id: 'a.1' }),
@@ -159,7 +159,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     await expectRefused(answer, 'must not contain a dot');
   });
 
-  it('is refused for the id of another event', async () => {
+  it('is rejected for the id of another event', async () => {
     const body = structured(message);
     const answer = await app.post('/events', body, {
       ...cloudEventHeaders({ ...message, id: 'message-2' }),
@@ -194,7 +194,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect(answer.status).toBe(201);
   });
 
-  it('over a compressed body is verified over what the platform unpacked, or the message is refused', async () => {
+  it('is verified against the decompressed body on Express, while Fastify rejects a compressed body', async () => {
     const body = structured(message);
     const headers = { ...signature('message-1', body), 'content-encoding': 'gzip' };
     const answer = await post(gzipSync(body), headers);
@@ -204,7 +204,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect((await app.counts()).records).toBe(platform === 'express' ? 1 : 0);
   });
 
-  it('that comes twice as a header is refused, not half read', async () => {
+  it('is rejected if its header is sent twice', async () => {
     const body = structured(message);
     const { 'webhook-signature': good = '', 'webhook-timestamp': timestamp = '' } = signature('message-1', body);
     const status = await new Promise<number | undefined>((resolve, reject) => {
@@ -226,7 +226,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect(status).toBe(401);
   });
 
-  it('of the HTTP transport of this library is accepted, and a duplicate is reported to it', async () => {
+  it('is accepted from HttpTransport, which also recognizes the response to a duplicate', async () => {
     const transport = new HttpTransport({ url: `${app.url}/events`, secret: SECRET, source: '/orders' });
     try {
       const event = outgoingEvent({ aggregateId: 'order-1' });
@@ -242,7 +242,7 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
   });
 });
 
-describe.each(PLATFORMS)('The inbox without what a signature needs, on %s', (platform) => {
+describe.each(PLATFORMS)('the signature settings of the inbox, on %s', (platform) => {
   let app: InboxApp | undefined;
 
   afterEach(async () => {
@@ -250,7 +250,7 @@ describe.each(PLATFORMS)('The inbox without what a signature needs, on %s', (pla
     app = undefined;
   });
 
-  it('puts messages off and says how to keep the raw body, instead of trusting what was parsed', async () => {
+  it('without the raw body, requests are deferred with an error that explains how to keep it', async () => {
     app = await start(platform, {}, false);
 
     const answer = await app.deliver(orderPlaced());
@@ -264,7 +264,7 @@ describe.each(PLATFORMS)('The inbox without what a signature needs, on %s', (pla
     expect((await app.counts()).records).toBe(0);
   });
 
-  it('takes unsigned messages only when told so, and still verifies a signature that is there', async () => {
+  it('requireSignature: false accepts unsigned messages, and still verifies signed ones', async () => {
     app = await start(platform, { requireSignature: false });
     const body = structured(message);
 
@@ -277,14 +277,14 @@ describe.each(PLATFORMS)('The inbox without what a signature needs, on %s', (pla
     expect(forged.status).toBe(401);
   });
 
-  it('takes every message when it has no secret and was told so', async () => {
+  it('every message is accepted if there is no secret and signatures are not required', async () => {
     app = await start(platform, { secret: undefined, allowUnsigned: true });
 
     expect((await app.deliver(orderPlaced(), { secret: null })).status).toBe(201);
     expect((await app.deliver(orderPlaced(), { secret: OTHER_SECRET })).status).toBe(201);
   });
 
-  it('accepts a timestamp only within the tolerance that was set', async () => {
+  it('a timestamp is accepted only within the configured tolerance', async () => {
     app = await start(platform, { signatureToleranceSeconds: 10 });
     const body = structured(message);
     const sign = (seconds: number): Record<string, string> =>

@@ -69,7 +69,7 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 1, records: 0 });
   });
 
-  it('keeps the settings of that transaction, and acknowledges the next delivery', async () => {
+  it("keeps the settings of the middleware's transaction, responds with 503, and acknowledges the next delivery", async () => {
     const { app, deliver } = await start(TENANT);
     const first = await deliver();
     expect(first).toMatchObject({ status: 503, text: expect.stringContaining('Exclude the route') });
@@ -91,7 +91,7 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('still waits for the commit after one has failed', async () => {
+  it("does not acknowledge a redelivery while the middleware's commits keep failing", async () => {
     const { app, deliver } = await start(TENANT);
     const subscriber = {
       beforeQuery: ({ query }: { query: string }) => query === 'COMMIT' && Promise.reject(new Error('lost')),

@@ -41,20 +41,20 @@ async function readBacklog(
   return backlog;
 }
 
-describe('the backlog of an inbox counts what was processed lately, what fails and what is parked, for each consumer', () => {
+describe('the inbox backlog', () => {
   const expected = [
     { consumer: 'shipping', processed: 1, failing: 1, parked: 0 },
     { consumer: 'stock', processed: 0, failing: 1, parked: 1 },
   ];
 
-  it('on PostgreSQL', async () => {
+  it('counts the recently processed, failing and parked messages of each consumer on PostgreSQL', async () => {
     const database = await createMigratedDatabase();
     const options = { type: 'postgres', url: database.url } as const;
     expect(await readBacklog(options, "now() - interval '2 minutes'", 'now()')).toEqual(expected);
     await database.drop();
   });
 
-  it('on SQLite', async () => {
+  it('counts the recently processed, failing and parked messages of each consumer on SQLite', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'inbox-backlog-'));
     const options = { type: 'better-sqlite3', driver: Database, database: join(folder, 'inbox.sqlite') } as const;
     const at = (change: string): string => `strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '${change}')`;

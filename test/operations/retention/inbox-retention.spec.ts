@@ -28,7 +28,7 @@ async function startApp(database: TypeOrmModuleOptions): Promise<TestingModule> 
   return module;
 }
 
-/** Processes five events and makes three of them older than the window; answers what is left after pruning. */
+/** Processes five events and makes three of them older than the window; returns what is left after pruning. */
 async function pruneOld(module: TestingModule, age: string): Promise<{ pruned: number; left: string[] }> {
   const inbox = module.get(InboxService);
   for (const id of ['a', 'b', 'c', 'd', 'e']) {
@@ -46,8 +46,8 @@ async function pruneOld(module: TestingModule, age: string): Promise<{ pruned: n
   return { pruned, left: rows.map(({ event_id }) => event_id) };
 }
 
-describe('records that are older than the dedupe window', () => {
-  it('go in batches, and younger ones stay, on PostgreSQL', async () => {
+describe('inbox records that are older than the deduplication window', () => {
+  it('are pruned in batches on PostgreSQL, and newer records are kept', async () => {
     const database = await createMigratedDatabase();
     const module = await startApp({ type: 'postgres', url: database.url });
     expect(await pruneOld(module, "now() - interval '25 hours'")).toEqual({ pruned: 3, left: ['c', 'e'] });
@@ -55,7 +55,7 @@ describe('records that are older than the dedupe window', () => {
     await database.drop();
   });
 
-  it('go in batches, and younger ones stay, on SQLite', async () => {
+  it('are pruned in batches on SQLite, and newer records are kept', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'inbox-retention-'));
     const module = await startApp({ type: 'better-sqlite3', driver: Database, database: join(folder, 'inbox.sqlite') });
     const age = "strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-25 hours')";
@@ -65,8 +65,8 @@ describe('records that are older than the dedupe window', () => {
   });
 });
 
-describe('a dedupe window', () => {
-  it('that is not longer than the longest redelivery is refused at start', async () => {
+describe('the deduplication window', () => {
+  it('must exceed the longest redelivery time, or startup fails', async () => {
     const start = Test.createTestingModule({
       imports: [
         TypeOrmModule.forRoot({ type: 'better-sqlite3', driver: Database, database: ':memory:', retryAttempts: 0 }),

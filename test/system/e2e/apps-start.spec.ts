@@ -65,7 +65,7 @@ describe('a sample application', { timeout: 120_000 }, () => {
     expect(migrated.filter(({ times }) => times !== 1)).toEqual([]);
   });
 
-  it.each(['orders', 'shipping'])('%s says what to run when the tables are missing, and that helps', async (app) => {
+  it.each(['orders', 'shipping'])('%s prints a working migration command when its tables are missing', async (app) => {
     const said = await refusal(app, { MIGRATIONS: 'skip' });
     expect(said).toMatch(new RegExp(`^${app}: the (outbox|inbox) tables in schema "public" are missing\\.`));
     const command = /`npx typeorm ([^`]+)`\.$/.exec(said)?.[1];
@@ -79,13 +79,13 @@ describe('a sample application', { timeout: 120_000 }, () => {
     await child.kill('SIGTERM');
   });
 
-  it('refuses a variable that makes no sense, in one line', async () => {
+  it('rejects an invalid environment variable with a one-line error', async () => {
     expect(await refusal('orders', { ROLE: 'worker', PORT: '70000' })).toBe(
       'orders: ROLE must be api, dispatcher or both. PORT must be a whole number from 0 (any free port) to 65535.',
     );
   });
 
-  it('says that its port is taken', async () => {
+  it('reports that its port is in use', async () => {
     const first = start('shipping');
     const port = (await first.waitForLine(/ listens on /)).split(':').at(-1) ?? '';
     expect(await refusal('shipping', { PORT: port })).toMatch(/^shipping: the port is taken/);
@@ -102,7 +102,7 @@ describe('the database of a sample application', () => {
       migrationLock: 0,
     });
 
-  it('that cannot be used is named, with what to do and without its password', async () => {
+  it('the error for an unusable database names it and the fix, but not the password', async () => {
     const url = inject('adminDatabaseUrl');
     await expect(open('postgres://me:hush@127.0.0.1:1/orders')).rejects.toThrow(
       'PostgreSQL is not reachable at 127.0.0.1:1: start it, or correct DATABASE_URL (`pg_isready -h 127.0.0.1 -p 1` checks the connection).',
@@ -115,7 +115,7 @@ describe('the database of a sample application', () => {
   });
 });
 
-describe('the variables of a sample application', () => {
+describe('the environment variables of a sample application', () => {
   const complaint = (declaration: new () => object, env: Record<string, string>): string => {
     try {
       readEnvironment(declaration, { DATABASE_URL: 'postgres://127.0.0.1/shop', ...env });
@@ -125,12 +125,12 @@ describe('the variables of a sample application', () => {
     return '';
   };
 
-  it.each([Orders, Shipping])('ask for a secret of their own in production (%o)', (declaration) => {
+  it.each([Orders, Shipping])('must include a custom secret in production (%o)', (declaration) => {
     expect(complaint(declaration, {})).toBe('');
     expect(complaint(declaration, { NODE_ENV: 'production' })).toMatch(/^WEBHOOK_SECRET must be set in production/);
   });
 
-  it('must name a database, and destinations that can be served', async () => {
+  it('must include a database URL and valid destination settings', async () => {
     expect(complaint(Orders, { DATABASE_URL: '' })).toMatch(/DATABASE_URL must name a PostgreSQL database/);
     expect(complaint(Orders, { SHIPPING_URL: 'ftp://127.0.0.1/' })).toBe('SHIPPING_URL must be an http or https URL.');
     const served = (env: Record<string, string>): Promise<unknown> =>
@@ -141,7 +141,7 @@ describe('the variables of a sample application', () => {
     await expect(served({ WEBHOOK_SECRET: 'not base64' })).rejects.toThrow(/secret 1 is empty or not base64/);
   });
 
-  it('must name a transport that is known, and a broker of this transport', () => {
+  it('must name a known transport and a matching broker', () => {
     expect(complaint(Orders, { TRANSPORT: 'pigeon', BROKER_URL: 'pigeon://loft' })).toBe(
       'TRANSPORT must be one of http, redis, rabbitmq, kafka, nats, sqs, in-process.',
     );

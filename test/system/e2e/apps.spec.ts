@@ -11,7 +11,7 @@ const SECRET = `whsec_${KEY.toString('base64')}`;
 const json = { 'content-type': 'application/json' };
 const tea = { sku: 'TEA-1', quantity: 2, amountCents: 900 };
 
-describe('orders and shipping, as processes of their own', () => {
+describe('orders and shipping as separate processes', () => {
   let ordersDatabase: TestDatabase;
   let shippingDatabase: TestDatabase;
   let ordersUrl: string;
@@ -56,7 +56,7 @@ describe('orders and shipping, as processes of their own', () => {
   const receiptsOf = (orderId: string): Promise<unknown[]> =>
     shippingDatabase.query('select id from receipts where aggregate_id = $1', [orderId]);
 
-  it('an order that is placed while no dispatcher runs is bad for the health, and is shipped and reserved once when one starts', async () => {
+  it('an order that is placed while no dispatcher runs shows in the health check, and is shipped and reserved once when one starts', async () => {
     const orderId = await place();
     expect(await effects(orderId)).toEqual({ shipments: [], reservations: [] });
     await ordersDatabase.query(`update outbox_delivery set available_at = now() - interval '5 minutes'`);
@@ -72,7 +72,7 @@ describe('orders and shipping, as processes of their own', () => {
     await eventually(async () => expect((await fetch(`${ordersUrl}/health`)).status).toBe(200));
   });
 
-  it('what happens to an order later arrives in order, at each destination that it concerns', async () => {
+  it('the later events of an order arrive in order at each destination that they are routed to', async () => {
     const orderId = await place();
     expect((await post(`${ordersUrl}/orders/${orderId}/pay`)).status).toBe(200);
     expect((await post(`${ordersUrl}/orders/${orderId}/cancel`, { reason: 'too late' })).status).toBe(200);
@@ -96,7 +96,7 @@ describe('orders and shipping, as processes of their own', () => {
     ]);
   });
 
-  it('a request that makes no sense is refused with a reason and states no event', async () => {
+  it('an invalid request is rejected with a reason and emits no event', async () => {
     const paid = await place();
     await post(`${ordersUrl}/orders/${paid}/pay`);
     const events = await eventCount();
@@ -138,7 +138,7 @@ describe('orders and shipping, as processes of their own', () => {
     expect((await fetch(`${ordersUrl}/orders?limit=1000`)).status).toBe(400);
   });
 
-  it('a delivery that is repeated is answered 200 and counted, and has no second effect', async () => {
+  it('a duplicate delivery gets 200, is counted, and has no second effect', async () => {
     const orderId = randomUUID();
     const body = cloudEvent('order.placed', orderId, { orderId, ...tea });
     for (const outcome of [null, 'duplicate']) {
@@ -149,7 +149,7 @@ describe('orders and shipping, as processes of their own', () => {
     expect(await receiptsOf(orderId)).toHaveLength(2);
   });
 
-  it('what is not signed, or with another key, is refused with 401 and leaves nothing behind', async () => {
+  it('a request that is unsigned or signed with the wrong key gets 401 and stores nothing', async () => {
     const orderId = randomUUID();
     const body = cloudEvent('order.placed', orderId, { orderId, ...tea });
     const unsigned = { 'content-type': 'application/cloudevents+json' };
@@ -160,7 +160,7 @@ describe('orders and shipping, as processes of their own', () => {
     expect(await receiptsOf(orderId)).toEqual([]);
   });
 
-  it('a signed message that is no event for this consumer is refused with 400 or 422 and has no effect', async () => {
+  it('a signed message that is not a valid event for the consumer gets 400 or 422 and has no effect', async () => {
     const orderId = randomUUID();
     const send = async (body: string): Promise<number> =>
       (await post(`${shippingUrl}/events/inventory`, body, signed(body, KEY))).status;

@@ -10,7 +10,7 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const bench = new URL('../../../bench/dist/main.js', import.meta.url);
 const report = new URL('../../../bench/dist/report/main.js', import.meta.url);
 
-describe('the bench', () => {
+describe('the benchmark command', () => {
   const start = (args: readonly string[]): ReturnType<typeof startChild> =>
     startChild(bench, { args, env: { DATABASE_URL: inject('adminDatabaseUrl') } });
 
@@ -54,7 +54,7 @@ describe('the bench', () => {
     600_000,
   );
 
-  it('measures the whole job on every side', async () => {
+  it('runs the whole-job benchmark for every implementation', async () => {
     const child = start(['--quick', '--only', 'whole-job', '--json']);
     expect(await child.exited, child.lines.join('\n')).toBe(0);
     const { parts } = JSON.parse(await child.waitForLine(/^\{"whole-job"/))['whole-job'];
@@ -66,13 +66,13 @@ describe('the bench', () => {
     expect(await leftBehind()).toEqual([]);
   }, 300_000);
 
-  it('refuses arguments that make no sense, with exit code 2', async () => {
+  it('exits with code 2 for invalid arguments', async () => {
     const child = start(['--out', '/nowhere/results.json']);
     expect(await child.exited).toBe(2);
     expect(child.lines[0]).toContain('bench: /nowhere/results.json cannot be written (ENOENT).');
   }, 60_000);
 
-  it('takes its databases down when it is interrupted', async () => {
+  it('drops its databases when it is interrupted', async () => {
     const child = start(['--quick', '--only', 'P1']);
     await child.waitForLine(/warm-up/, 60_000);
     expect(await leftBehind()).toHaveLength(1);
@@ -81,7 +81,7 @@ describe('the bench', () => {
     expect(await leftBehind()).toEqual([]);
   }, 120_000);
 
-  it('a report of what is no file of results is refused', async () => {
+  it('rejects an invalid results file when it generates a report', async () => {
     const child = startChild(report, { args: [fileURLToPath(new URL('../../../package.json', import.meta.url))] });
     expect(await child.exited).toBe(2);
     expect(child.lines[0]).toMatch(/^bench:report: \S+ was not written by npm run bench -- --out\.$/);

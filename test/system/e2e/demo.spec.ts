@@ -40,7 +40,7 @@ describe('the demo', () => {
     return rows.map(({ datname }) => datname);
   };
 
-  it('shows 8 received, 5 distinct and 5 shipped after a crash, a dual write that loses nothing, and stays up until it is told to end', async () => {
+  it('shows 8 received, 5 distinct and 5 shipped after a crash, a dual write that loses nothing, and runs until it is stopped', async () => {
     const child = start(['--json']);
     const figures = await child.waitForLine(/^\{"transport":/, 400_000);
     expect(child.lines.join('\n')).toMatch(
@@ -80,7 +80,7 @@ describe('the demo', () => {
 
   for (const { transport, received, isSkipped } of OVER) {
     it.skipIf(isSkipped)(
-      `tells the story of the delivery over ${transport}: ${received} received, 5 distinct and 5 shipped`,
+      `shows the crash scenario over ${transport}: ${received} received, 5 distinct and 5 shipped`,
       async () => {
         const child = start(['--once', '--json', '--delivery-only', '--transport', transport]);
         expect(await child.exited, child.lines.join('\n')).toBe(0);
@@ -105,7 +105,7 @@ describe('the demo', () => {
     );
   }
 
-  it('tells it over the WAL and in process, and switches the relay while orders are placed: nothing lost, nothing out of order', async () => {
+  it('runs with the WAL relay and in-process delivery, and switches the relay under load without losing or reordering events', async () => {
     const child = start(['--once', '--json', '--delivery-only', '--relay', 'wal', '--transport', 'in-process']);
     expect(await child.exited, child.lines.join('\n')).toBe(0);
     const { relay, ...delivery } = JSON.parse(child.lines.at(-1) ?? '');
@@ -135,11 +135,11 @@ describe('the demo', () => {
     [['--orders', 'many'], '--orders is "many"'],
     [['--relay', 'race'], '--relay is "race"; it must be one of poll, wal.'],
     [['--transport', 'pigeon'], '--transport is "pigeon"; it must be one of http, redis, rabbitmq, kafka,'],
-  ])('refuses arguments that it does not know or that make no sense: %o', (args, complaint) => {
+  ])('rejects unknown or invalid arguments: %o', (args, complaint) => {
     expect(() => readArguments(args)).toThrow(complaint);
   });
 
-  it('says what is wrong with its arguments, and ends with exit code 2', async () => {
+  it('prints the problem with its arguments, and exits with code 2', async () => {
     const child = start(['now']);
     expect(await child.exited).toBe(2);
     expect(child.lines[0]).toContain("demo: Unexpected argument 'now'");
@@ -152,7 +152,7 @@ describe('the demo', () => {
     ['kafka', { KAFKA_BROKERS: '127.0.0.1:1' }, 'docker compose up -d kafka, then KAFKA_BROKERS=127.0.0.1:9092'],
     ['kafka', { KAFKA_BROKERS: '', PATH: '/nowhere' }, 'apt-get install kcat, and the demo starts a mock cluster'],
     ['sqs', { SQS_ENDPOINT: 'http://127.0.0.1:1' }, 'without SQS_ENDPOINT, the demo starts the fauxqs emulator'],
-  ] as const)('says how to start the server of %s when it is not there (%o)', async (transport, env, howTo) => {
+  ] as const)('prints how to start the %s server when it is unavailable (%o)', async (transport, env, howTo) => {
     for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
     const said = await openCarrier(transport, new Cleanup()).then(
       () => 'nothing',
@@ -163,7 +163,7 @@ describe('the demo', () => {
     expect(said).not.toContain('hush');
   });
 
-  it('ends, and leaves nothing behind, when the server of its transport is not there', async () => {
+  it('exits and cleans up when its broker is unavailable', async () => {
     const child = startChild(demo, {
       args: ['--once', '--transport', 'redis'],
       env: { DATABASE_URL: inject('adminDatabaseUrl'), REDIS_URL: 'redis://127.0.0.1:1' },
@@ -173,7 +173,7 @@ describe('the demo', () => {
     expect(await leftBehind()).toEqual([]);
   });
 
-  it('says so when it cannot use the server that DATABASE_URL names', async () => {
+  it('reports that it cannot use the server in DATABASE_URL', async () => {
     const child = startChild(demo, {
       args: ['--once'],
       env: { DATABASE_URL: 'postgres://me:hush@127.0.0.1:1/postgres' },

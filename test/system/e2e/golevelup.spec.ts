@@ -73,13 +73,13 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
   /** Handlers wait for it before their commit. */
   const holdLock = (lock: number) => inSession('select pg_advisory_xact_lock($1)', [lock]);
 
-  it('runs on the Nest 11 and the TypeORM 0.3 of its project', async () => {
+  it('runs in a project with Nest 11 and TypeORM 0.3', async () => {
     const [, nest, typeorm] = /with (\S+) and (\S+)/.exec(await consumer.waitForLine(/^consumes/)) ?? [];
     expect(versionOf(nest, '@nestjs/core')).toMatch(/^11\./);
     expect(versionOf(typeorm, 'typeorm')).toMatch(/^0\.3\./);
   });
 
-  it('an event is applied once, and its second copy is accepted without a call', async () => {
+  it('an event is applied once, and its duplicate is acknowledged but not handled', async () => {
     const event = order();
     await publish(event);
     await publish({ ...event, redrives: 1 });
@@ -89,7 +89,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect([await effects(event), callsFor(event)]).toEqual([1, 1]);
   });
 
-  it('an event whose handler fails comes again, with nothing left of the failed attempts', async () => {
+  it('an event whose handler fails is retried, and the failed attempts are rolled back', async () => {
     const event = order({ failures: 2 });
     await publish(event);
     await expect.poll(() => effects(event), PATIENT).toBe(1);
@@ -108,7 +108,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     await expect.poll(applied, PATIENT).toEqual(ids.map((orderId) => ({ orderId })));
   });
 
-  it('an event that its handler cannot process is parked after so many times, and comes no more until it is redriven', async () => {
+  it('an event whose handler keeps failing is parked, and is not retried until it is redriven', async () => {
     const event = order({ failures: 3 });
     await publish(event);
     await expect.poll(() => failureOf(event), PATIENT).toMatchObject({ attempts: 3, is_parked: true });
@@ -135,7 +135,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect(await failureOf(event)).toBeUndefined();
   });
 
-  it('messages that are no event are parked at once with their bytes, also when they are no JSON', async () => {
+  it('messages that are not events are parked immediately with their bytes, even if they are not JSON', async () => {
     for (const body of ['{"neither":"event"}', 'no JSON']) {
       queue.channel.sendToQueue(queue.name, Buffer.from(body));
       await expect
@@ -153,14 +153,14 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect(await database.query('select 1 from processed_events where event_id = $1', [event.envelope.id])).toEqual([]);
   });
 
-  it('an event that its handler gives back with a Nack has failed: it is counted, undone, and parked in the end', async () => {
+  it('a Nack that requeues an event counts as a failure, rolls back the handler, and eventually parks the event', async () => {
     const event = order({ nack: 'requeue' });
     await publish(event);
     await expect.poll(() => failureOf(event), PATIENT).toMatchObject({ attempts: 3, is_parked: true });
     expect([await effects(event), callsFor(event)]).toEqual([0, 3]);
   });
 
-  it('an event of a type that the handler does not take is passed over', async () => {
+  it('an event of a type that the handler does not subscribe to is ignored', async () => {
     const other = outgoingEvent({ type: 'order.paid', payload: { orderId: randomUUID() } });
     await publish(other);
     const behind = order();
@@ -181,7 +181,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     await expect.poll(() => effects(event), PATIENT).toBe(1);
   });
 
-  it('a consumer stops although it holds an event, which waits in its queue, and nothing but it', async () => {
+  it('a consumer shuts down while it holds a deferred event, and only that event returns to the queue', async () => {
     await consumer.kill('SIGTERM');
     expect(await queue.waiting()).toBe(0);
     consumer = await consume({ ...SOON, retryAfterSeconds: 3600 });
@@ -196,7 +196,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect(await queue.waiting()).toBe(1);
   });
 
-  it('settings that would lose messages, or deliver one without end, are refused at the start', async () => {
+  it('startup fails for settings that would lose messages or redeliver them forever', async () => {
     const child = start(UNSAFE_SETTINGS);
     expect(await child.exited).toBe(0);
     const answers = child.lines.map((line) => JSON.parse(line) as { name: string; refusal?: string });

@@ -69,7 +69,7 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       expect(await ledger.effects()).toEqual(['b1', 'a1', 'a2', 'a3']);
     });
 
-    it('let an older event pass one that is waiting for it', async () => {
+    it('do not deadlock when an older event arrives after a newer event that waits for it', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       await publish(queue, 'a:2', 'a:3', 'a:1');
       await ledger.start(queue.consumer(), {

@@ -43,90 +43,96 @@ function watchWarnings(): () => unknown[] {
   return () => warn.mock.calls.flat().filter((line) => String(line).includes('producer reused a sequence'));
 }
 
-describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)('a producer that was restored, on %s', (store) => {
-  it('keeps its new events when only its last sequence is reused and the old events arrive late', async () => {
-    const app = await start(store);
-    await deliver(app, 'skip', [1, 10], [2, 20], [2, 100]);
-    expect(await deliver(app, 'skip', [3, 30], [4, 40], [3, 100])).toEqual(['parked', 'parked', 'applied']);
-  });
+describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
+  "after the producer's database is restored from a backup, with an inbox on %s",
+  (store) => {
+    it('new events are kept when only the last sequence is reused and the old events arrive late', async () => {
+      const app = await start(store);
+      await deliver(app, 'skip', [1, 10], [2, 20], [2, 100]);
+      expect(await deliver(app, 'skip', [3, 30], [4, 40], [3, 100])).toEqual(['parked', 'parked', 'applied']);
+    });
 
-  it('has its new events applied, also those of one millisecond, and is reported once', async () => {
-    const [app, warnings] = [await start(store), watchWarnings()];
-    await deliver(app, 'skip', ...BEFORE_RESTORE);
-    expect(await deliver(app, 'skip', [2, 100], [3, 100], [4, 110], [5, 120])).toEqual(Array(4).fill('applied'));
-    expect(warnings()).toHaveLength(1);
-    expect(await deliver(app, 'skip', [4, 110])).toEqual(['skipped']);
-  });
+    it('new events are applied, even within one millisecond, and the restore is reported once', async () => {
+      const [app, warnings] = [await start(store), watchWarnings()];
+      await deliver(app, 'skip', ...BEFORE_RESTORE);
+      expect(await deliver(app, 'skip', [2, 100], [3, 100], [4, 110], [5, 120])).toEqual(Array(4).fill('applied'));
+      expect(warnings()).toHaveLength(1);
+      expect(await deliver(app, 'skip', [4, 110])).toEqual(['skipped']);
+    });
 
-  it('is reported when it reuses only the last sequence', async () => {
-    const [app, warnings] = [await start(store), watchWarnings()];
-    expect(await deliver(app, 'park', [1, 10], [1, 10], [1, 100])).toEqual(Array(3).fill('applied'));
-    expect(warnings()).toHaveLength(1);
-  });
+    it('the restore is reported even if only the last sequence is reused', async () => {
+      const [app, warnings] = [await start(store), watchWarnings()];
+      expect(await deliver(app, 'park', [1, 10], [1, 10], [1, 100])).toEqual(Array(3).fill('applied'));
+      expect(warnings()).toHaveLength(1);
+    });
 
-  it('does not have its new events overwritten by late ones from before the restore', async () => {
-    const app = await start(store);
-    await deliver(app, 'skip', [1, 10], [4, 40], [2, 100]);
-    expect(await deliver(app, 'skip', [2, 20], [3, 30], [5, 50], [3, 110])).toEqual([
-      'skipped',
-      'skipped',
-      'parked',
-      'applied',
-    ]);
-  });
+    it('late events from before the restore do not overwrite new events', async () => {
+      const app = await start(store);
+      await deliver(app, 'skip', [1, 10], [4, 40], [2, 100]);
+      expect(await deliver(app, 'skip', [2, 20], [3, 30], [5, 50], [3, 110])).toEqual([
+        'skipped',
+        'skipped',
+        'parked',
+        'applied',
+      ]);
+    });
 
-  it("has the events that go back parked with 'park', and is reported", async () => {
-    const [app, warnings] = [await start(store), watchWarnings()];
-    await deliver(app, 'park', ...BEFORE_RESTORE);
-    expect(await deliver(app, 'park', [2, 100], [3, 110], [4, 120], [5, 130])).toEqual([
-      'parked',
-      'parked',
-      'applied',
-      'applied',
-    ]);
-    expect(warnings()).toHaveLength(3);
-  });
+    it("onStale: 'park' parks new events whose sequence goes backwards, and logs warnings", async () => {
+      const [app, warnings] = [await start(store), watchWarnings()];
+      await deliver(app, 'park', ...BEFORE_RESTORE);
+      expect(await deliver(app, 'park', [2, 100], [3, 110], [4, 120], [5, 130])).toEqual([
+        'parked',
+        'parked',
+        'applied',
+        'applied',
+      ]);
+      expect(warnings()).toHaveLength(3);
+    });
 
-  it('is not suspected when only the times are out of order, or are missing', async () => {
-    const [app, warnings] = [await start(store), watchWarnings()];
-    expect(await deliver(app, 'skip', [2, 50], [3, 10], [1, 30], [1])).toEqual([
-      'applied',
-      'applied',
-      'skipped',
-      'skipped',
-    ]);
-    expect(warnings()).toEqual([]);
-  });
-});
+    it('no restore is reported when only the timestamps are out of order or missing', async () => {
+      const [app, warnings] = [await start(store), watchWarnings()];
+      expect(await deliver(app, 'skip', [2, 50], [3, 10], [1, 30], [1])).toEqual([
+        'applied',
+        'applied',
+        'skipped',
+        'skipped',
+      ]);
+      expect(warnings()).toEqual([]);
+    });
+  },
+);
 
-describe.each(['PostgreSQL', 'SQLite'] as const)('a sequence that an earlier version recorded, on %s', (store) => {
-  const digest = createHash('sha256').update('["/orders","order","a"]').digest('hex');
-  const bytes = store === 'SQLite' ? `x'${digest}'` : `'\\x${digest}'`;
-  const recordAsEarlierVersion = (app: TestingModule, sequence: number): Promise<unknown[]> =>
-    app.get(DataSource).query(`insert into processed_events_sequence as s values ('ledger', ${bytes}, '${sequence}')
+describe.each(['PostgreSQL', 'SQLite'] as const)(
+  'a sequence that an earlier library version recorded, on %s',
+  (store) => {
+    const digest = createHash('sha256').update('["/orders","order","a"]').digest('hex');
+    const bytes = store === 'SQLite' ? `x'${digest}'` : `'\\x${digest}'`;
+    const recordAsEarlierVersion = (app: TestingModule, sequence: number): Promise<unknown[]> =>
+      app.get(DataSource).query(`insert into processed_events_sequence as s values ('ledger', ${bytes}, '${sequence}')
 on conflict (consumer_name, aggregate_digest) do update set sequence = excluded.sequence
 where (length(s.sequence), s.sequence) <= (length(excluded.sequence), excluded.sequence) returning 1`);
 
-  it('still makes old events stale, and keeps those that may be new', async () => {
-    const app = await start(store);
-    await recordAsEarlierVersion(app, 4);
-    const now = Date.now() + 1000;
-    expect(await deliver(app, 'skip', [3, 30], [2, now], [5, now], [2, now + 1])).toEqual([
-      'skipped',
-      'parked',
-      'applied',
-      'applied',
-    ]);
-  });
+    it('still causes old events to be skipped, while events that may be new are parked or applied', async () => {
+      const app = await start(store);
+      await recordAsEarlierVersion(app, 4);
+      const now = Date.now() + 1000;
+      expect(await deliver(app, 'skip', [3, 30], [2, now], [5, now], [2, now + 1])).toEqual([
+        'skipped',
+        'parked',
+        'applied',
+        'applied',
+      ]);
+    });
 
-  it('is shared with processes of that version', async () => {
-    const app = await start(store);
-    await deliver(app, 'skip', [2, 20]);
-    expect(await recordAsEarlierVersion(app, 1)).toHaveLength(0);
-    expect(await recordAsEarlierVersion(app, 4)).toHaveLength(1);
-    expect(await deliver(app, 'skip', [3, 30])).toEqual(['skipped']);
-  });
-});
+    it('is shared with processes of that version', async () => {
+      const app = await start(store);
+      await deliver(app, 'skip', [2, 20]);
+      expect(await recordAsEarlierVersion(app, 1)).toHaveLength(0);
+      expect(await recordAsEarlierVersion(app, 4)).toHaveLength(1);
+      expect(await deliver(app, 'skip', [3, 30])).toEqual(['skipped']);
+    });
+  },
+);
 
 it.skipIf(REDIS.mayLack).each([
   ['skip', ['4@40', '2@100', '5@110'], []],

@@ -21,7 +21,7 @@ const received = (step: string, source = '/orders'): ReceivedEvent => ({ ...even
 
 describe('onStale', () => {
   it.each(Object.entries(STORES))(
-    '%s: skips only what is older for the same consumer, producer and aggregate',
+    '%s: skips only older events for the same consumer, producer and aggregate',
     async (_, imports) => {
       const app = closedAfterTest(await Test.createTestingModule({ imports: await imports() }).compile());
       await app.init();

@@ -7,7 +7,7 @@ import { GITHUB_SECRET, githubRequest } from './background-app.js';
 const PROGRAM = new URL('../../../processes/bundled/crash-background-route.js', import.meta.url);
 
 describe('a background route whose process is killed', () => {
-  it('takes effect once, after a SIGKILL that follows the response and another one in the method', async () => {
+  it('applies the event once, despite one SIGKILL after the response and another in the handler', async () => {
     const database = await createMigratedDatabase();
     onTestFinished(() => database.drop());
     await database.query('create table effects (id text)');

@@ -71,7 +71,7 @@ describe.each(PLATFORMS)('the body limit of a route on %s', (platform) => {
     ['/foreground', 3000],
     ['/class', 3000],
     ['/method', 1000],
-  ])('is exact on %s', async (path, limit) => {
+  ])('is enforced to the byte on %s', async (path, limit) => {
     expect((await app.github({ path, payload: bodyOf(limit) })).status).toBe(201);
     const stored = await app.stored();
     expect((await app.github({ path, payload: bodyOf(limit + 1) })).status).toBe(413);
@@ -124,7 +124,7 @@ describe('a large event of a background route', () => {
     expect(row?.length).toBeLessThan(2 * payload.length);
   });
 
-  it('passes the WAL relay, the dead letters and the dashboard', async () => {
+  it('works with the WAL relay, dead letters and the dashboard', async () => {
     const server = await startLogicalServer();
     onTestFinished(() => server.stop());
     const database = await server.createDatabase();

@@ -128,7 +128,7 @@ describe('the method of a background route', () => {
     expect([calls, (await app.counts()).records]).toEqual([2, 1]);
   });
 
-  it('does not get an id that is reused with other content, which becomes a dead letter', async () => {
+  it('is not called for an event that reuses an id with different content; that event becomes a dead letter', async () => {
     const payloads: unknown[] = [];
     const app = await start({
       controllers: [route('events', { background: true }, (c) => payloads.push(c.event.payload))],
@@ -216,7 +216,7 @@ describe('the method of a background route', () => {
   });
 });
 
-describe('an event that only the route of a newer process takes', () => {
+describe('an event that only the route of a newer process handles', () => {
   it('is left to that process, and spends no attempt', async () => {
     const release = (events: string[]) => [route('github', { ...GITHUB, events })];
     const newer = await start({ controllers: release(['issues', 'push']) });

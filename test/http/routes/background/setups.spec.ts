@@ -62,8 +62,8 @@ async function send(app: INestApplication): Promise<number> {
   return (await fetch(`${await app.getUrl()}/github`, await githubRequest())).status;
 }
 
-describe('a background route works', () => {
-  it('in an API process that only stores, with a worker process that has no HTTP server', async () => {
+describe('a background route', () => {
+  it('works in an API process that only stores, with a worker process that has no HTTP server', async () => {
     let calls = 0;
     const controller = route('github', GITHUB, () => calls++);
     const listeners = { transport: new InProcessTransport(), classes: [controller] };
@@ -83,7 +83,7 @@ describe('a background route works', () => {
     await eventually(() => expect(calls).toBe(2));
   });
 
-  it('beside a worker that lists its class but does not have it, and leaves its events alone', async () => {
+  it('keeps its events when a worker lists its class but does not provide it', async () => {
     const controller = route('github', GITHUB);
     await send(await listen({ imports: modules(), controllers: [controller] }));
     const listeners = { transport: new InProcessTransport(), classes: [controller] };
@@ -93,7 +93,7 @@ describe('a background route works', () => {
     expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
   });
 
-  it('with a destination of its name instead of the listeners option', async () => {
+  it('works with a destination of its name instead of the listeners option', async () => {
     let calls = 0;
     const imports = modules({
       listeners: undefined,
@@ -105,7 +105,7 @@ describe('a background route works', () => {
     expect(calls).toBe(1);
   });
 
-  it('on a named DataSource, whose outbox stores its events', async () => {
+  it('works on a named DataSource, whose outbox stores its events', async () => {
     const second = await createMigratedDatabase();
     onTestFinished(() => second.drop());
     const dataSource = getDataSourceToken('hooks');
@@ -123,7 +123,7 @@ describe('a background route works', () => {
     await eventually(async () => expect(await second.query('select from processed_events')).toHaveLength(1));
   });
 
-  it('with an inbox in SQLite and an outbox in PostgreSQL', async () => {
+  it('works with an inbox in SQLite and an outbox in PostgreSQL', async () => {
     let calls = 0;
     const dataSource = getDataSourceToken('local');
     const app = await listen({
@@ -141,7 +141,7 @@ describe('a background route works', () => {
   });
 });
 
-describe('startup names the cause when a background route cannot work', () => {
+describe('a misconfigured background route', () => {
   async function expectFailure(metadata: ModuleMetadata, message: RegExp): Promise<void> {
     const starting = listen({ controllers: [route('github', GITHUB)], imports: modules(), ...metadata });
     await expect(starting).rejects.toThrow(ConfigurationError);
@@ -166,26 +166,26 @@ describe('startup names the cause when a background route cannot work', () => {
     return [Hooks];
   }
 
-  it('without OutboxModule', () =>
+  it('fails at startup without OutboxModule', () =>
     expectFailure({ imports: [postgres(), inbox()] }, /Hooks\.receive .* OutboxModule is not imported/));
 
-  it('with only SQLite', () => {
+  it('fails at startup with only SQLite', () => {
     const sqlite = TypeOrmModule.forRoot({ type: 'better-sqlite3', driver: Database, database: ':memory:' });
     return expectFailure({ imports: [sqlite, inbox()] }, /Hooks\.receive .* PostgreSQL/);
   });
 
-  it('without the listeners option', () =>
+  it('fails at startup without the listeners option', () =>
     expectFailure({ imports: modules({ listeners: undefined }) }, /no outbox has an in-process destination "github"/));
 
-  it('with a disabled dispatcher and no list of classes', () =>
+  it('fails at startup with a disabled dispatcher and no list of classes', () =>
     expectFailure({ imports: modules({ dispatcher: { enabled: false } }) }, /Set "listeners\.classes"/));
 
-  it('with a list of classes that omits the controller', () => {
+  it('fails at startup with a list of classes that omits the controller', () => {
     const listeners = { transport: new InProcessTransport(), classes: [] };
     return expectFailure({ imports: modules({ listeners }) }, /Hooks\.receive .* omits its class/);
   });
 
-  it('in a request-scoped controller', () =>
+  it('fails at startup in a request-scoped controller', () =>
     expectFailure(
       { controllers: decorated({ type: Controller({ scope: Scope.REQUEST }) }) },
       /Hooks\.receive .* must not be request-scoped/,
@@ -196,17 +196,17 @@ describe('startup names the cause when a background route cannot work', () => {
     ['@Req', Req()],
     ['@Headers', Headers('x-github-event')],
     ['@Param', Param('tenant')],
-  ])('with a parameter that has %s', (_name, parameter) =>
+  ])('fails at startup with a parameter that has %s', (_name, parameter) =>
     expectFailure({ controllers: decorated({ parameter }) }, /Hooks\.receive .* no request for its parameter 1/),
   );
 
-  it('on a broker handler', () =>
+  it('fails at startup on a broker handler', () =>
     expectFailure(
       { controllers: decorated({ method: EventPattern('issues') as MethodDecorator }) },
       /Hooks\.receive .* for HTTP routes/,
     ));
 
-  it('with an interceptor on the method', () => {
+  it('fails at startup with an interceptor on the method', () => {
     const method: MethodDecorator = (...target) => {
       Post('github')(...target);
       UseInterceptors({ intercept: (_context, next) => next.handle() })(...target);
@@ -214,7 +214,7 @@ describe('startup names the cause when a background route cannot work', () => {
     return expectFailure({ controllers: decorated({ method }) }, /Hooks\.receive .* interceptor on the method/);
   });
 
-  it('with an invalid setting of its destination', () =>
+  it('fails at startup with an invalid setting of its destination', () =>
     expectFailure(
       { controllers: [route('github', { ...GITHUB, background: { maxAttempts: 0 } })] },
       /Hooks\.receive.*maxAttempts/,
@@ -228,11 +228,11 @@ describe('startup names the cause when a background route cannot work', () => {
     [{ background: { transaction: false }, onStale: 'skip' }, /"onStale" needs a transaction/],
     [{ maxBodyBytes: 32 * 1_048_576 + 1 }, /maxBodyBytes.*33554432/],
     [{ maxBodyBytes: '25mb' }, /maxBodyBytes/],
-  ])('with the options %j', (options, message) => {
+  ])('is rejected at class definition with the options %j', (options, message) => {
     expect(() => route('github', { ...GITHUB, ...(options as InboxConsumerOptions) })).toThrow(message);
   });
 
-  it('by a warning, if a route has a body limit but no parser of the inbox', async () => {
+  it("causes a startup warning if it has a body limit but the inbox's body parser is not installed", async () => {
     const metadata = () => ({ imports: modules(), controllers: [route('github', { ...GITHUB, maxBodyBytes: 5e6 })] });
     await listen(metadata());
     expect(warnings.join()).not.toContain('maxBodyBytes');

@@ -45,7 +45,7 @@ describe('the event that a background route gets', () => {
     ['a key named __proto__', '{"__proto__":{"admin":true}}'],
     ['a payload that is null', 'null'],
     ['the deepest nesting that is accepted', `${'['.repeat(1000)}1234567890123456${']'.repeat(1000)}`],
-  ])('is the one that was received, with %s', async (_case, payload) => {
+  ])('equals the received event, with %s', async (_case, payload) => {
     const id = randomUUID();
     const event = await sameInBoth('/github', (path) => app.github({ id, path, payload }));
     expect(event).toMatchObject({ id, type: 'issues', source: 'github' });
@@ -58,7 +58,7 @@ describe('the event that a background route gets', () => {
     expect(event).toMatchObject({ payload: { id: '12345678901234567891' } });
   });
 
-  it('has the longest id and type', async () => {
+  it('keeps an id and a type of the maximum length', async () => {
     const request = { id: 'i'.repeat(255), type: 't'.repeat(255) };
     expect(await sameInBoth('/github', (path) => app.github({ ...request, path }))).toMatchObject(request);
   });

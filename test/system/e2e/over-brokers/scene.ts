@@ -94,13 +94,13 @@ export function describeOver(name: string, { fault, isSkipped, keepsOrder, open,
       return row?.count ?? 0;
     };
 
-    it('nothing is lost, nothing takes effect twice, and who dies is succeeded', async () => {
+    it('every event takes effect exactly once, even when processes are killed and replaced', async () => {
       // Alone at first, so that they come to the work at which they die.
       const mortals = await Promise.all([
         start(consumer, shipping, { DIES_AFTER: String(Math.round(all * CONSUMER_DIES_AFTER)) }),
         start(dispatcher, queue.database, { DIES_AFTER: String(Math.round(all * DISPATCHER_DIES_AFTER)) }),
       ]);
-      // The dispatcher that dies is the reader of the WAL, too: nobody else is there.
+      // The dispatcher that dies is the reader of the WAL, too: no other process runs.
       const reading = { relay, slotState: relay === 'poll' ? 'none' : 'active' };
       await expect.poll(() => queue.module.get(RelayService).status(), PATIENT).toMatchObject(reading);
       await emitOrders(queue, transactions / 2);
