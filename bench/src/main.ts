@@ -81,7 +81,7 @@ function chosen({ only, soakMinutes }: BenchArguments): readonly Target[] {
   return targets.filter(({ id }) => only.size === 0 || [...only].map(nameOf).includes(id));
 }
 
-/** As somebody else would type it: the file that the result went to is nobody's business. */
+/** The command to reproduce the run, without the local path of the results file. */
 function commandOf(given: readonly string[]): string {
   const isOut = (argument: string | undefined): boolean => argument === '--out';
   const kept = given.filter((argument, index) => !/^--out(=|$)/.test(argument) && !isOut(given[index - 1]));

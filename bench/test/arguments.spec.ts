@@ -4,8 +4,8 @@ import { PUBLISHED } from '../src/report/chapters.js';
 
 const KNOWN = ['dispatcher-overhead', 'peer-throughput', 'hot-updates'];
 
-describe('arguments of the bench', () => {
-  it('without any, every target is measured five times', () => {
+describe("the benchmark's command line", () => {
+  it('measures every target five times by default', () => {
     expect(readArguments([], KNOWN)).toEqual({
       only: new Set(),
       isQuick: false,
@@ -17,7 +17,7 @@ describe('arguments of the bench', () => {
     });
   });
 
-  it('targets may be named in any case, in lists and again', () => {
+  it('accepts target names in any letter case, in lists and in repeated options', () => {
     const { only } = readArguments(['--only', 'p1, P10', '--only=Peer-Throughput'], KNOWN);
     expect([...only]).toEqual(['P1', 'P10', 'peer-throughput']);
   });
@@ -28,13 +28,13 @@ describe('arguments of the bench', () => {
     expect(only).toContain('whole-job');
   });
 
-  it('fewer rounds than five need a quick run, which has one', () => {
+  it('--quick defaults to one round, and --repeats sets the number of rounds', () => {
     expect(readArguments(['--quick'], KNOWN).repeats).toBe(1);
     expect(readArguments(['--quick', '--repeats', '3'], KNOWN).repeats).toBe(3);
     expect(readArguments(['--repeats', '7'], KNOWN).repeats).toBe(7);
   });
 
-  it('the minutes of a soak may be left out, wherever it stands', () => {
+  it('the duration after --soak is optional in any position', () => {
     expect(readArguments(['--soak'], KNOWN).soakMinutes).toBe(30);
     expect(readArguments(['--soak', '--json'], KNOWN)).toMatchObject({ soakMinutes: 30, isJson: true });
     expect(readArguments(['--soak', '5', '--out', 'x.json'], KNOWN)).toMatchObject({ soakMinutes: 5, out: 'x.json' });
@@ -58,7 +58,7 @@ describe('arguments of the bench', () => {
     [['--fast'], "Unknown option '--fast'"],
     [['P1'], "Unexpected argument 'P1'"],
     [['--only'], "Option '--only <value>' argument missing"],
-  ])('%j is refused, and the message says why', (given, complaint) => {
+  ])('%j is rejected with the reason', (given, complaint) => {
     expect(() => readArguments(given, KNOWN)).toThrow(ArgumentError);
     expect(() => readArguments(given, KNOWN)).toThrow(complaint);
   });

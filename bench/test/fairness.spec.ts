@@ -10,7 +10,7 @@ const slice = (second: number, process: string, destination: string, events: num
 });
 
 describe('fairness of several processes', () => {
-  it('shares are those of what was published, by process or by destination', () => {
+  it('sharesOf() returns the percentage of published events by process or by destination', () => {
     const slices = [slice(1, 'b', 'left', 30), slice(1, 'a', 'right', 50), slice(2, 'a', 'left', 20)];
     expect([...sharesOf(slices, 'process')]).toEqual([
       ['a', 70],
@@ -22,7 +22,7 @@ describe('fairness of several processes', () => {
     ]);
   });
 
-  it('progress goes from nothing to all, in the order of time whatever the order of the reports', () => {
+  it('progressOf() accumulates published events in time order, even if the reports are unordered', () => {
     const slices = [slice(10, 'a', 'left', 1000), slice(5, 'b', 'left', 3000)];
     const progress = progressOf(slices, 'left');
     expect(progress[0]).toEqual([0, 0]);
@@ -30,7 +30,7 @@ describe('fairness of several processes', () => {
     expect(progress.at(-1)).toEqual([10, 4]);
   });
 
-  it('destinations that are served in turn have a small gap, one after the other the widest', () => {
+  it('widestGap() is 0 for destinations that are served alternately, and 100 for those served sequentially', () => {
     const inTurn = [1, 2, 3, 4].flatMap((second) => [
       slice(second, 'a', 'left', 100),
       slice(second, 'a', 'right', 100),

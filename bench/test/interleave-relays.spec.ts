@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { againstPolling, interleaveRelays } from '../src/relays/interleave-relays.js';
 import type { Bench } from '../src/targets/target.js';
 
-describe('the relays at the same work', () => {
+describe('the relays in a benchmark', () => {
   const measure = async () => {
     const turns: string[] = [];
     const progress = { step: () => undefined, sample: () => undefined };
@@ -15,7 +15,7 @@ describe('the relays at the same work', () => {
     return { turns, figures };
   };
 
-  it('take turns, and the warm-up does not count in any of their figures', async () => {
+  it('are measured alternately, and the warm-up round is excluded', async () => {
     const { turns, figures } = await measure();
     expect(turns.join(' ')).toBe('poll wal wal-only wal-only wal poll poll wal wal-only');
     expect(figures.map(({ name, 'wal-only': { samples } }) => [name, samples])).toEqual([
@@ -24,7 +24,7 @@ describe('the relays at the same work', () => {
     ]);
   });
 
-  it('are compared with polling, each figure by a name of its own', async () => {
+  it('are compared with polling, in one named comparison for each figure', async () => {
     const { figures } = await measure();
     expect(againstPolling(figures).map(({ name, ratio, bound }) => [name, ratio, bound])).toEqual([
       ['p50, a load: wal', 0.75, undefined],

@@ -6,11 +6,11 @@ function comparison(name: string, ours: number, against: number, bound: Bound | 
   return compare(name, figure('ours', 'events/s', [ours]), figure('theirs', 'events/s', [against]), bound);
 }
 
-describe('the line for programs', () => {
+describe("the benchmark's JSON output", () => {
   const parsed = (comparisons: readonly Comparison[]): unknown =>
     JSON.parse(toJson(new Map([['P1', { comparisons }]])));
 
-  it('a target shows its tightest comparison and all of them', () => {
+  it('reports the comparison closest to its bound, and lists all comparisons', () => {
     expect(
       parsed([
         comparison('wide', 95, 100, { atLeast: 0.8 }),
@@ -35,7 +35,7 @@ describe('the line for programs', () => {
     });
   });
 
-  it('one missed bound makes a target missed, and is the one that is shown', () => {
+  it('marks a target as missed if one bound is missed, and reports that comparison', () => {
     expect(parsed([comparison('fine', 1, 1, { atLeast: 0.8 }), comparison('slow', 3, 1, { atMost: 2 })])).toMatchObject(
       {
         P1: { ratio: 3, target: 2, is: 'at most', met: false },
@@ -48,7 +48,7 @@ describe('the line for programs', () => {
     expect(parsed([])).toEqual({ P1: { met: true, parts: {} } });
   });
 
-  it('a target that could not be measured says why, and is not met', () => {
+  it('a target that could not be measured reports the reason, and is not met', () => {
     expect(JSON.parse(toJson(new Map([['P8', { failure: 'no Redis' }]])))).toEqual({
       P8: { met: false, failure: 'no Redis' },
     });

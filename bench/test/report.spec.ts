@@ -30,7 +30,7 @@ function result(overrides: Partial<StoredResult> = {}): StoredResult {
   };
 }
 
-describe('the report', () => {
+describe('the benchmark report', () => {
   const plot = { title: 'A curve', kind: 'lines', xLabel: 'x', yLabel: 'y', series: [] } as const;
 
   it('shows each comparison with its medians, spreads, ratio, bound and outcome', () => {
@@ -42,7 +42,7 @@ describe('the report', () => {
     expect(page).toContain('| [http](#http) | 0 of 1 |');
   });
 
-  it('says plainly what was missed', () => {
+  it('names the missed targets', () => {
     const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
     const { page } = toReport({ P4: result({ comparisons: [missed] }) });
     expect(page).toContain('| 3.00 | at most 2 | **missed** |');
@@ -78,7 +78,7 @@ describe('the report', () => {
     expect(page).toContain('`npm run bench -- --soak 30`');
   });
 
-  it('puts pictures beside the page and shows them', () => {
+  it('writes the plots next to the page and embeds them', () => {
     const { page, plots } = toReport({ P1: result({ plots: [plot, plot] }) });
     expect([...plots.keys()]).toEqual(['p1-1.svg', 'p1-2.svg']);
     expect(page).toContain('![A curve](performance/p1-2.svg)');
@@ -89,7 +89,7 @@ describe('the report', () => {
     expect(toReport({ P1: result() }).page).not.toContain('From a quick run');
   });
 
-  it('shows tables and notes, and a target that no chapter knows', () => {
+  it('shows tables and notes, and a target that belongs to no chapter', () => {
     const table = { title: 'Costs', columns: ['size', 'bytes'], rows: [['300 B', 1234.5]] };
     const { page } = toReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
     expect(page).toContain('## Further measurements\n\n### P99');
@@ -98,7 +98,7 @@ describe('the report', () => {
   });
 });
 
-describe('files of results', () => {
+describe('benchmark results files', () => {
   let folder: string;
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'bench-results-'));
@@ -116,7 +116,7 @@ describe('files of results', () => {
     expect(kept['dispatcher-overhead']?.comparisons[0]?.ours.samples).toEqual([40_000, 41_000, 39_000]);
   });
 
-  it('of several files, the later one counts', () => {
+  it('a later file overrides an earlier one', () => {
     const merged = mergeResults([
       { P1: result({ title: 'a' }), P2: result({ title: 'b' }) },
       { P1: result({ title: 'c' }) },
@@ -124,7 +124,7 @@ describe('files of results', () => {
     expect([merged.P1?.title, merged.P2?.title]).toEqual(['c', 'b']);
   });
 
-  it('what cannot be a file of results is refused before anything is measured, and stays as it is', async () => {
+  it('an invalid file is rejected before any measurement, and is not modified', async () => {
     const other = join(folder, 'package.json');
     await writeFile(other, '{"name":"mine"}');
     await expect(ResultsFile.open(other)).rejects.toThrow('was not written by npm run bench -- --out');

@@ -9,6 +9,8 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => server.stop());
 
-it('counts BEGIN, the finalize, the next claim and COMMIT for a batch', { timeout: 120_000 }, async () => {
+it('the sizing benchmark counts BEGIN, the finalize, the next claim and COMMIT for each batch', {
+  timeout: 120_000,
+}, async () => {
   expect(await measureQueries(server, SIZES[0], 10)).toBeCloseTo(4, 0);
 });

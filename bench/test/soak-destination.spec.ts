@@ -17,11 +17,11 @@ function event(aggregateId: string, sequence: bigint | undefined, attempt = 1): 
   return { envelope, destination: 'shaky', attempt, redrives: 0 };
 }
 
-describe('a destination of the soak', () => {
+describe('a destination of the soak test', () => {
   const kinds = async (destination: SoakDestination, batch: readonly OutgoingEvent[]): Promise<string[]> =>
     (await destination.publish(batch)).map(({ kind }) => kind);
 
-  it('cannot be reached while it is down, and counts nothing then', async () => {
+  it('is unreachable during an outage, and counts no events', async () => {
     let isDown = true;
     const destination = new SoakDestination({ isDown: () => isDown });
     expect(await kinds(destination, [event('a', 1n), event('b', undefined)])).toEqual(['unreachable', 'unreachable']);
@@ -30,7 +30,7 @@ describe('a destination of the soak', () => {
     expect(destination.delivered).toBe(1);
   });
 
-  it('holds what follows a refused event of the same aggregate, and refuses none twice', async () => {
+  it('holds the later events of an aggregate after a rejected event, and rejects no event twice', async () => {
     const destination = new SoakDestination({ refuseEvery: 2 });
     const batch = [event('a', 1n), event('b', 1n), event('b', 2n), event('c', undefined)];
     expect(await kinds(destination, batch)).toEqual(['delivered', 'retry', 'held', 'delivered']);
@@ -38,7 +38,7 @@ describe('a destination of the soak', () => {
     expect(destination.outOfOrder).toBe(0);
   });
 
-  it('a gap is out of order, a repetition is not', async () => {
+  it('counts a sequence gap as out of order, but not a duplicate', async () => {
     const destination = new SoakDestination();
     await destination.publish([event('a', 1n), event('a', 2n), event('a', 1n), event('a', 3n)]);
     expect(destination.outOfOrder).toBe(0);

@@ -21,7 +21,7 @@ const STEADY: Omit<SoakSample, 'minute'> = {
   connections: 14,
 };
 
-describe('the soak', () => {
+describe('the soak test', () => {
   const plan = planSoak(30);
 
   const judged = (at: (minute: number) => Partial<SoakSample>): string[] => {
@@ -43,28 +43,28 @@ describe('the soak', () => {
     }
   });
 
-  it('what stays as it was is flat', () => {
+  it('passes if all measurements stay constant', () => {
     expect(judged(() => ({}))).toEqual([]);
   });
 
-  it('a heap that grows by two percent of itself a minute is not flat, and is named', () => {
+  it('fails and names the heap if it grows by two percent a minute', () => {
     expect(judged((minute) => ({ heapMebibytes: 50 + minute }))).toEqual(['heap in use']);
   });
 
-  it('a table that goes up and down is flat, one whose peak has doubled is not', () => {
+  it("passes if a table's size fluctuates, and fails if its peak doubles", () => {
     expect(judged((minute) => ({ queueMebibytes: 8 + (minute % 2) }))).toEqual([]);
     expect(judged((minute) => ({ queueMebibytes: minute > 29 ? 18 : 8 }))).toEqual(['queue table']);
   });
 
-  it('deliveries that fall behind are not flat', () => {
+  it('fails if deliveries fall behind', () => {
     expect(judged((minute) => ({ steadyPerSecond: minute > 25 ? 180 : 200 }))).toEqual(['delivered, healthy']);
   });
 
-  it('a window without dead rows is better than any, not incomparable', () => {
+  it('passes if the number of dead rows drops to zero', () => {
     expect(judged((minute) => ({ logDeadTuples: minute > 20 ? 0 : 500 }))).toEqual([]);
   });
 
-  it('latency runs from the commit to the publish, and is none when the publish was told first', () => {
+  it('measures latency from commit to publish, and counts zero if the publish is reported first', () => {
     const latency = new CommitLatency();
     latency.committed('a', 100);
     latency.published('a', 103);

@@ -75,7 +75,7 @@ function overlapping(labels: readonly Label[]): string[] {
 }
 
 describe('a plot', () => {
-  it('is one SVG of its own ground, with nothing to load and no script', () => {
+  it('is a self-contained SVG with a white background and no script', () => {
     for (const svg of [drawPlot(LINES), drawPlot(BARS)]) {
       expect(svg).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" viewBox="0 0 760 \d+/);
       expect(svg).toContain('fill="#ffffff"');
@@ -83,7 +83,7 @@ describe('a plot', () => {
     }
   });
 
-  it('writes what has a meaning in XML as text', () => {
+  it('escapes XML special characters', () => {
     expect(drawPlot(LINES)).toContain('>Throughput &amp; &lt;size&gt;</text>');
   });
 
@@ -116,7 +116,7 @@ describe('a plot', () => {
     expect((second ?? 0) / (first ?? 1)).toBeCloseTo(3, 1);
   });
 
-  it('bars with long names lie down', () => {
+  it('shows long bar labels without overlap', () => {
     const names = [
       'pg-transactional-outbox with logical replication',
       'graphile-worker, tuned',
@@ -130,7 +130,7 @@ describe('a plot', () => {
     expect(overlapping(labelsOf(svg))).toEqual([]);
   });
 
-  it('no two labels overlap, and all lie on the paper', () => {
+  it('no two labels overlap, and all lie within the image', () => {
     const many = Array.from({ length: 12 }, (_, index) => `series ${index} with a name of its own`);
     const plots: Plot[] = [
       LINES,
@@ -160,7 +160,7 @@ describe('a plot', () => {
     }
   });
 
-  it('values that are all the same, or none at all, are drawn as well', () => {
+  it('can be drawn from identical values or from no values', () => {
     expect(
       drawPlot({
         ...LINES,

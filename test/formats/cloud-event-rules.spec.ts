@@ -39,7 +39,7 @@ describe('compared with the CloudEvents SDK', () => {
   });
 
   it.each([{ source: 'a b' }, { source: undefined }, { type: '' }, { type: 1 }, { time: 'now' }, { dataschema: 'x' }])(
-    'the problem of %o has the same words',
+    'the error message for %o is the same',
     (wrong) => {
       const attributes: Record<string, unknown> = { ...VALID, ...wrong };
       expect(() => requireCloudEvent(attributes)).toThrow(complaintAbout(attributes));

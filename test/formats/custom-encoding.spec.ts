@@ -16,7 +16,7 @@ it.each([
   ['header "count"', { headers: { count: 1 } }],
   ['header "note"', { headers: { note: 'a\nb' } }],
   ['not as a header', { headers: { 'Content-Type': 'text/plain' } }],
-])('names the problem of an invalid result: %s', (text, change) => {
+])('the error for an invalid result of encode names the problem: %s', (text, change) => {
   expect(toCustomMessage({ ...BINARY, ...change })).toEqual({ kind: 'dead', error: expect.stringContaining(text) });
 });
 

@@ -10,7 +10,7 @@ import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app
 import { hasQueued, isReading, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
 
 // A server of its own, because commits of everybody wait here, and its slots are taken away.
-describe('the WAL of a server', () => {
+describe('the WAL reader', () => {
   let server: EmbeddedPostgres;
   let database: TestDatabase;
   let app: OutboxApp;
@@ -34,7 +34,7 @@ describe('the WAL of a server', () => {
   const emit = (...steps: number[]): Promise<unknown> => emitSteps(app, 'a', ...steps);
   const events = async (): Promise<number> => (await database.query('select from outbox_event')).length;
 
-  /** Changes a setting of the whole server, on a connection whose own commits wait for nobody. */
+  /** Changes a setting of the whole server, on a connection whose own commits do not wait for a standby. */
   async function set(setting: string): Promise<void> {
     const admin = new pg.Client({ connectionString: server.url });
     await admin.connect();
@@ -51,7 +51,7 @@ describe('the WAL of a server', () => {
       expect(await database.query('show synchronous_standby_names')).toEqual([{ synchronous_standby_names: 'nobody' }]),
     );
 
-  it('tells of a commit that nobody sees yet, because it waits for a standby: its event is queued once, when it is seen', async () => {
+  it('queues an event once, and only after its commit, which waits for a standby, becomes visible', async () => {
     const asked: string[] = [];
     const original = PostgresReadingStore.prototype.queue;
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
@@ -78,7 +78,7 @@ describe('the WAL of a server', () => {
     expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2, 3]);
   });
 
-  it('tells of it again to the next reader, when one ends while it waits: its event is queued once', async () => {
+  it('queues an event once if the previous reader stopped while waiting for the commit to become visible', async () => {
     await set("set synchronous_standby_names = 'nobody'");
     await commitsWait();
     const waiting = emit(1);
@@ -100,7 +100,7 @@ describe('the WAL of a server', () => {
     expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2]);
   });
 
-  it('tells of an event that somebody has removed from the log: it is reported, and those behind it are read', async () => {
+  it('reports an event that was deleted from the event log, and reads the later events', async () => {
     const lines: string[] = [];
     vi.spyOn(Logger.prototype, 'error').mockImplementation((message: unknown) => void lines.push(String(message)));
     await reader.module.close();
@@ -115,7 +115,7 @@ describe('the WAL of a server', () => {
     );
   });
 
-  it('is kept no longer than the server was told: the slot is lost and replaced, and no event with it', async () => {
+  it('replaces a slot that exceeded max_slot_wal_keep_size, and loses no event', async () => {
     await reader.module.close();
     await emit(1, 2);
     await set("set max_slot_wal_keep_size = '1MB'");

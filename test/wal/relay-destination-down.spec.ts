@@ -49,7 +49,7 @@ describe('a destination that is down, while events are read from the WAL', () =>
     return Object.fromEntries(rows.map(({ destination, count }) => [destination, count]));
   };
 
-  it('holds neither the slot nor the others: its deliveries wait in the queue, and the WAL is given back', async () => {
+  it('blocks neither the slot nor other destinations: its deliveries wait in the queue, and the WAL is released', async () => {
     for (let number = 1; number <= STEPS; number += 1) {
       await app.dataSource.transaction((manager) =>
         app.outbox.emit(
@@ -74,7 +74,7 @@ describe('a destination that is down, while events are read from the WAL', () =>
     expect(await waiting()).toEqual({ down: EVENTS });
   });
 
-  it('gets all that has waited when it is back, in the order of each aggregate', async () => {
+  it('receives its backlog when it recovers, in the order of each aggregate', async () => {
     receiver.answerWith(() => ({ status: 204 }));
     const before = receiver.requests.length;
     await eventually(async () => expect(await waiting()).toEqual({}), { timeoutMs: 25_000 });

@@ -21,7 +21,7 @@ function findOlderServer(): string | undefined {
   }
 }
 
-it('before PostgreSQL 18, events of the WAL alone wait in the slot of a dropped publication until they are saved', {
+it('before PostgreSQL 18, wal-only events stay in the slot of a dropped publication until they are recovered', {
   timeout: 120_000,
 }, async (context) => {
   const older = findOlderServer();

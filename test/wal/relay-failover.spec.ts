@@ -9,7 +9,7 @@ import { relayRow, startWalApp } from '../support/wal-app.js';
 
 const PATIENT = { timeoutMs: 45_000 };
 
-describe('a standby that takes over while events are unread in the WAL', { timeout: 180_000 }, () => {
+describe('after a failover with unread events in the WAL', { timeout: 180_000 }, () => {
   let primary: EmbeddedPostgres;
   let standby: EmbeddedPostgres | undefined;
   let database: TestDatabase;
@@ -55,7 +55,7 @@ describe('a standby that takes over while events are unread in the WAL', { timeo
     await survivor.query('select pg_promote()');
   }
 
-  it('has no copy of the slot: they are queued from the log, in order', async (context) => {
+  it('the events are queued from the event log in order if the standby has no copy of the slot', async (context) => {
     const survivor = await follow(context, {});
     const before = await startWalApp({ database });
     await emitSteps(before, 'a', 1, 2);
@@ -75,7 +75,7 @@ describe('a standby that takes over while events are unread in the WAL', { timeo
     await after.module.close();
   });
 
-  it('has no copy of the slot: wal-only loses nothing that is emitted after the failover', async (context) => {
+  it('wal-only loses no event that is emitted after the failover, even if the standby has no copy of the slot', async (context) => {
     const survivor = await follow(context, {});
     const before = await startWalApp({ database });
     await before.module.get(RelayService).switchTo('wal-only', { by: 'test', reason: 'failover' });
@@ -91,7 +91,7 @@ describe('a standby that takes over while events are unread in the WAL', { timeo
   });
 
   it.for(['wal', 'wal-only'] as const)(
-    'has a copy of the slot: they are read on from it, each once (%s)',
+    "each event is read once from the standby's copy of the slot (%s)",
     async (relay, context) => {
       if ((await serverVersion(database)) < 17)
         skipLoudly(context, 'THIS POSTGRESQL IS OLDER THAN 17 and copies no slots');

@@ -7,7 +7,7 @@ import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp }
 /** More than are queued in one piece. */
 const MANY = 6000;
 
-describe('the many events that nobody has read from the WAL', { timeout: 90_000 }, () => {
+describe('a large backlog of unread events in the WAL', { timeout: 90_000 }, () => {
   let app: OutboxApp;
   beforeEach(async () => {
     app = await startOutboxApp();
@@ -19,7 +19,7 @@ describe('the many events that nobody has read from the WAL', { timeout: 90_000 
 
   const emit = (...steps: number[]): Promise<unknown> => emitSteps(app, 'a', ...steps);
 
-  /** Keeps whoever queues them waiting at the last one, and emits meanwhile. */
+  /** Blocks the queueing of the events at the last one, and emits meanwhile. */
   async function emitWhileTheyAreQueued(queueing: Promise<unknown>): Promise<void> {
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
@@ -47,7 +47,7 @@ describe('the many events that nobody has read from the WAL', { timeout: 90_000 
     expect(queued.map(({ sequence }) => sequence)).toEqual(queued.map((_, index) => index + 1));
   }
 
-  it('before the slot was lost are queued from the log in order, while others emit', async () => {
+  it('is queued from the event log in order after the slot is lost, while emits continue', async () => {
     const { slot } = await relayRow(app);
     await app.database.query('select pg_drop_replication_slot($1)', [slot]);
     const starting = startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
@@ -57,7 +57,7 @@ describe('the many events that nobody has read from the WAL', { timeout: 90_000 
     await (await starting).module.close();
   });
 
-  it('before a switch to polling are queued from the log in order, while others emit', async () => {
+  it('is queued from the event log in order after a switch to polling, while emits continue', async () => {
     const switching = app.module.get(RelayService).switchTo('poll', { by: 'test', reason: 'nobody reads' });
     await emitWhileTheyAreQueued(switching);
     expect(await switching).toMatchObject({ to: 'poll', queued: MANY + 1 });

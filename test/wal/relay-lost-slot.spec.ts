@@ -6,7 +6,7 @@ import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp }
 
 const CHANGE = { by: 'test', reason: 'to see it' };
 
-describe('a replication slot that is lost', { timeout: 90_000 }, () => {
+describe('recovery of the replication slot', { timeout: 90_000 }, () => {
   let app: OutboxApp;
   let reader: OutboxApp;
   beforeEach(async () => {
@@ -26,7 +26,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     await app.database.query('select pg_drop_replication_slot($1)', [slot]);
   }
 
-  it('loses no event: what was not read is queued from the log, in order, and the reading goes on', async () => {
+  it('after the slot is lost, unread events are queued from the event log in order, and reading resumes', async () => {
     await emit('a', 1, 2);
     await hasQueued(app, 2);
     await reader.module.close();
@@ -47,7 +47,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     expect(operation).toMatchObject({ actor: 'the relay', affected: 4 });
   });
 
-  it('of a database that was restored on another server is replaced, and what either side emitted is delivered', async () => {
+  it('the slot is replaced after a restore on another server, and events emitted on either server are delivered', async () => {
     await emit('a', 1);
     await hasQueued(app, 1);
     await reader.module.close();
@@ -65,7 +65,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     expect((await queuedSteps(app)).map(({ step }) => step)).toEqual([1, 2, 3, 4]);
   });
 
-  it('counts as lost when it is ahead of the tables, as after a failover to a standby that lagged: what stands between is queued', async () => {
+  it('a slot that is ahead of the tables, as after a failover to a lagging standby, counts as lost, and the skipped events are queued', async () => {
     await emit('a', 1);
     await hasQueued(app, 1);
     const [before] = await app.database.query(
@@ -96,7 +96,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     expect((await queuedSteps(app)).map(({ step }) => step)).toEqual([1, 2, 3]);
   });
 
-  it('is given up at its limit: what is unread is queued from the log, events are polled, the WAL is free', async () => {
+  it('a slot that retains too much WAL is dropped, unread events are queued from the event log, and the relay switches to polling', async () => {
     await reader.module.close();
     await emit('a', 1);
     await app.database.query('create table busy as select generate_series(1, 20000) as id');
@@ -114,7 +114,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     expect((await app.module.get(RelayService).status()).relay).toBe('poll');
   });
 
-  it('is no loss where a switch to polling died before its commit: an intact slot is read on', async () => {
+  it('reading resumes from the intact slot after a switch to polling crashed before its commit', async () => {
     await reader.module.close();
     await emit('a', 1);
     // Emitters were told, and the rest was rolled back.
@@ -127,7 +127,7 @@ describe('a replication slot that is lost', { timeout: 90_000 }, () => {
     await hasQueued(app, 2);
   });
 
-  it('does not become a second one when a switch was interrupted before emitters knew', async () => {
+  it('a switch to the WAL reuses the slot of an interrupted switch', async () => {
     const relay = app.module.get(RelayService);
     await relay.switchTo('poll', CHANGE);
     const { slot } = await beginAndDie(app);

@@ -5,7 +5,7 @@ import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outb
 import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
 
 // PostgreSQL 18 passes over what is written while a publication is missing or has a filter, and says nothing to the reader.
-describe('a publication that does not tell of everything', { timeout: 90_000 }, () => {
+describe('a publication that omits events', { timeout: 90_000 }, () => {
   let app: OutboxApp;
   beforeAll(async () => {
     app = await startWalApp();
@@ -26,27 +26,24 @@ describe('a publication that does not tell of everything', { timeout: 90_000 }, 
       (name: string) => `alter publication ${name} set table outbox_event where (type <> 'order.step')`,
     ],
     ['gets a list of columns', (name: string) => `alter publication ${name} set table outbox_event (id, type)`],
-    ['says nothing of inserts', (name: string) => `alter publication ${name} set (publish = 'delete')`],
-    ['loses the log', (name: string) => `alter publication ${name} drop table outbox_event`],
-  ])(
-    'loses no event when it %s while it is read: it is made anew, with the slot, and the order stays',
-    async (_, spoil) => {
-      await emit(1, 2);
-      await hasQueued(app, 2);
-      await app.database.query(spoil(await publication()));
-      await emit(3);
-      await emit(4, 5);
-      await hasQueued(app, 5);
-      await emit(6);
-      await hasQueued(app, 6);
-      expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2, 3, 4, 5, 6]);
-      expect(await lastReason()).toBe(
-        'the replication slot was lost: its publication was changed or dropped, so events may have been skipped',
-      );
-    },
-  );
+    ['stops publishing inserts', (name: string) => `alter publication ${name} set (publish = 'delete')`],
+    ['stops including outbox_event', (name: string) => `alter publication ${name} drop table outbox_event`],
+  ])('is recreated with the slot if it %s during reading, and no event is lost or reordered', async (_, spoil) => {
+    await emit(1, 2);
+    await hasQueued(app, 2);
+    await app.database.query(spoil(await publication()));
+    await emit(3);
+    await emit(4, 5);
+    await hasQueued(app, 5);
+    await emit(6);
+    await hasQueued(app, 6);
+    expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2, 3, 4, 5, 6]);
+    expect(await lastReason()).toBe(
+      'the replication slot was lost: its publication was changed or dropped, so events may have been skipped',
+    );
+  });
 
-  it('loses no event when it is dropped and made again between two looks of the reader', async () => {
+  it('loses no event if it is dropped and recreated between two checks by the reader', async () => {
     const name = await publication();
     await emit(1);
     await hasQueued(app, 1);
@@ -63,7 +60,7 @@ describe('a publication that does not tell of everything', { timeout: 90_000 }, 
     expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 2, 3]);
   });
 
-  it('is not read at all: it is found out before the first change is', async () => {
+  it('is detected before the reader opens the replication stream', async () => {
     const other = await startOutboxApp({ database: app.database });
     await app.module.close();
     await other.database.query(

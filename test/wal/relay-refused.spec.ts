@@ -31,7 +31,7 @@ function said(): string[] {
 const saying = (lines: readonly string[], text: string): Promise<void> =>
   eventually(async () => expect(lines.join('\n')).toContain(text));
 
-describe('a server that does not let its WAL be read', () => {
+describe('a server that does not allow logical replication', () => {
   let server: EmbeddedPostgres;
   let database: TestDatabase;
   beforeAll(async () => {
@@ -44,7 +44,7 @@ describe('a server that does not let its WAL be read', () => {
     await server.stop();
   });
 
-  it('has its events polled: the log, the doctor and a switch name the setting and what to do', async () => {
+  it('the relay falls back to polling, and the log, the doctor and switchTo() name the setting to change', async () => {
     const lines = said();
     const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
     await saying(lines, POLLED);
@@ -62,7 +62,7 @@ describe('a server that does not let its WAL be read', () => {
   });
 });
 
-describe('a role that asks for the WAL', () => {
+describe('the database role of an application with the WAL relay', () => {
   let database: TestDatabase;
   let role: string;
   let app: OutboxApp | undefined;
@@ -96,7 +96,7 @@ describe('a role that asks for the WAL', () => {
     return startOutboxApp({ database, dataSource, outbox: { migrate: 'verify', ...outbox } });
   };
 
-  it('may emit and dispatch with the rights that were granted before the relay was there, and has its events polled', async () => {
+  it('can emit and dispatch by polling with the privileges that were granted before the relay existed', async () => {
     await database.query(
       `grant select, insert, update, delete on outbox_event, outbox_delivery, outbox_aggregate, outbox_destination,
          outbox_lane, outbox_schema_version to ${role}`,
@@ -108,7 +108,7 @@ describe('a role that asks for the WAL', () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
   });
 
-  it('is told that it may not replicate, and its events are polled', async () => {
+  it('falls back to polling without REPLICATION, and the reason is logged', async () => {
     await database.query(`grant select, update on outbox_delivery_relay to ${role}`);
     const lines = said();
     app = await start({ relay: 'wal' });
@@ -119,7 +119,7 @@ describe('a role that asks for the WAL', () => {
     await app.dispatcher.drain();
   });
 
-  it('is told what lets it make the publication, and that the owner may do it', async () => {
+  it('gets the SQL for the table owner in the log if it cannot create the publication', async () => {
     await database.query(`alter role ${role} replication`);
     const lines = said();
     app = await start({ relay: 'wal' });
@@ -127,7 +127,7 @@ describe('a role that asks for the WAL', () => {
     expect(lines.join('\n')).toContain('run as the owner: drop publication if exists');
   });
 
-  it('reads with REPLICATION and the rights on the tables, when somebody else has switched', async () => {
+  it('can read the WAL with REPLICATION and the table privileges, after another role has switched the relay', async () => {
     const owner = await startOutboxApp({ database });
     const [reader] = await Promise.all([
       start({ relay: 'wal' }),
@@ -142,7 +142,7 @@ describe('a role that asks for the WAL', () => {
     await app.dispatcher.drain();
   });
 
-  it('switches with REPLICATION, the publication made for it, and the mode and the record to write', async () => {
+  it('can switch the relay with REPLICATION, an existing publication, and write access to the mode and the audit log', async () => {
     const { slot } = await named(database);
     await database
       .query(
@@ -163,7 +163,7 @@ describe('a role that asks for the WAL', () => {
 });
 
 describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
-  it('the WAL is refused with a word about "wal.connection", and read with it', async () => {
+  it('reading the WAL fails with an error that names "wal.connection", and works with that option', async () => {
     const database = await createTestDatabase();
     const bouncer = await startPgBouncer(database.url, DOCUMENTED ?? '');
     const through: OutboxAppOptions = { database: { ...database, url: bouncer.through(database.url) } };

@@ -8,7 +8,7 @@ import { type RestartablePostgres, startRestartablePostgres } from '../system/ch
 const PATIENT = { timeoutMs: 60_000 };
 const TOO_LATE = 'the commit reached the disk before the crash';
 
-describe('a PostgreSQL that crashes while its WAL is read', { timeout: 120_000 }, () => {
+describe('when PostgreSQL crashes while its WAL is read', { timeout: 120_000 }, () => {
   let postgres: RestartablePostgres;
   let app: OutboxApp | undefined;
   beforeEach(async () => {
@@ -31,7 +31,7 @@ describe('a PostgreSQL that crashes while its WAL is read', { timeout: 120_000 }
   }
 
   it.each(['wal', 'wal-only'] as const)(
-    'forgets that an event was queued: it is read and queued again (%s)',
+    'an event whose queued delivery was lost is read and queued again (%s)',
     // Another backend can write the WAL before the signal takes effect. Only that failure of the set-up is retried.
     { retry: { count: 4, condition: new RegExp(TOO_LATE) } },
     async (relay) => {

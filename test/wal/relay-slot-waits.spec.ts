@@ -4,7 +4,7 @@ import { eventually } from '../support/eventually.js';
 import { startOutboxApp, step } from '../support/outbox-app.js';
 import { closeWalApp, isReading } from '../support/wal-app.js';
 
-it('a slot is made although a transaction has written for longer than a switch waits for locks', async () => {
+it('a slot is created even if a writing transaction outlasts the lock timeout of the switch', async () => {
   const app = await startOutboxApp();
   const runner = app.dataSource.createQueryRunner();
   await runner.startTransaction();

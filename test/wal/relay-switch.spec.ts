@@ -23,7 +23,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
   });
   afterAll(() => closeWalApp(app));
 
-  /** Emits to a few aggregates until told to stop; answers how many events were committed. */
+  /** Emits to a few aggregates until told to stop; returns how many events were committed. */
   function emitAllTheTime(): { stop(): Promise<number> } {
     let isStopped = false;
     let emitted = 0;
@@ -52,7 +52,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     }
   }
 
-  it('loses and doubles nothing and keeps the order, to polling and back, again and again', async () => {
+  it('repeated switches to polling and back do not lose, duplicate or reorder events', async () => {
     const emitters = emitAllTheTime();
     for (let round = 0; round < 3; round += 1) {
       const toPoll = await relay.switchTo('poll', CHANGE);
@@ -77,7 +77,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     expect(later).toMatchObject([{ committed: 3, delivered: 3, pending: 0, unread: 0 }]);
   });
 
-  it('to polling queues from the log what a reader that hangs has not read, and nobody gets it a new slot meanwhile', async () => {
+  it('a switch to polling queues the events that a stalled reader has not read, once each and in order', async () => {
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, [step('a', 1), step('a', 2)]));
     const report = await relay.switchTo('poll', CHANGE, { catchUpMs: 100 });
@@ -85,7 +85,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await expectEachQueuedOnceInOrder(2);
   });
 
-  it('to polling reads to the end and keeps the slot while unrelated tables are written', async () => {
+  it('a switch to polling reads the remaining WAL and keeps the slot while unrelated tables are written', async () => {
     // After an event, an idle reader stores its position twice. From then on it only renews its lease.
     const queue = vi.spyOn(PostgresReadingStore.prototype, 'queue');
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', 1)));
@@ -103,7 +103,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     expect(Number((await relayRow(app)).epoch) - Number(epoch), 'the end, and no seizure before').toBe(1);
   });
 
-  it('to polling that fails after it has given up on a reader lets others read on at once', async () => {
+  it('reading resumes immediately if a switch to polling fails after it stopped waiting for a stalled reader', async () => {
     const hanging = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
@@ -118,7 +118,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await expectEachQueuedOnceInOrder(1);
   });
 
-  it('to polling that is given up leaves that of another process alone', async () => {
+  it("abandoning a switch to polling does not release another process's switch", async () => {
     const seized = `update outbox_delivery_relay set epoch = epoch + 1, owner = $1, lease_until = now() + $2::interval`;
     await app.database.query(seized, ['switch to polling', '1 minute']);
     await new PostgresRelayControl(app.dataSource, tableNames).abandonEnding();
@@ -127,7 +127,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await isReading(app);
   });
 
-  it('does not take the log while a transaction that emits stays open, and changes nothing then', async () => {
+  it('switchTo() rejects and changes nothing if an emitting transaction outlasts lockTimeoutMs', async () => {
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, step('a', 1));
@@ -140,7 +140,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     await expectEachQueuedOnceInOrder(1);
   });
 
-  it('says so when there is nothing to change, and writes down what it has changed', async () => {
+  it('switchTo() reports when the mode is unchanged, and records a change in the audit log', async () => {
     expect(await relay.switchTo('wal', CHANGE)).toMatchObject({ isChanged: false, to: 'wal' });
     await relay.switchTo('poll', { by: 'mara', reason: 'the server moves' });
     const [last] = await app.database.query(
@@ -149,7 +149,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
     expect(last).toEqual({ actor: 'mara', action: 'relay-poll', reason: 'the server moves' });
   });
 
-  it('gives the slot back, and no later start of an application takes one against the switch', async () => {
+  it('a switch to polling drops the slot, and an application that starts later with relay: "wal" creates no new slot', async () => {
     await relay.switchTo('poll', CHANGE);
     const other = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
     await other.dataSource.transaction((manager) => other.outbox.emit(manager, step('a', 1)));
@@ -162,7 +162,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
 });
 
 describe('a switch to the WAL', { timeout: 90_000 }, () => {
-  it('keeps the order of an aggregate whose writer began before the switch, and comes after one that began later', async () => {
+  it('keeps the order of an aggregate when a transaction from before the switch emits after a newer transaction', async () => {
     const app = await startOutboxApp();
     await (await startWalApp({ database: app.database })).module.close();
     await app.database.query("select setval('outbox_delivery_relay_mode', 1)");
@@ -190,7 +190,7 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     await closeWalApp(app);
   });
 
-  it('is taken back when no process reads it, and nothing is lost', async () => {
+  it('is reverted if no process reads the WAL, and no event is lost', async () => {
     const app = await startOutboxApp();
     const relay = app.module.get(RelayService);
     await expect(relay.switchTo('wal', CHANGE, { readerWithinMs: 300 })).rejects.toThrow('no WAL reader started');
@@ -200,7 +200,7 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     await closeWalApp(app);
   });
 
-  it('says to repeat it once a reader runs, and then reports that emits were not blocked', async () => {
+  it('asks the operator to retry once a reader runs, and the retry reports that emits were not blocked', async () => {
     const app = await startOutboxApp();
     const relay = app.module.get(RelayService);
     const failure = await relay.switchTo('wal', CHANGE, { readerWithinMs: 300 }).catch((error) => error);

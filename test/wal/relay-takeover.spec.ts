@@ -21,7 +21,7 @@ create trigger record_write before update on outbox_delivery_relay
   for each row when (old.epoch = new.epoch) execute function record_write();
 create trigger record_write after insert on outbox_delivery for each row execute function record_write()`;
 
-describe('a process that reads the WAL', () => {
+describe('the process that reads the WAL', () => {
   let app: OutboxApp;
   let receiver: RecordingServer;
   /** Events that were committed; the log of `wal-only` may be behind. */
@@ -105,7 +105,7 @@ describe('a process that reads the WAL', () => {
     }
   }
 
-  it('that is killed is followed by another, and nothing is lost or out of order', async () => {
+  it('is replaced by another process when it is killed, and no event is lost or reordered', async () => {
     const doomed = await theReader();
     const emitters = emitAllTheTime();
     await eventually(() => expect(receivedIds(receiver).length).toBeGreaterThan(30));
@@ -116,7 +116,7 @@ describe('a process that reads the WAL', () => {
     await expectArrived();
   });
 
-  it('that hangs loses its turn when the lease ends, and writes nothing under its old epoch when it resumes', async () => {
+  it('loses its lease when it hangs, and writes nothing under its old epoch when it resumes', async () => {
     await app.database.query(RECORD_WRITES);
     const hung = await theReader();
     const before = receivedIds(receiver).length;

@@ -16,7 +16,7 @@ const logged = async ({ database }: OutboxApp): Promise<number> => {
   return row?.count ?? -1;
 };
 
-describe('events that stand in the WAL alone until they are read', () => {
+describe('events in wal-only mode', () => {
   let app: OutboxApp;
   let relay: RelayService;
   beforeAll(async () => {
@@ -53,7 +53,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     expect(received?.envelope.headers).toMatchObject(headers);
   });
 
-  it('are not there when their transaction, or a part of it, is rolled back', async () => {
+  it('are discarded when their transaction or savepoint is rolled back', async () => {
     const failing = app.dataSource.transaction(async (manager) => {
       await app.outbox.emit(manager, step('rolled back', 1));
       throw new Error('no');
@@ -111,7 +111,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     expect(await app.database.query(inTimeOrder)).toEqual([{ sequence: 1 }, { sequence: 2 }]);
   });
 
-  it('are stored once, each of 2,000 in one transaction, although the reader ends in the middle of it', async () => {
+  it('are stored once each, even if the reader stops in the middle of a transaction with 2,000 events', async () => {
     let batches = 0;
     const original = PostgresReadingStore.prototype.queue;
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
@@ -120,7 +120,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     ) {
       const answer = await original.apply(this, args);
       if (args[1].messages.length > 0) batches += 1;
-      // The commit came through, its answer did not.
+      // The commit succeeded, but its response was lost.
       if (batches === 2) throw new Error('connection lost');
       return answer;
     });
@@ -132,7 +132,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     );
   });
 
-  it('are neither lost nor doubled nor out of order by switches while they are emitted', async () => {
+  it('are not lost, duplicated or reordered by concurrent relay switches', async () => {
     let isStopped = false;
     let emitted = 0;
     const one = async (aggregate: string): Promise<void> => {
@@ -155,7 +155,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     }
   });
 
-  it('that cannot be read are passed over and kept in the record of operations, and the next ones are read', async () => {
+  it('are skipped and recorded in the audit log if they are unreadable, and later events are read', async () => {
     const prefix = '"public"."outbox_event" event';
     await app.database.query('select pg_logical_emit_message(true, $1, $2)', [prefix, '{"format":1,"id":"no']);
     await app.database.query('select pg_logical_emit_message(true, $1, $2)', [prefix, '{"format":99}']);
@@ -171,7 +171,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     ]);
   });
 
-  it('do not depend on the publication, which names rows, from PostgreSQL 18 on', async (context) => {
+  it('do not depend on the publication on PostgreSQL 18 and later', async (context) => {
     // What happens before is in relay-dropped-publication.spec.ts.
     if ((await serverVersion(app.database)) < 18) skipLoudly(context, 'THIS POSTGRESQL IS OLDER THAN 18');
     const { slot } = await relayRow(app);
@@ -183,7 +183,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     await hasQueued(app, 2);
   });
 
-  it('can be polled again when nothing has been emitted for a while, and nobody writes', async () => {
+  it('a switch to polling succeeds on an idle database', async () => {
     await emit(step('a', 1));
     await hasQueued(app, 1);
     const position = 'select position::text from outbox_delivery_relay';
@@ -199,7 +199,7 @@ describe('events that stand in the WAL alone until they are read', () => {
     expect(await relay.switchTo('poll', CHANGE, { catchUpMs: 3000 })).toMatchObject({ to: 'poll', queued: 0 });
   });
 
-  it('are not given up to polling while a reader hangs: the switch is refused, and nothing is lost', async () => {
+  it('a switch to polling is rejected while the reader hangs, and no event is lost', async () => {
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(step('a', 1));
     await expect(relay.switchTo('poll', CHANGE, { catchUpMs: 50 })).rejects.toThrow('did not reach the end of the WAL');
@@ -209,8 +209,8 @@ describe('events that stand in the WAL alone until they are read', () => {
   });
 });
 
-describe('an application that is to have no rows', () => {
-  it('begins so at its first start, when somebody reads', { timeout: 90_000 }, async () => {
+describe('an application with relay: "wal-only"', () => {
+  it('switches to wal-only at its first startup, once a reader runs', { timeout: 90_000 }, async () => {
     const app = await startWalApp({ outbox: { relay: 'wal-only' } });
     await eventually(async () => expect((await app.module.get(RelayService).status()).relay).toBe('wal-only'), {
       timeoutMs: 25_000,
@@ -221,7 +221,7 @@ describe('an application that is to have no rows', () => {
   });
 
   // A slot waits for the transactions of other files.
-  it('says what is lost with a slot: from where to where, and when', { timeout: 90_000 }, async () => {
+  it('records the WAL range and the time of the loss when its slot is lost', { timeout: 90_000 }, async () => {
     const app = await startOutboxApp();
     let reader = await startWalApp({ database: app.database });
     await reader.module.get(RelayService).switchTo('wal-only', CHANGE);
@@ -245,7 +245,7 @@ describe('an application that is to have no rows', () => {
   });
 
   it.each(['missing', 'ahead of the tables'])(
-    'writes rows while the slot is %s, and loses none',
+    'writes events as rows while the slot is %s, and loses none',
     { timeout: 90_000 },
     async (fault) => {
       const app = await startOutboxApp();
@@ -273,7 +273,7 @@ describe('an application that is to have no rows', () => {
     },
   );
 
-  it('may not give the WAL up that holds the only copy of events', async () => {
+  it('fails at startup if wal.giveUpRetainedBytes is set', async () => {
     const refused = startOutboxApp({ outbox: { relay: 'wal-only', wal: { giveUpRetainedBytes: 1_000_000_000 } } });
     await expect(refused).rejects.toThrow('"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only"');
   });

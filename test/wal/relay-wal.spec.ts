@@ -40,7 +40,7 @@ describe('events that are read from the WAL', () => {
     expect(app.memory.received.map(({ envelope }) => envelope.payload)).toMatchObject([{ orderId: id }]);
   });
 
-  it('wake nobody up before the reader has queued them', async () => {
+  it('cause no wake-up until the reader has queued them', async () => {
     const waking = vi.spyOn(Signal.prototype, 'announce');
     const reading = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(noted(randomUUID()), step('one', 1));
@@ -51,7 +51,7 @@ describe('events that are read from the WAL', () => {
     waking.mockRestore();
   });
 
-  it('are not there when their transaction is rolled back', async () => {
+  it('are discarded when their transaction is rolled back', async () => {
     const failing = app.dataSource.transaction(async (manager) => {
       await app.outbox.emit(manager, step('rolled back', 1));
       throw new Error('no');
@@ -62,7 +62,7 @@ describe('events that are read from the WAL', () => {
     expect(await queuedSteps(app)).toMatchObject([{ orderId: 'committed' }]);
   });
 
-  it('keep the order of an aggregate, whose transactions overlap', async () => {
+  it('keep the order of an aggregate when its transactions overlap', async () => {
     const ids = [randomUUID(), randomUUID()];
     await Promise.all(Array.from({ length: 40 }, (_, number) => emit(step(ids[number % 2] ?? '', number))));
     await hasQueued(app, 40);
@@ -73,7 +73,7 @@ describe('events that are read from the WAL', () => {
     }
   });
 
-  it('of nested transactions count as those of the outer one', async () => {
+  it('belong to the outer transaction if they are emitted in a nested transaction', async () => {
     await app.dataSource.transaction(async (manager) => {
       await manager.transaction((inner) => app.outbox.emit(inner, step('nested', 1)));
       await manager
@@ -88,7 +88,7 @@ describe('events that are read from the WAL', () => {
     expect((await queuedSteps(app)).map((queued) => queued.step)).toEqual([1, 3]);
   });
 
-  it('are queued once, each of 2,000 in one transaction, although the reader ends in the middle of it', async () => {
+  it('are queued once each, even if the reader stops in the middle of a transaction with 2,000 events', async () => {
     let batches = 0;
     const original = PostgresReadingStore.prototype.queue;
     const broken = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
@@ -97,7 +97,7 @@ describe('events that are read from the WAL', () => {
     ) {
       const answer = await original.apply(this, args);
       if (args[1].events.length > 0) batches += 1;
-      // The commit came through, its answer did not.
+      // The commit succeeded, but its response was lost.
       if (batches === 2) throw new Error('connection lost');
       return answer;
     });
@@ -110,7 +110,7 @@ describe('events that are read from the WAL', () => {
     );
   });
 
-  it('stay in the log while they are unread, whatever their age', async () => {
+  it('are not pruned from the event log while they are unread, whatever their age', async () => {
     const held = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(noted(randomUUID()));
     expect(await pruneAll()).toBe(0);
@@ -123,7 +123,7 @@ describe('events that are read from the WAL', () => {
     await eventually(async () => expect(await pruneAll()).toBe(1));
   });
 
-  it('are queued by their emitter when that is an older library, and not a second time', async () => {
+  it('are not queued again if an older library version queued them in emit()', async () => {
     await app.database.query(`with e as (
       insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations)
       values (gen_random_uuid(), 'order', 'old', 'order.noted', '{"orderId":"old"}', '{memory}') returning id)
@@ -132,7 +132,7 @@ describe('events that are read from the WAL', () => {
     await hasQueued(app, 2);
   });
 
-  it('do not hold WAL back while nothing is emitted and others write', async () => {
+  it('the slot does not retain WAL while only unrelated tables are written', async () => {
     const confirmed = async (): Promise<string> => {
       const [row] = await app.database.query<{ lsn: string }>(
         `select confirmed_flush_lsn::text as lsn from pg_replication_slots where slot_name = $1`,
@@ -155,7 +155,7 @@ describe('events that are read from the WAL', () => {
     );
   });
 
-  it('are read on by another process when the connection of the reader is cut', async () => {
+  it('are read by another process after the reader loses its connection', async () => {
     await app.database.query(`select pg_terminate_backend(active_pid) from pg_replication_slots where slot_name = $1`, [
       (await relayRow(app)).slot,
     ]);

@@ -27,7 +27,7 @@ export class BenchServer {
     return new BenchServer(server.url, () => server.stop());
   }
 
-  /** Also in the middle of a measurement: its databases go, and whoever uses them loses the connection. */
+  /** Drops the databases even during a measurement, which terminates their connections. */
   async stop(): Promise<void> {
     for (const name of this.databases) await this.drop(name);
     await this.stopServer();
@@ -78,7 +78,7 @@ export class BenchServer {
 
   private async drop(name: string): Promise<void> {
     if (!this.databases.delete(name)) return; // after an interruption, two want it gone
-    // Whoever reads the WAL keeps the database from being dropped, and would be back at once.
+    // A WAL reader prevents dropping the database, and would reconnect immediately.
     await this.administer(`alter database ${name} with allow_connections false`);
     await this.administer(
       `select pg_terminate_backend(active_pid, 10000) from pg_replication_slots where database = '${name}' and active`,

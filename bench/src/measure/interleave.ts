@@ -6,7 +6,7 @@ export interface Side {
   readonly name: string;
   /** Puts everything into the state that each measurement starts from. Not timed. */
   prepare?(): Promise<void>;
-  /** One measurement; answers its figure. */
+  /** One measurement; returns its figure. */
   measure(): Promise<number>;
 }
 

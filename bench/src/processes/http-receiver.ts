@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 /**
- * Reads every request to its end and answers 204: the fastest receiver there is, in a process of its own. Says its port
+ * Reads every request to its end and responds with 204: the fastest receiver there is, in a process of its own. Prints its port
  * to the process that forked it, and ends with it.
  */
 const server = createServer({ keepAliveTimeout: 60_000 }, (request, response) => {

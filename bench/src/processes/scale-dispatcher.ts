@@ -42,7 +42,7 @@ setInterval(report, REPORT_EVERY_MS);
 
 let draining: AbortController | undefined;
 process.on('message', (message) => {
-  const { command } = message as ScaleCommand; // nobody else has the channel
+  const { command } = message as ScaleCommand; // only the parent process writes to this channel
   if (command === 'drain') void drain();
   else draining?.abort();
 });

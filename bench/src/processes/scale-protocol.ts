@@ -9,13 +9,13 @@ export type ScaleReport =
   | { readonly report: 'stopped' }
   /** Events published per destination since the last report. */
   | { readonly report: 'published'; readonly at: number; readonly counts: Readonly<Record<string, number>> }
-  /** Events that this process holds a lease of and will never answer for. */
+  /** Events that this process holds a lease of and will never finalize. */
   | { readonly report: 'holding'; readonly eventIds: readonly string[] };
 
 export interface ScaleSettings {
   readonly databaseUrl: string;
   readonly instanceName: string;
-  /** `driven`: drains when told to. `loop`: runs by itself, as in production. `hanging`: takes a batch, never answers. */
+  /** `driven`: drains on command. `loop`: runs by itself, as in production. `hanging`: takes a batch, never returns. */
   readonly mode: 'driven' | 'loop' | 'hanging';
   readonly leaseMs?: number;
   readonly pollIntervalMs?: number;

@@ -16,7 +16,7 @@ export interface Writers {
 const WARM_UP_SHARE = 0.1;
 
 /**
- * The transaction that writes an order and its event, while nobody relays or dispatches.
+ * The transaction that writes an order and its event, while no relay or dispatcher runs.
  *
  * @returns microseconds for each.
  */

@@ -12,7 +12,7 @@ export interface RelayFigures extends Readonly<Record<Relay, Figure>> {
  * Lets the relays take turns at the same work. Each measurement has to make a database of its own: a slot that is left
  * from another one would have the server read along.
  *
- * @param units of all figures that a measurement answers, by their names.
+ * @param units of all figures that a measurement returns, by their names.
  */
 export async function interleaveRelays<Name extends string>(
   { progress, repeats }: Bench,

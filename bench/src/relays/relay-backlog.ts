@@ -11,7 +11,7 @@ import { startRelaying, WRITING } from './relaying.js';
 
 const WRITERS = 8;
 
-/** Commits orders with an event each while nobody relays or dispatches; the emitter has gone when it resolves. */
+/** Commits orders with an event each while no relay or dispatcher runs, then closes the emitter. */
 export async function leaveBacklog(database: BenchDatabase, relay: Relay, events: number): Promise<void> {
   const transport = new CountingTransport();
   await (await startRelaying(database, relay, transport)).close();

@@ -24,7 +24,7 @@ export interface StoredResult extends TargetResult {
 /** Results by the id of their target. */
 export type StoredResults = Readonly<Record<string, StoredResult>>;
 
-/** The file cannot be read or written, or somebody else wrote it; the message says which. */
+/** The file cannot be read or written, or another program wrote it; the message says which. */
 export class ResultsFileError extends Error {}
 
 const FORMAT = 'outbox-bench-results-1';

@@ -14,7 +14,7 @@ export class ScaleProcess {
     private readonly child: ChildProcess,
   ) {
     child.on('message', (report) => {
-      for (const listener of [...this.listeners]) listener(report as ScaleReport); // nobody else has the channel
+      for (const listener of [...this.listeners]) listener(report as ScaleReport); // only the child writes to it
     });
   }
 
@@ -48,7 +48,7 @@ export class ScaleProcess {
     });
   }
 
-  /** Tells nobody any more. */
+  /** Stops reporting arrivals. */
   forget(): void {
     this.listeners.clear();
   }

@@ -3,7 +3,7 @@ import type { BenchStepped } from './bench-events.js';
 
 /**
  * Takes everything at once and checks that the numbers of each aggregate only grow. One aggregate can be refused: its
- * events are answered with `retry`, and those behind them in the same call are held, as the contract asks.
+ * events get the outcome `retry`, and those behind them in the same call are held, as the contract asks.
  */
 export class OrderCheckingTransport implements Transport {
   readonly capabilities = { batch: true, keepsOrderPerKey: true, deduplicates: false };

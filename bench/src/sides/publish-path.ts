@@ -6,11 +6,11 @@ import type { Library } from './library.js';
 
 export const PER_SECOND = 100;
 
-/** A way from a commit to whoever is told of it. */
+/** A path from a commit to the receiver of its event. */
 export interface PublishPath {
   /** The application that writes; all of its transactions insert an order first. */
   readonly writer: Library;
-  /** States the fact inside the transaction; answers the id under which it arrives. */
+  /** Emits the event inside the transaction; returns the id under which it arrives. */
   state(manager: EntityManager, orderId: string, call: number): Promise<string>;
   /** What has arrived since it was asked last. */
   collect(): Promise<Moments>;

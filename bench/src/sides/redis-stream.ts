@@ -13,7 +13,7 @@ export class BenchStream {
     private readonly name: string,
   ) {}
 
-  /** Undefined when no server answers. */
+  /** Undefined when no server responds. */
   static async open(): Promise<BenchStream | undefined> {
     const url = process.env.REDIS_URL ?? 'redis://127.0.0.1:6379';
     const client = new Redis(url, { lazyConnect: true, connectTimeout: 2000, retryStrategy: () => null });
@@ -28,7 +28,7 @@ export class BenchStream {
     return new BenchStream(client, `outbox-bench:${process.pid}`);
   }
 
-  /** Adds all entries in one round trip; answers for each one why it was not added, or null. */
+  /** Adds all entries in one round trip; returns for each one why it was not added, or null. */
   async add(entries: readonly StreamEntry[]): Promise<readonly (Error | null)[]> {
     const pipeline = this.client.pipeline();
     for (const fields of entries) pipeline.xadd(this.name, '*', ...fields);

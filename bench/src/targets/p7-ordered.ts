@@ -9,7 +9,7 @@ import type { Bench, Plot, Target, TargetResult } from './target.js';
 const DAY_MS = 86_400_000;
 
 interface Skew extends Omit<Backlog, 'events'> {
-  /** Aggregate whose first event is answered with `retry`, so that all of it is held back and the rest has to flow. */
+  /** Aggregate whose first event gets the outcome `retry`, so that all of it is held back and the rest has to flow. */
   readonly refusing?: string;
 }
 

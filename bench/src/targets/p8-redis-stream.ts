@@ -64,7 +64,7 @@ function measureOn(stream: BenchStream, { server, size, repeats, progress }: Ben
         against: {
           name: 'serial raw loop',
           prepare,
-          // The loop answers events per second, without the time that it takes to connect.
+          // The loop returns events per second, without the time that it takes to connect.
           measure: async () => checked((events / (await drainByRawLoop(database, rawLoop))) * 1000),
         },
         alone: { name: 'XADD alone', prepare: () => stream.clear(), measure: () => timeAlone(stream, events) },

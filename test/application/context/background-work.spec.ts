@@ -57,7 +57,7 @@ it.each<[string, (app: OutboxApp) => Promise<unknown>]>([
     "the testing kit's drain",
     (app) => app.outbox.transaction(() => app.outbox.emit(step('c', 1))).then(() => drain(app.module)),
   ],
-])('%s from a request publishes without its context', async (_name, request) => {
+])("%s from a request publishes without the request's async context", async (_name, request) => {
   const seen: unknown[] = [];
   const memory = new MemoryTransport({
     respond() {

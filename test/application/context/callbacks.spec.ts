@@ -9,12 +9,12 @@ const CASES = [...OUTBOX_CASES, ...TRANSPORT_CASES, ...INBOX_CASES];
 /** Callbacks that are not properties of an options type. */
 const DECORATED = ['EmitsEvent.map', 'guard', 'handler', 'listener'];
 
-it('every function in an options type has a case', () => {
+it('every callback option has a test case for its async context', () => {
   const covered = new Set(CASES.flatMap(({ callbacks }) => callbacks));
   expect([...covered].sort()).toEqual([...callbackOptions(), ...DECORATED].sort());
 });
 
-describe('with concurrent tenants, a callback sees its own caller or no context', () => {
+describe('with concurrent tenants, a callback sees the async context of its own caller, or none', () => {
   for (const { title, callbacks, mayLack, run } of CASES) {
     it.skipIf(mayLack)(title, async () => {
       const probe = new ContextProbe();

@@ -44,12 +44,12 @@ function listenerOf(work: () => Promise<void>): new () => object {
   return Listener;
 }
 
-describe('a module that closes its client during a backlog costs no event an attempt', () => {
+describe('a module that closes its client at shutdown, during a backlog', () => {
   it.each([
     { title: 'with a global outbox', isGlobal: true, name: undefined },
     { title: 'with an outbox that is not global', isGlobal: false, name: undefined },
     { title: 'with a named DataSource', isGlobal: true, name: 'orders' },
-  ])('$title', async ({ isGlobal, name }) => {
+  ])('costs no event an attempt $title', async ({ isGlobal, name }) => {
     const database = await harness.database();
     const dataSource = getDataSourceToken(name);
     const leased = (): Promise<unknown[]> =>

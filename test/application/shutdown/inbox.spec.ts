@@ -92,7 +92,7 @@ describe.each([
     expect(await failures()).toEqual([]);
   });
 
-  it.skipIf(mayLack)('continues after shutdownGraceMs, and does not count what fails then', async () => {
+  it.skipIf(mayLack)('continues after shutdownGraceMs, and does not count later handler failures', async () => {
     const closed = gate();
     const mail = new MailClient(() => {
       closed.open();

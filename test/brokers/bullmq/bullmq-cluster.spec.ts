@@ -35,7 +35,7 @@ describe.skipIf(mayLackRedisServer)('BullmqTransport on Redis Cluster', () => {
     expect(await publish(options)).toEqual({ kind: 'delivered' });
   });
 
-  it('a job whose parent is in another slot is a failure of its own event', async () => {
+  it('a job whose parent is in another hash slot fails only its own event', async () => {
     const jobOptions = { parent: { id: '1', queue: '{orders}:orders' } };
 
     expect(await publish({ prefix: '{emails}', jobOptions })).toMatchObject({ kind: 'retry' });

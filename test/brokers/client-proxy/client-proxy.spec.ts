@@ -72,7 +72,7 @@ describe('ClientProxyTransport', () => {
     (count) => arrivals.take(count),
   );
 
-  it('with "send" an event is delivered when its handler has answered, and not when it failed', async () => {
+  it('with "send", an event is delivered when its handler replies, but not when the handler fails', async () => {
     const transport = new ClientProxyTransport({ client: tcp(port), method: 'send' });
     const event = outgoingEvent({ type: 'order.asked' });
     expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
@@ -86,7 +86,7 @@ describe('ClientProxyTransport', () => {
     await transport.close();
   });
 
-  it('sends the result of encode with the event id, and never without it', async () => {
+  it('sends the result of encode only if it contains the event id', async () => {
     const event = outgoingEvent({ type: 'custom' });
     const value = { eventId: event.envelope.id };
     const transport = new ClientProxyTransport({ client: tcp(port), encode: () => value });
@@ -96,7 +96,7 @@ describe('ClientProxyTransport', () => {
     await transport.close();
   });
 
-  it('goes on after the other side was away', async () => {
+  it('delivers again after the receiver restarts', async () => {
     const transport = new ClientProxyTransport({ client: tcp(port), method: 'send' });
     const event = outgoingEvent({ type: 'order.asked' });
     expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
@@ -108,15 +108,16 @@ describe('ClientProxyTransport', () => {
     await transport.close();
   });
 
-  describe('what "emit" proves where nobody listens: nothing, so that it is called delivered', () => {
+  describe('with "emit" and no consumer', () => {
     const name = `test-${randomUUID()}`;
-    it.skipIf(redis.mayLack)('with Redis, which tells whoever subscribes at the moment', () =>
-      expectProvesNothing({ transport: NestTransport.REDIS, options: { host: new URL(redis.url).hostname } }),
+    it.skipIf(redis.mayLack)(
+      'an event counts as delivered on Redis, although only current subscribers receive it',
+      () => expectProvesNothing({ transport: NestTransport.REDIS, options: { host: new URL(redis.url).hostname } }),
     );
-    it.skipIf(nats.mayLack)('with NATS, which tells whoever subscribes at the moment', () =>
+    it.skipIf(nats.mayLack)('an event counts as delivered on NATS, although only current subscribers receive it', () =>
       expectProvesNothing({ transport: NestTransport.NATS, options: { servers: [nats.url] } }),
     );
-    it.skipIf(rabbitmq.mayLack)('with RabbitMQ, where nobody reads the queue; it keeps the message', () =>
+    it.skipIf(rabbitmq.mayLack)('an event counts as delivered on RabbitMQ, and stays in the queue', () =>
       expectProvesNothing({
         transport: NestTransport.RMQ,
         options: {
@@ -141,7 +142,7 @@ describe('the options of ClientProxyTransport', () => {
   it.each([
     [{}, /"client" is not a ClientProxy/],
     [{ client: { connect: () => undefined, emit: () => undefined }, method: 'post' }, /"method" is "post"/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new ClientProxyTransport(options as never)).toThrow(message);
   });
 });

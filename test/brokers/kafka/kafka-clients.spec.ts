@@ -55,7 +55,7 @@ describe("a producer that behaves as Confluent's", () => {
   });
 });
 
-describe.each(['', '..', 'with space', 'größe', 'x'.repeat(250)])('the invalid topic number %#', (topic) => {
+describe.each(['', '..', 'with space', 'größe', 'x'.repeat(250)])('an invalid topic name (case %#)', (topic) => {
   const dead = { kind: 'dead', error: expect.stringContaining('is not a valid Kafka topic') };
 
   it('fails only its own event', async () => {

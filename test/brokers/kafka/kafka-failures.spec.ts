@@ -26,8 +26,8 @@ const UNREACHABLE = [
 ];
 
 // A real broker cannot be made to return every error, so these are created and wrapped by KafkaJS's own code.
-describe('KafkaTransport, where Kafka refuses', () => {
-  it('every error of the protocol is classified: few are dead, few unreachable, all others tried again', async () => {
+describe('the error handling of KafkaTransport', () => {
+  it('every Kafka protocol error is classified as dead, unreachable or, in most cases, retry', async () => {
     const found = { dead: [] as string[], unreachable: [] as string[] };
     for (const { type, code } of errorCodes) {
       const { kind, error } = await outcomeOf(createErrorFromCode(code));
@@ -41,26 +41,26 @@ describe('KafkaTransport, where Kafka refuses', () => {
   });
 
   it.each([
-    ['an answer that did not come in time', new KafkaJSRequestTimeoutError('Request Produce timed out'), 'retry'],
+    ['a request timeout', new KafkaJSRequestTimeoutError('Request Produce timed out'), 'retry'],
     ['a connection lost midway', connectionError('ECONNRESET'), 'retry'],
     ['a lock that was not released', textless(KafkaJSLockTimeout, 'Timeout while acquiring lock'), 'retry'],
     ['metadata without the topic', new KafkaJSTopicMetadataNotLoaded('Topic metadata not loaded'), 'retry'],
-    ['a mistake of the client', new TypeError('x is not a function'), 'retry'],
-    ['nobody who listens', connectionError('ECONNREFUSED'), 'unreachable'],
-    ['a name that nobody knows', connectionError('ENOTFOUND'), 'unreachable'],
-    ['no broker at all', textless(KafkaJSBrokerNotFound, 'No brokers in the metadata'), 'unreachable'],
+    ['a client error', new TypeError('x is not a function'), 'retry'],
+    ['a refused connection', connectionError('ECONNREFUSED'), 'unreachable'],
+    ['an unknown host name', connectionError('ENOTFOUND'), 'unreachable'],
+    ['the absence of any broker', textless(KafkaJSBrokerNotFound, 'No brokers in the metadata'), 'unreachable'],
     ['a wrong password', textless(KafkaJSSASLAuthenticationError, 'Authentication failed'), 'unreachable'],
-  ])('%s', async (_, error, kind) => {
+  ])('classifies %s', async (_, error, kind) => {
     expect(await outcomeOf(error)).toMatchObject({ kind, error: expect.stringContaining(error.message) });
   });
 
-  it('what is no error at all is tried again, with its text', async () => {
+  it('a thrown value that is not an Error is retried, and its text is kept', async () => {
     const transport = transportWith(() => Promise.reject('out of luck'));
     expect(await publishOne(transport)).toMatchObject({ kind: 'retry', error: expect.stringContaining('out of luck') });
     await transport.close();
   });
 
-  it('a batch that is refused for one of its records is sent by its parts, in the order of each aggregate', async () => {
+  it('a batch that is rejected because of one record is split and sent again, in the order of each aggregate', async () => {
     const kafka = refusing(({ value }) => value.includes('bad'), 'MESSAGE_TOO_LARGE');
     const [a, b] = [{ aggregateId: 'a' }, { aggregateId: 'b' }];
     const outcomes = await kafka.transport.publish(
@@ -87,7 +87,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
     ['NOT_ENOUGH_REPLICAS', 'unreachable'],
     ['POLICY_VIOLATION', 'unreachable'],
     ['NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'retry'],
-  ])('%s of one topic costs the events of another one nothing', async (type, kind) => {
+  ])('%s for one topic does not affect the events of another topic', async (type, kind) => {
     const kafka = refusing(({ topic }) => topic.endsWith('locked'), type);
     const [locked, open] = [{ aggregateType: 'locked' }, { aggregateType: 'open' }];
     const outcomes = await kafka.transport.publish(
@@ -98,7 +98,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
     expect(outcomes.map((outcome) => outcome.kind)).toEqual(['delivered', kind, 'delivered']);
   });
 
-  it('the parts of a batch that are left when the time is over are not sent', async () => {
+  it('the remaining parts of a split batch are not sent after the timeout', async () => {
     const call = new AbortController();
     let batches = 0;
     const transport = transportWith(async ({ topicMessages }) => {
@@ -114,7 +114,7 @@ describe('KafkaTransport, where Kafka refuses', () => {
     expect(batches).toBe(2);
   });
 
-  it('an answer that did not come is not asked for once more by parts: the time is over', async () => {
+  it('a batch whose request timed out is not split and sent again', async () => {
     const batches: Batch[] = [];
     const transport = transportWith(async (batch) => {
       batches.push(batch);

@@ -66,7 +66,7 @@ describe('a stand-in for a broker that throttles, such as Azure Event Hubs,', ()
   });
 });
 
-it("the code in a handler's error reply is not taken for an error of Kafka", async () => {
+it("the code in a handler's error reply is not mistaken for an error of Kafka", async () => {
   const reply = { status: 'error', code: POLICY_VIOLATION, message: 'out of stock' };
   const client = Object.assign(new ClientKafka({}), { connect: idle, send: () => throwError(() => reply) });
 

@@ -56,7 +56,7 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
   );
 
   it.skipIf(node22.mayLack)(
-    '@platformatic/kafka keeps the contract on Node 22, without kafkajs',
+    '@platformatic/kafka passes the transport contract on Node 22, without kafkajs',
     async () => {
       const child = fork(new URL('../../processes/dist/platformatic-contract.js', import.meta.url), cluster.brokers, {
         execPath: join(node22.folder(), 'bin/node'),
@@ -149,7 +149,7 @@ describe('the options of KafkaTransport', () => {
     [{ kafka: undefined }, /"kafka" must be KafkaJS options with "brokers"/],
     [{ kafka: {} }, /"kafka" must be KafkaJS options with "brokers"/],
     [{ kafka: { brokers: ['a:1'] }, maxMessageBytes: -1 }, /"maxMessageBytes" is -1/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new KafkaTransport(options as never)).toThrow(message);
   });
 });

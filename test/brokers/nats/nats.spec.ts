@@ -86,7 +86,7 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     ]);
   });
 
-  it('a second copy counts as delivered and is told to be a duplicate', async () => {
+  it('a repeated event counts as delivered and is marked as a duplicate', async () => {
     const transport = new NatsTransport(options);
     const event = outgoingEvent();
     expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
@@ -100,7 +100,7 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     expect((await arrivals.take(2)).map(({ id }) => id)).toEqual([event.envelope.id, event.envelope.id]);
   });
 
-  it('an event larger than the server takes is dead, and so is one with a subject that is none', async () => {
+  it("an event that exceeds the server's size limit or has an invalid subject becomes a dead letter", async () => {
     const transport = new NatsTransport({ ...options, subject: ({ envelope }) => envelope.type });
     const large = outgoingEvent({ payload: 'x'.repeat(2_000_000) });
     expect(await publishOne(transport, large)).toMatchObject({ kind: 'dead' });
@@ -128,7 +128,7 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     await arrivals.take(1);
   });
 
-  it('a subject with a wildcard is dead, but "*" and ">" within a token are ordinary characters', async () => {
+  it('a subject with a wildcard makes the event a dead letter, but "*" and ">" within a token are ordinary characters', async () => {
     const transport = new NatsTransport({ ...options, subject: ({ envelope }) => `${name}.${envelope.payload}` });
     const batch = ['own.*', '*.own', 'own.>', 'a*b>'].map((payload) => outgoingEvent({ payload }));
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
@@ -138,13 +138,16 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     await arrivals.take(1);
   });
 
-  it.each(['$OUTBOX.active', '$JS.API', '$JS.ACK', '$SYS'])('a subject under %s is dead', async (prefix) => {
-    const transport = new NatsTransport({ ...options, subject: () => `${prefix}.${name}` });
-    const outcome = await publishOne(transport).finally(() => transport.close());
-    expect(outcome).toEqual({ kind: 'dead', error: expect.stringContaining('reserved') });
-  });
+  it.each(['$OUTBOX.active', '$JS.API', '$JS.ACK', '$SYS'])(
+    'a subject under %s makes the event a dead letter',
+    async (prefix) => {
+      const transport = new NatsTransport({ ...options, subject: () => `${prefix}.${name}` });
+      const outcome = await publishOne(transport).finally(() => transport.close());
+      expect(outcome).toEqual({ kind: 'dead', error: expect.stringContaining('reserved') });
+    },
+  );
 
-  it('an acknowledgement that does not come in time makes it go on over another connection', async () => {
+  it('opens a new connection after an acknowledgement times out', async () => {
     const proxy = await startTcpProxy(nats.url);
     const transport = new NatsTransport({ ...options, nats: proxy.through(nats.url), ackTimeoutMs: 200 });
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
@@ -171,7 +174,7 @@ describe('the options of NatsTransport', () => {
   it.each([
     [{ nats: undefined }, /"nats" must be/],
     [{ nats: NOWHERE, ackTimeoutMs: 0 }, /"ackTimeoutMs" is 0/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new NatsTransport(options as never)).toThrow(message);
   });
 });

@@ -7,7 +7,7 @@ import { mayLackRabbitmqServer, type RabbitmqServer, startRabbitmqServer } from 
 
 const PATIENT = { timeout: 20_000 };
 
-describe.skipIf(mayLackRabbitmqServer)('RabbitmqTransport while RabbitMQ has an alarm and blocks who publishes', () => {
+describe.skipIf(mayLackRabbitmqServer)('RabbitmqTransport while RabbitMQ has an alarm and blocks publishers', () => {
   let server: RabbitmqServer;
   beforeAll(async () => {
     server = await startRabbitmqServer();
@@ -27,7 +27,7 @@ describe.skipIf(mayLackRabbitmqServer)('RabbitmqTransport while RabbitMQ has an 
       },
     });
 
-  it('is unreachable, with the reason, from the first event on, and goes on when the alarm is over', async () => {
+  it('reports "unreachable" with the reason from the first event on, and resumes when the alarm clears', async () => {
     const transport = openTransport();
     await transport.connect();
     await raiseAlarm();
@@ -42,7 +42,7 @@ describe.skipIf(mayLackRabbitmqServer)('RabbitmqTransport while RabbitMQ has an 
     await transport.close();
   }, 120_000);
 
-  it('has its events wait without a spent attempt, and says in the log for what they wait', async () => {
+  it('spends no attempt on waiting events, and the reason is logged', async () => {
     const queue = await startOutboxQueue();
     await queue.emitOrdered('order-1', 2);
     await queue.emitUnordered(3);

@@ -59,14 +59,14 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     });
   });
 
-  it('an unroutable event can be dead at once', async () => {
+  it("unroutable: 'dead' makes an unroutable event a dead letter immediately", async () => {
     const transport = new RabbitmqTransport({ ...options, unroutable: 'dead' });
     const outcome = await publishOne(transport, outgoingEvent({ type: 'nobody.listens' }));
     await transport.close();
     expect(outcome).toMatchObject({ kind: 'dead', error: expect.stringContaining('NO_ROUTE') });
   });
 
-  it('a full queue that rejects what comes is not delivered to', async () => {
+  it('an event that a full queue rejects does not count as delivered', async () => {
     const { queue } = await channel.assertQueue('', {
       exclusive: true,
       arguments: { 'x-max-length': 1, 'x-overflow': 'reject-publish' },
@@ -80,7 +80,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     expect(outcomes[2]).toMatchObject({ error: expect.stringContaining('full') });
   });
 
-  it('an exchange that is not there makes the destination unreachable, until somebody makes it', async () => {
+  it('a missing exchange makes the destination unreachable until it is created', async () => {
     const missing = `${exchange}-later`;
     const transport = new RabbitmqTransport({ ...options, exchange: missing });
     expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable', error: expect.stringContaining(missing) });
@@ -92,7 +92,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     await transport.close();
   });
 
-  it('a message survives the broker where its queue does, and says what it is', async () => {
+  it("a message is persistent, and has the event's id, type and timestamp as properties", async () => {
     const { queue } = await channel.assertQueue('', { exclusive: true });
     await channel.bindQueue(queue, exchange, 'order.kept');
     const transport = new RabbitmqTransport(options);
@@ -109,7 +109,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     await arrivals.take(1);
   });
 
-  it('a payload over the limit is dead without being sent, because RabbitMQ would close the channel', async () => {
+  it('a payload over the limit becomes a dead letter without being sent, because RabbitMQ would close the channel', async () => {
     const transport = new RabbitmqTransport({ ...options, maxMessageBytes: 1000 });
     const outcomes = await transport.publish(
       [outgoingEvent(), outgoingEvent({ payload: 'x'.repeat(1000) })],
@@ -138,7 +138,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     await proxy.close();
   });
 
-  it('an exchange that goes while it publishes costs nobody his event: what was not confirmed is tried again', async () => {
+  it('deleting the exchange during a publish loses no event: unconfirmed events are retried', async () => {
     const gone = `${exchange}-gone`;
     await channel.assertExchange(gone, 'fanout', { durable: false });
     const { queue } = await channel.assertQueue('', { exclusive: true });
@@ -153,7 +153,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     await transport.close();
   });
 
-  it('makes the topology that it is given on each new connection', async () => {
+  it('declares the configured topology on each new connection', async () => {
     const own = `${exchange}-own`;
     const queue = `${own}-queue`;
     const transport = new RabbitmqTransport({
@@ -186,7 +186,7 @@ describe('the options of RabbitmqTransport', () => {
     [{ url: NOWHERE, exchange: '' }, /"exchange" is ""/],
     [{ url: NOWHERE, unroutable: 'delivered' }, /"unroutable" is "delivered"/],
     [{ url: NOWHERE, maxMessageBytes: 0.5 }, /"maxMessageBytes" is 0.5/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new RabbitmqTransport(options as never)).toThrow(message);
   });
 });

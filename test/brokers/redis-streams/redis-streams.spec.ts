@@ -57,7 +57,7 @@ function declareTests(flavour: RedisFlavour): void {
     take,
   );
 
-  it('an event that Redis refuses holds the later ones of its aggregate, and nobody else', async () => {
+  it('an event that Redis rejects holds back only the later events of its aggregate', async () => {
     await client.set(`${prefix}outbox.event.broken`, 'no stream');
     const transport = new RedisStreamsTransport(options);
     const broken = { aggregateType: 'broken', aggregateId: 'a' };
@@ -87,7 +87,7 @@ function declareTests(flavour: RedisFlavour): void {
     expect(fields.map(String)).toEqual(['content-type', BINARY.contentType, 'tenant', 'a b', 'ce_id', id, 'data']);
   });
 
-  it('a stream keeps about as many entries as it is told to', async () => {
+  it('a stream is trimmed to approximately maxLength entries', async () => {
     const transport = new RedisStreamsTransport({ ...options, maxLength: 100 });
     for (let round = 0; round < 5; round += 1) {
       await transport.publish(
@@ -102,7 +102,7 @@ function declareTests(flavour: RedisFlavour): void {
     await client.del(stream);
   });
 
-  it('an account that must not write makes the destination unreachable, and it goes on when it may', async () => {
+  it('an account without write permission makes the destination unreachable until the permission is granted', async () => {
     const username = prefix.slice(0, -1);
     await client.call('ACL', 'SETUSER', username, 'on', '>secret', '~*', '+@all', '-@scripting');
     const transport = new RedisStreamsTransport({ redis: { ...options.redis, username, password: 'secret' } });
@@ -139,7 +139,7 @@ function declareTests(flavour: RedisFlavour): void {
     await client.call('ACL', 'DELUSER', username);
   });
 
-  it('goes on after its connection was cut', async () => {
+  it('delivers again after a lost connection', async () => {
     const transport = new RedisStreamsTransport({ redis: { ...options.redis, connectionName: prefix } });
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
     const clients = (await client.client('LIST')) as string;
@@ -157,7 +157,7 @@ describe('the options of RedisStreamsTransport', () => {
     [{ redis: undefined }, /"redis" must be/],
     [{ redis: NOWHERE, maxLength: 0 }, /"maxLength" is 0/],
     [{ redis: NOWHERE, source: ' ' }, /"source"/],
-  ])('%j is refused', (options, message) => {
+  ])('the constructor rejects %j', (options, message) => {
     expect(() => new RedisStreamsTransport(options as never)).toThrow(message);
   });
 });

@@ -128,14 +128,14 @@ for (const { kind, isSkipped, open } of BROKERS) {
       return transport;
     };
 
-    it('none is left when it is closed', async () => {
+    it('close() leaves no connection open', async () => {
       const transport = await openTransport();
       expect(proxy.open(ANY)).toBeGreaterThan(0);
       await transport.close?.();
       await expect.poll(() => proxy.open(ANY)).toBe(0);
     });
 
-    it('on one that answers nothing any more, it comes back when its time is over, and goes on over another', async () => {
+    it('publish() returns at its timeout if a connection stops responding, and later uses a new connection', async () => {
       const transport = await openTransport();
       proxy.swallow(ANY);
       const publishing = publishOne(transport, outgoingEvent(), AbortSignal.timeout(TIMEOUT_MS));
@@ -147,14 +147,14 @@ for (const { kind, isSkipped, open } of BROKERS) {
       await expect.poll(() => proxy.open(ANY), { timeout: 10_000 }).toBe(0);
     });
 
-    it('on one that answers nothing any more it can be closed', async () => {
+    it('close() returns even if a connection has stopped responding', async () => {
       const transport = await openTransport();
       proxy.swallow(ANY);
       await beforeTimer(5000, transport.close?.());
       await expect.poll(() => proxy.open(ANY), { timeout: 10_000 }).toBe(0);
     });
 
-    it('on one that ends before the answer, the event is tried again: the broker may have it', async () => {
+    it('an event is retried if the connection closes before the acknowledgement, because the broker may have stored it', async () => {
       const transport = await openTransport();
       proxy.swallow(ANY);
       const publishing = publishOne(transport, outgoingEvent(), AbortSignal.timeout(10_000));

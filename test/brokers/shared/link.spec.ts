@@ -6,8 +6,8 @@ const batch = [outgoingEvent(), outgoingEvent()];
 const never = (): Promise<never> => new Promise(() => undefined);
 const delivered = async () => batch.map(() => ({ kind: 'delivered' as const }));
 
-describe('what a transport speaks through', () => {
-  it('is opened once, whoever asks, and again after it was dropped', async () => {
+describe('the connection of a transport (Link)', () => {
+  it('is opened once for all callers, and reopened after it is dropped', async () => {
     let opened = 0;
     const link = new Link({ open: async () => ({ number: ++opened }), close: async () => undefined });
     const [one, same] = await Promise.all([link.get(), link.get()]);
@@ -18,7 +18,7 @@ describe('what a transport speaks through', () => {
     expect(await link.get()).toEqual({ number: 2 });
   });
 
-  it('that cannot be opened makes the destination unreachable, and the next publish tries again', async () => {
+  it('makes the destination unreachable if it cannot be opened, and the next publish tries again', async () => {
     let isThere = false;
     const link = new Link({
       open: async () => {
@@ -35,7 +35,7 @@ describe('what a transport speaks through', () => {
     expect(await link.publish(batch, signal, delivered)).toEqual(batch.map(() => ({ kind: 'delivered' })));
   });
 
-  it('that does not answer in time is unreachable; called off meanwhile, the events are held', async () => {
+  it('gives the outcome "unreachable" if opening times out, and "held" if the publish is aborted meanwhile', async () => {
     const link = new Link({ open: never, close: async () => undefined });
     const kinds = async (signal: AbortSignal): Promise<string[]> =>
       (await link.publish(batch, signal, delivered)).map(({ kind }) => kind);
@@ -59,7 +59,7 @@ describe('what a transport speaks through', () => {
     expect(close.mock.calls).toEqual([['late'], ['second']]);
   });
 
-  it('is closed with what was still being opened, and not opened any more', async () => {
+  it('close() also closes a connection that is still opening, and prevents new connections', async () => {
     const closed: number[] = [];
     const link = new Link({
       open: async () => {

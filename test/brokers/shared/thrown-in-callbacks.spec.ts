@@ -71,7 +71,7 @@ const CALLBACKS: readonly Callback[] = [
     open: (jobOptions) => new BullmqTransport({ redis: redis.url, queue: temporaryRedisName(), jobOptions }),
   },
   { name: 'respond', open: (respond) => new MemoryTransport({ respond }) },
-  { name: 'an asynchronous respond', open: (fail) => new MemoryTransport({ respond: async () => fail() }) },
+  { name: 'an asynchronous respond callback', open: (fail) => new MemoryTransport({ respond: async () => fail() }) },
 ];
 
 describe.each(CALLBACKS)('an error thrown in $name', ({ open, mayLack = false }) => {
@@ -79,7 +79,7 @@ describe.each(CALLBACKS)('an error thrown in $name', ({ open, mayLack = false })
     [new NonRetryableError('deleted'), { kind: 'dead', error: expect.stringContaining('deleted') }],
     [new RetryLaterError('soon', 250), { kind: 'defer', reason: expect.stringContaining('soon'), delayMs: 250 }],
     [new DestinationUnavailableError('down'), { kind: 'unreachable', error: expect.stringContaining('down') }],
-  ])('chooses the outcome if it is %s', async (error, expected) => {
+  ])('determines the outcome if it is %s', async (error, expected) => {
     const transport = open(() => raise(error));
 
     const [outcome] = await publish(transport, [outgoingEvent()]);
@@ -108,14 +108,17 @@ describe('a NonRetryableError for one event of a batch', () => {
       }),
     },
     { name: 'a Kafka producer', transport: new KafkaTransport({ kafka: () => producer(rejectDeleted) }) },
-  ])('in $name holds its aggregate, and the other events are delivered', async ({ transport }) => {
-    const outcomes = await publish(transport, batch());
+  ])(
+    'holds back only its aggregate when it is thrown in $name, and the other events are delivered',
+    async ({ transport }) => {
+      const outcomes = await publish(transport, batch());
 
-    expect(outcomes.map(({ kind }) => kind)).toEqual(['dead', 'held', 'delivered']);
-  });
+      expect(outcomes.map(({ kind }) => kind)).toEqual(['dead', 'held', 'delivered']);
+    },
+  );
 });
 
-it('a bug in the pattern function of a Kafka client is not taken for an outage', async () => {
+it('a bug in the pattern function of a Kafka client is not mistaken for an outage', async () => {
   const transport = new ClientProxyTransport({ client: kafkaClient(), pattern: () => raise(new TypeError('a bug')) });
 
   expect(await publish(transport, [outgoingEvent()])).toEqual([

@@ -20,8 +20,8 @@ interface Answer {
   readonly Failed?: readonly object[];
 }
 
-// fauxqs takes everything, so what SQS refuses, and in which order it answers, comes from here.
-describe('SqsTransport, by what SQS answers', () => {
+// fauxqs accepts everything, so a stub supplies the rejections of SQS and the order of its results.
+describe('SqsTransport with a stubbed client', () => {
   const requests: Entry[][] = [];
   let server: RecordingServer;
   let answer: (entries: readonly Entry[]) => Answer;
@@ -44,7 +44,7 @@ describe('SqsTransport, by what SQS answers', () => {
   const open = (queue: string, sqs: SQSClient | object = { ...ACCOUNT, endpoint: server.url }): SqsTransport =>
     new SqsTransport({ queueUrl: `${server.url}/000000000000/${queue}`, sqs });
 
-  it('each event has the outcome that SQS names by its id, in whatever order it answers', async () => {
+  it('matches results to events by id, in whatever order SQS returns them', async () => {
     answer = ([first, second, third, fourth]) => ({
       Successful: [fourth, second].map((entry) => stored(entry as Entry)),
       Failed: [
@@ -92,7 +92,7 @@ describe('SqsTransport, by what SQS answers', () => {
     expect(outcomes.map(({ kind }) => kind)).toEqual(['delivered', 'dead', 'delivered']);
   });
 
-  it('ten messages at most are in a request', async () => {
+  it('a request contains at most ten messages', async () => {
     const transport = open('orders');
     const events = Array.from({ length: 25 }, () => outgoingEvent());
     const outcomes = await transport.publish(events, AbortSignal.timeout(10_000));
@@ -101,7 +101,7 @@ describe('SqsTransport, by what SQS answers', () => {
     expect(requests.map(({ length }) => length).sort()).toEqual([10, 10, 5]);
   });
 
-  it('in a FIFO queue each aggregate is a group, and what SQS takes for no id of a group is hashed', async () => {
+  it('in a FIFO queue each aggregate is a message group, and an invalid group id is hashed', async () => {
     const transport = open('orders.fifo');
     for (const aggregateId of ['a', 'a', 'b', 'Müller & Söhne '.repeat(15)])
       await publishOne(transport, outgoingEvent({ aggregateId }));
@@ -111,7 +111,7 @@ describe('SqsTransport, by what SQS answers', () => {
     expect(groups[3]).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it('in a FIFO queue every try has one deduplication id, and each redrive another', async () => {
+  it('in a FIFO queue all attempts share one deduplication id, and each redrive gets a new one', async () => {
     const transport = open('orders.fifo');
     const event = outgoingEvent();
     for (const more of [{}, { attempt: 2 }, { redrives: 1 }, { redrives: 1, attempt: 2 }, { redrives: 2 }])
@@ -123,7 +123,7 @@ describe('SqsTransport, by what SQS answers', () => {
     expect(ids).toEqual([id, id, `${id}-1`, `${id}-1`, `${id}-2`]);
   });
 
-  it("a client of somebody else's stays open", async () => {
+  it('close() leaves a supplied client open', async () => {
     let destroyed = 0;
     const client = new SQSClient({ ...ACCOUNT, endpoint: server.url });
     const destroy = client.destroy.bind(client);

@@ -57,7 +57,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     return events;
   };
 
-  describe.each(['plain', 'ordered.fifo'])('to the queue %s', (queue) => {
+  describe.each(['plain', 'ordered.fifo'])('with the queue %s', (queue) => {
     itKeepsTheContract(
       {
         open: () => open(queue),
@@ -101,7 +101,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     ]);
   });
 
-  it('takes more than ten events, and more than one request holds', async () => {
+  it('delivers a batch that exceeds ten events and the size limit of one request', async () => {
     const transport = open('plain');
     const batch = Array.from({ length: 25 }, () => outgoingEvent({ payload: 'x'.repeat(200_000) }));
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
@@ -118,7 +118,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     expect(await take('plain', 1)).toMatchObject([{ payload }]);
   });
 
-  it('a queue that is not there makes the destination unreachable', async () => {
+  it('a missing queue makes the destination unreachable', async () => {
     const transport = new SqsTransport({
       queueUrl: `${server.url}/000000000000/missing`,
       sqs: { ...ACCOUNT, endpoint: server.url },
@@ -130,7 +130,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     await transport.close();
   });
 
-  it('events of an aggregate whose id is no id of a group stay in order', async () => {
+  it('events of an aggregate whose id is not a valid message group id stay in order', async () => {
     const transport = open('ordered.fifo');
     const aggregateId = 'Müller & Söhne '.repeat(15);
     for (const sequence of [1n, 2n, 3n]) {
@@ -142,7 +142,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
 }
 
 describe('the options of SqsTransport', () => {
-  it.each([[{ queueUrl: 'orders' }], [{}]])('%j is refused', (options) => {
+  it.each([[{ queueUrl: 'orders' }], [{}]])('the constructor rejects %j', (options) => {
     expect(() => new SqsTransport(options as never)).toThrow(/"queueUrl" must be the URL/);
   });
 });

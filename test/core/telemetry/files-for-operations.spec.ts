@@ -33,7 +33,7 @@ const dashboard = JSON.parse(read('grafana-dashboard.json')) as {
   templating: { list: { name: string; type: string; query: string }[] };
 };
 
-describe('the files for operations, beside the sample applications at work', () => {
+describe('the alert rules, dashboard and metrics page, checked against the running sample applications', () => {
   let exposed: Map<string, Set<string>>;
   let texts: string;
   const databases: TestDatabase[] = [];
@@ -83,7 +83,7 @@ describe('the files for operations, beside the sample applications at work', () 
       return labels.filter((label) => !known.has(label)).map((label) => `${metric}{${label}}`);
     });
 
-  it('every alert asks for metrics and labels that there are', () => {
+  it('every alert queries only existing metrics and labels', () => {
     expect(rules.length).toBeGreaterThan(9);
     for (const { alert, expr = '' } of rules) {
       expect(usesOf(expr), alert).not.toEqual([]);
@@ -91,7 +91,7 @@ describe('the files for operations, beside the sample applications at work', () 
     }
   });
 
-  it('every alert has a name of its own, a severity and a reason, which names labels that its expression keeps', () => {
+  it('every alert has a unique name, a severity and a description that uses only labels of its expression', () => {
     expect(new Set(rules.map(({ alert }) => alert)).size).toBe(rules.length);
     for (const { alert, expr = '', labels, annotations, ...rest } of rules) {
       expect(['page', 'ticket'], alert).toContain(labels?.severity);
@@ -105,7 +105,7 @@ describe('the files for operations, beside the sample applications at work', () 
     }
   });
 
-  it('every panel of the dashboard asks for metrics and labels that there are', () => {
+  it('every dashboard panel queries only existing metrics and labels', () => {
     const panels = dashboard.panels.filter(({ type }) => type !== 'row');
     expect(panels.length).toBeGreaterThan(9);
     for (const { title, targets = [] } of panels) {
@@ -129,7 +129,7 @@ describe('the files for operations, beside the sample applications at work', () 
     for (const text of [...selectors, ...series]) expect(text).toContain('messaging_system="outbox"');
   });
 
-  it('every variable of the dashboard that is asked of Prometheus finds values', () => {
+  it('every dashboard variable that queries Prometheus has values', () => {
     const queries = dashboard.templating.list.filter(({ type }) => type === 'query');
     expect(queries.map(({ name }) => name)).toEqual(['destination']);
     for (const { query } of queries) {
@@ -138,7 +138,7 @@ describe('the files for operations, beside the sample applications at work', () 
     }
   });
 
-  it('the page lists the metrics that there are, with kind, unit and attributes, and no other', () => {
+  it('the documentation lists exactly the exported metrics, with kind, unit and attributes', () => {
     const documented = [...read('telemetry.md').matchAll(/^\| `([\w.]+)` +\| (\w+) +\| `([^`]+)` +\| (.*?) +\|/gm)].map(
       ([, name = '', kind, unit, attributes = '']) => ({
         ...{ name: prometheusName(name, kind), kind, unit },

@@ -9,7 +9,7 @@ import { type HttpReceiver, openHttpReceiver, openRabbitmqReceiver, REFUSED_CENT
 
 const shipping = { 'messaging.consumer.group.name': 'shipping' };
 
-describe('what an inbox counts', () => {
+describe('inbox telemetry', () => {
   let telemetry: Telemetry;
   let receiver: HttpReceiver;
   beforeAll(async () => {
@@ -24,14 +24,14 @@ describe('what an inbox counts', () => {
   const messages = async (outcome: string): Promise<number | undefined> =>
     telemetry.value('inbox.messages', { ...shipping, 'inbox.outcome': outcome });
 
-  it('begins at zero for every consumer, so that the first failure is seen as a growth', async () => {
+  it('counters start at zero for every consumer, so the first failure shows as an increase', async () => {
     for (const outcome of ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'])
       expect(await messages(outcome), outcome).toBe(0);
     expect(await telemetry.value('inbox.parked.messages', shipping)).toBe(0);
     expect(await telemetry.value('inbox.reused.sequences', shipping)).toBe(0);
   });
 
-  it('is each message once, by what became of it', async () => {
+  it('each message is counted once, by outcome', async () => {
     const message = orderPlaced(100);
     await receiver.app.deliver(message);
     await receiver.app.deliver(message);
@@ -46,7 +46,7 @@ describe('what an inbox counts', () => {
     expect(await messages('refused'), 'one whose fields are wrong, one without a signature').toBe(2);
   });
 
-  it('is timed by what became of it, without what was refused at the door', async () => {
+  it('messaging.process.duration is recorded by outcome, except for requests that the guard rejects', async () => {
     const points = await telemetry.points('messaging.process.duration');
     expect(Object.fromEntries(points.map(({ attributes, value }) => [attributes['inbox.outcome'], value]))).toEqual({
       processed: 1,
@@ -60,7 +60,7 @@ describe('what an inbox counts', () => {
     );
   });
 
-  it('includes a new event that reuses a sequence', async () => {
+  it('a new event that reuses a sequence is counted', async () => {
     const inbox = receiver.app.app.get(InboxService);
     for (const [sequence, ms] of [
       [2, 10],
@@ -78,7 +78,7 @@ describe('what an inbox counts', () => {
     expect(await telemetry.value('inbox.reused.sequences', shipping)).toBe(1);
   });
 
-  it('happens inside a span, which the handler finds active', async () => {
+  it('the handler runs in an active span', async () => {
     telemetry.forgetSpans();
     const active = await receiver.app.app
       .get(InboxService)
@@ -90,8 +90,8 @@ describe('what an inbox counts', () => {
   });
 });
 
-describe.skipIf(rabbitmq.mayLack)('what an inbox counts of a broker', () => {
-  it('a message that is parked, and one that is ignored', async () => {
+describe.skipIf(rabbitmq.mayLack)('inbox metrics for broker messages', () => {
+  it('parked and ignored messages are counted', async () => {
     const telemetry = new Telemetry().start();
     const receiver = await openRabbitmqReceiver();
     await publishOne(receiver.transport, outgoingEvent({ payload: { amountCents: 'no number' } }));

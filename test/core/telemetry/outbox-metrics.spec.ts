@@ -10,7 +10,7 @@ import { Telemetry } from '../../support/telemetry.js';
 
 const destination = { 'messaging.destination.name': 'memory' };
 
-describe('what an outbox counts', () => {
+describe('outbox metrics', () => {
   let telemetry: Telemetry;
   let queue: OutboxQueue;
   let answer: () => PublishOutcome | Promise<PublishOutcome>;
@@ -74,7 +74,7 @@ describe('what an outbox counts', () => {
     ['defer', { kind: 'defer', reason: 'not yet', delayMs: 1 }],
     ['unreachable', { kind: 'unreachable', error: 'nobody there' }],
     ['dead', { kind: 'dead', error: 'never' }],
-  ])('an attempt that ends as %s counts as that', async (kind, outcome) => {
+  ])('an attempt with the outcome %s is counted under that outcome', async (kind, outcome) => {
     const before = await attempts(kind);
     const sent = (): Promise<number | undefined> =>
       telemetry.value('messaging.client.sent.messages', {
@@ -118,7 +118,7 @@ describe('what an outbox counts', () => {
     expect(await calls()).toBe(before + 1);
   });
 
-  it('the backlog is seen as it is when somebody looks, and as nothing when there is none', async () => {
+  it('the backlog gauges report the state at collection time, and zero for an empty queue', async () => {
     await queue.module.get(DeadLetterService).discard({ destination: 'memory' }, byHand);
     expect(await backlog()).toEqual({ pending: 0, processing: 0, expired: 0, dead: 0 });
     expect(await telemetry.value('outbox.backlog.oldest_age', destination)).toBe(0);
@@ -135,7 +135,7 @@ describe('what an outbox counts', () => {
     expect(age).toBeLessThan(120);
   });
 
-  it('nobody reads the backlog of an application that has ended', async () => {
+  it('the backlog is not queried after the application has closed', async () => {
     const other = await startOutboxQueue();
     await other.close();
     // To read from its closed DataSource would fail.

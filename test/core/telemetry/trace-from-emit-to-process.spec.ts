@@ -42,7 +42,7 @@ describe.each([
       .toBe(1)
       .then(() => telemetry.span('process shipping'));
 
-  it('leads from the request to the emit, and from there to the publish and the process of its event', async () => {
+  it('connects the request span to the emit span, and that to the publish and process spans', async () => {
     const [id] = await telemetry.within('POST /orders', () => shop.emit(placed()));
     await shop.dispatcher.drain();
     const process = await processed();
@@ -64,7 +64,7 @@ describe.each([
     }
   });
 
-  it('does not go on in a delivery that comes late: its spans are linked with the emit', async () => {
+  it('is not continued by a late delivery, whose spans link to the emit span instead', async () => {
     await shop.emit(placed());
     await shop.database.query(
       `with log as (update outbox_event set created_at = now() - interval '61 seconds')
@@ -81,7 +81,7 @@ describe.each([
     }
   });
 
-  it('does not go on in a delivery that somebody asked for again', async () => {
+  it('is not continued by a delivery that an operator requested again', async () => {
     await shop.emit(placed());
     await shop.database.query(`update outbox_delivery set status = 1, available_at = now(), last_error = 'gave up'`);
     await shop.module.get(DeadLetterService).redrive({ destination: 'shop' }, byHand);
@@ -108,7 +108,7 @@ describe('a failure in a trace', () => {
     await telemetry.stop();
   });
 
-  it('is told by its type, without a text that might quote a payload; the next attempt is linked', async () => {
+  it('is recorded with its error type but no message, which might quote a payload, and the next attempt is linked', async () => {
     await shop.emit(placed(REFUSED_CENTS));
     await shop.dispatcher.dispatchOnce();
     await expect.poll(() => telemetry.spans('publish shop').length).toBe(1);

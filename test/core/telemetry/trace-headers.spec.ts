@@ -32,14 +32,14 @@ describe('the headers of an event', () => {
       await shop.database.query<{ headers: Record<string, string> }>('select headers from outbox_event order by id')
     ).map(({ headers }) => headers);
 
-  it('stay as they are where nobody has set an SDK up, and the event arrives', async () => {
+  it('are unchanged without an OpenTelemetry SDK, and the event is delivered', async () => {
     await emit();
     await emit({ tenant: 'acme' });
     expect(await shop.dispatcher.drain()).toMatchObject({ delivered: 2 });
     expect(memory.accepted.map(({ envelope }) => envelope.headers)).toEqual([{}, { tenant: 'acme' }]);
   });
 
-  it('carry the trace context of the emit beside those of the caller, and nothing else that is in the air', async () => {
+  it("contain the caller's headers and the trace context of the emit, but no baggage", async () => {
     telemetry.start();
     const baggage = propagation.createBaggage({ secret: { value: 'for nobody else' } });
     await context.with(propagation.setBaggage(context.active(), baggage), () => emit({ tenant: 'acme' }));
@@ -47,7 +47,7 @@ describe('the headers of an event', () => {
     expect(await stored()).toEqual([{ tenant: 'acme', traceparent: `00-${traceId}-${spanId}-01` }]);
   });
 
-  it("keep the caller's own trace context, in which the publish takes place then", async () => {
+  it('keep a trace context that the caller supplied, and the publish joins that trace', async () => {
     telemetry.start();
     await emit({ traceparent: CALLERS_TRACEPARENT, tracestate: 'shop=1' });
     expect(await stored()).toEqual([{ traceparent: CALLERS_TRACEPARENT, tracestate: 'shop=1' }]);
@@ -59,14 +59,14 @@ describe('the headers of an event', () => {
     });
   });
 
-  it('have no room for a trace context rather than none for those of the caller', async () => {
+  it("omit the trace context if the caller's headers already reach the size limit", async () => {
     telemetry.start();
     const full = { note: 'x'.repeat(LIMIT_BYTES - '{"note":""}'.length) };
     await emit(full);
     expect(await stored()).toEqual([full]);
   });
 
-  it('say nothing that cannot be understood: the event is published in a trace of its own', async () => {
+  it('an invalid traceparent is ignored, and the event is published in a new trace', async () => {
     telemetry.start();
     await emit({ traceparent: 'from somewhere' });
     expect(await shop.dispatcher.drain()).toMatchObject({ delivered: 1 });
@@ -75,7 +75,7 @@ describe('the headers of an event', () => {
     expect(publish.links).toEqual([]);
   });
 
-  it('are the same for all events of one emit; each of them is published in its trace', async () => {
+  it('are the same for all events of one emit() call, and each event is published in that trace', async () => {
     telemetry.start();
     await shop.emit(placed(), placed(), placed());
     await shop.dispatcher.drain();
@@ -90,7 +90,7 @@ describe('the headers of an event', () => {
     expect(new Set(publishes.map(({ attributes }) => attributes['messaging.message.id'])).size).toBe(3);
   });
 
-  it('are not written by a transaction that fails, whose span tells the type of the error', async () => {
+  it('are not written by a transaction that fails, whose span records the type of the error', async () => {
     telemetry.start();
     await expect(shop.emit(placed(-1))).rejects.toThrow('not valid');
     expect(telemetry.span('emit order.placed').attributes['error.type']).toBe('OUTBOX_INVALID_EVENT');

@@ -43,7 +43,7 @@ export function itGoesOnAfterACut(
   open: (url: string) => Transport,
   take: (count: number) => Promise<readonly HeldEvent[]>,
 ): void {
-  it('goes on after its connection was cut, and never says delivered without a confirmation', async () => {
+  it('delivers again after a lost connection, and never reports "delivered" without an acknowledgement', async () => {
     const proxy = await startTcpProxy(url);
     const transport = open(proxy.through(url));
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });

@@ -19,7 +19,7 @@ describe('the outcome of a thrown error', () => {
     ],
     [new TypeError('a bug'), { kind: 'retry', error: 'f threw: TypeError: a bug' }],
     ['text', { kind: 'retry', error: 'f threw: thrown string: text' }],
-  ])('follows the class of %s, and keeps it as a cause that is not enumerable', (error, expected) => {
+  ])('depends on the class of %s, and keeps the error as a non-enumerable cause', (error, expected) => {
     const outcome = outcomeOfThrown(error, 'f threw');
 
     expect({ ...outcome }).toEqual(expected);

@@ -33,7 +33,7 @@ function verify(path: string, secret: string): unknown {
   return new Webhook(secret).verify(request?.body ?? '', Object(request?.headers));
 }
 
-it('the documented tenants can verify only their own events', async () => {
+it('with the documented per-tenant secrets, each tenant can verify only its own events', async () => {
   const { toTenants } = await loadExample<Example<'toTenants'>>('transports/http.md', 'A receiver per tenant');
   const transport = toTenants(
     async (tenant: 'a' | 'b') => ({ url: `${server.url}/${tenant}`, secret: secrets[tenant] }),
@@ -81,19 +81,19 @@ it('a single event outlasts a token outage with maxAttempts 1, and no secret is 
   }
 });
 
-it('a function that fails may be an outage or the fault of its event', async () => {
+it('a secret function that throws gives the outcome "unreachable" with mayBeEvent', async () => {
   const transport = open({ secret: () => JSON.parse('{') });
   expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable', mayBeEvent: true });
 });
 
-it('keeps the original error for hooks, outside the serialized outcome', async () => {
+it('the original error of a credential function is available to hooks, but is not serialized with the outcome', async () => {
   const error = new Error('hunter2');
   const outcome = await publishOne(open({ headers: () => Promise.reject(error) }));
   expect(outcome).toHaveProperty('cause', error);
   expect(inspect(outcome)).not.toContain('hunter2');
 });
 
-it('a hanging function is aborted, and nothing is sent', async () => {
+it('a credential function that hangs is aborted, and nothing is sent', async () => {
   const hang = vi.fn().mockReturnValue(new Promise(() => undefined));
   expect(await publishOne(open({ headers: hang, timeoutMs: 5 }))).toMatchObject({ kind: 'unreachable' });
   expect(hang.mock.calls[0]?.[1].aborted).toBe(true);
@@ -115,7 +115,7 @@ it.each([
   ['headers', new Headers()],
   ['headers', { token: 'hunter2\n' }],
   ['headers', { 'Webhook-Id': 'hunter2' }],
-])('%s that returns %j is a failed attempt', async (option, value) => {
+])('the attempt fails if the %s function returns %j', async (option, value) => {
   expect(await publishOne(open({ [option]: async () => value }))).toEqual({
     kind: 'retry',
     error: expect.stringMatching(/^HttpTransport: (?!.*hunter2)/),

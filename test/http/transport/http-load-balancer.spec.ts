@@ -5,7 +5,7 @@ import { eventually } from '../../support/eventually.js';
 import { noted, OrderNoted, startOutboxApp } from '../../support/outbox-app.js';
 import { startRecordingServer } from '../../support/recording-server.js';
 
-it('a load balancer with nobody behind it spends no attempt, when its answer is called unreachable', async () => {
+it('a load balancer without backends spends no attempt if its response is classified as unreachable', async () => {
   const receiver = await startRecordingServer();
   receiver.answerWith(() => ({ status: 503 }));
   const transport = new HttpTransport({

@@ -54,21 +54,24 @@ describe('client certificates', () => {
     });
   });
 
-  it.each(['TLSv1.2', 'TLSv1.3'] as const)('a missing or untrusted one is tried again with %s', async (maxVersion) => {
-    const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
-    for (const identity of [{}, other]) {
-      // A handshake that fails sends nothing. A server can also reject the certificate after the request was sent.
-      expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
-        kind: expect.stringMatching(maxVersion === 'TLSv1.3' ? /^retry$/ : /^(retry|unreachable)$/),
-        error: expect.stringMatching(/cannot be reached|client certificate may be missing/),
-      });
-    }
-  });
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)(
+    'a request with a missing or untrusted certificate is retried with %s',
+    async (maxVersion) => {
+      const url = `https://127.0.0.1:${await startReceiver({ maxVersion })}`;
+      for (const identity of [{}, other]) {
+        // A handshake that fails sends nothing. A server can also reject the certificate after the request was sent.
+        expect(await publishOne(open({ url, tls: { ...identity, ca: tls.ca } }))).toMatchObject({
+          kind: expect.stringMatching(maxVersion === 'TLSv1.3' ? /^retry$/ : /^(retry|unreachable)$/),
+          error: expect.stringMatching(/cannot be reached|client certificate may be missing/),
+        });
+      }
+    },
+  );
 
   it.each([
     ['text/html', 'retry'],
     ['application/json', 'dead'],
-  ])('a 400 with %s is %s unless classify decides', async (type, kind) => {
+  ])('a 400 response with %s has the outcome "%s", unless classify overrides it', async (type, kind) => {
     const url = `https://127.0.0.1:${await startReceiver({}, 400, type)}`;
     expect(await publishOne(open({ url }))).toMatchObject({ kind });
     const outcome = { kind: 'retry', error: 'custom' } as const;
@@ -96,7 +99,7 @@ describe('a proxy', () => {
     [{ allow: ['hooks.test'] }, 'delivered', ['hooks.test']],
     [{ allow: ['127.0.0.1'] }, 'delivered', ['127.0.0.1']],
     [true, 'dead', []],
-  ])('over HTTPS with ssrfGuard %j: %s, tunnels to %j', async (ssrfGuard, kind, hosts) => {
+  ])('an HTTPS proxy with ssrfGuard %j gives the outcome "%s" and tunnels to %j', async (ssrfGuard, kind, hosts) => {
     const port = await startReceiver();
     const proxy = await startConnectProxy(port, createServer(other));
     const transport = open({
@@ -117,7 +120,7 @@ describe('a proxy', () => {
     expect(outcome).toMatchObject({ kind: 'unreachable', error: expect.stringContaining('ALTNAME') });
   });
 
-  it.each([407, 502, 'close', 'hang'] as const)('that fails with %s is an outage', async (behavior) => {
+  it.each([407, 502, 'close', 'hang'] as const)('counts as an outage if it fails with %s', async (behavior) => {
     const port = await startReceiver();
     const proxy = await startConnectProxy(port);
     proxy.behavior = behavior;

@@ -58,7 +58,7 @@ describe('HttpTransport with the SSRF guard', () => {
     return transport;
   }
 
-  /** Answers with the next list each time it is asked, and with the last one from then on. */
+  /** Returns the next list on each call, and the last one from then on. */
   function resolver(...answers: string[][]): { lookup: LookupFunction; asked: string[] } {
     const asked: string[] = [];
     const lookup: LookupFunction = (hostname, _, callback) => {
@@ -97,7 +97,7 @@ describe('HttpTransport with the SSRF guard', () => {
     '/events',
     '',
     'http://',
-  ])('%s is dead before a connection is opened', async (url) => {
+  ])('an event for %s becomes a dead letter before a connection is opened', async (url) => {
     const transport = createTransport(url.replace('PORT', String(port)));
     expect(await publishOne(transport)).toMatchObject({
       kind: 'dead',
@@ -116,19 +116,25 @@ describe('HttpTransport with the SSRF guard', () => {
     [['93.184.215.14', '127.0.0.1']],
     [['127.0.0.1', '93.184.215.14']],
     [['2606:2800:21f:cb07::1', '10.0.0.5']],
-  ])('a name that resolves to %j is dead before a connection is opened', async (addresses) => {
-    const { lookup } = resolver(addresses);
-    const transport = createTransport(`http://shop.example:${port}/`, { lookup });
-    expect(await publishOne(transport)).toMatchObject({ kind: 'dead', error: expect.stringContaining('not public') });
-    expect(connections).toBe(0);
-  });
+  ])(
+    'an event for a host that resolves to %j becomes a dead letter before a connection is opened',
+    async (addresses) => {
+      const { lookup } = resolver(addresses);
+      const transport = createTransport(`http://shop.example:${port}/`, { lookup });
+      expect(await publishOne(transport)).toMatchObject({ kind: 'dead', error: expect.stringContaining('not public') });
+      expect(connections).toBe(0);
+    },
+  );
 
-  it.each(['http:', 'https:'])('localhost by the system resolver is dead over %s', async (scheme) => {
-    expect(await publishOne(createTransport(`${scheme}//localhost:${port}/`))).toMatchObject({ kind: 'dead' });
-    expect(connections).toBe(0);
-  });
+  it.each(['http:', 'https:'])(
+    'an event for localhost becomes a dead letter over %s with the system resolver',
+    async (scheme) => {
+      expect(await publishOne(createTransport(`${scheme}//localhost:${port}/`))).toMatchObject({ kind: 'dead' });
+      expect(connections).toBe(0);
+    },
+  );
 
-  it('a resolver that answers with one address instead of a list is checked too', async () => {
+  it('a resolver that returns one address instead of a list is checked too', async () => {
     const lookup: LookupFunction = (_, __, callback) => callback(null, '127.0.0.1', 4);
     expect(await publishOne(createTransport(`http://shop.example:${port}/`, { lookup }))).toMatchObject({
       kind: 'dead',
@@ -138,7 +144,7 @@ describe('HttpTransport with the SSRF guard', () => {
     expect(connections).toBe(1);
   });
 
-  it('the address that was checked is the one connected to: a second answer never comes into it', async () => {
+  it('connects to the address that it checked, and never uses a second DNS result', async () => {
     const { lookup, asked } = resolver(['127.0.0.1'], ['10.0.0.5']);
     const transport = createTransport(`http://shop.example:${port}/`, { lookup, ssrfGuard: { allow: ['127.0.0.1'] } });
 
@@ -151,7 +157,7 @@ describe('HttpTransport with the SSRF guard', () => {
     expect(requests).toBe(1);
   });
 
-  it.each([301, 302, 307, 308])('a %i to an internal address is not followed', async (status) => {
+  it.each([301, 302, 307, 308])('a %i redirect to an internal address is not followed', async (status) => {
     redirectTo = { status, location: `http://127.0.0.1:${port}/internal?token=secret` };
     const transport = createTransport(`http://127.0.0.1:${port}/`, { ssrfGuard: { allow: ['127.0.0.1'] } });
     const outcome = await publishOne(transport);
@@ -162,7 +168,7 @@ describe('HttpTransport with the SSRF guard', () => {
 
   describe('the allow list', () => {
     it.each(['shop.internal', 'SHOP.internal', '127.0.0.1', '127.0.0.0/8'])(
-      '%s makes an internal receiver possible',
+      'the entry %s allows an internal receiver',
       async (entry) => {
         const { lookup } = resolver(['127.0.0.1']);
         const options = { lookup, ssrfGuard: { allow: [entry] } };
@@ -181,7 +187,7 @@ describe('HttpTransport with the SSRF guard', () => {
       expect(connections).toBe(0);
     });
 
-    it('takes effect for an IPv4 address in IPv6 clothes', async () => {
+    it('applies to an IPv4-mapped IPv6 address', async () => {
       const policy = new AddressPolicy(['10.0.0.0/8', 'fd00::/8']);
       for (const address of ['10.1.2.3', '::ffff:10.1.2.3', '64:ff9b::10.1.2.3', 'fd00::1']) {
         expect([address, policy.allowsAddress(address)]).toEqual([address, true]);
@@ -190,7 +196,7 @@ describe('HttpTransport with the SSRF guard', () => {
     });
 
     it.each(['*.internal', '10/8', '10.0.0.0/33', 'http://shop.internal', 'shop.internal:80', '', 'a b', '0x7f.1'])(
-      'with the entry "%s" is refused at start',
+      'the entry "%s" is rejected at startup',
       (entry) => {
         expect(() => createTransport('http://shop.example', { ssrfGuard: { allow: [entry] } })).toThrow(
           ConfigurationError,
@@ -253,13 +259,13 @@ describe('HttpTransport with the SSRF guard', () => {
     expect(new AddressPolicy([]).allowsAddress(address)).toBe(true);
   });
 
-  describe('by default', () => {
-    it('is off for a fixed url, which the operator chose', async () => {
+  describe('the ssrfGuard option', () => {
+    it('is off by default for a fixed url, which the operator chose', async () => {
       const transport = createTransport('', { url: `http://127.0.0.1:${port}/` });
       expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
     });
 
-    it('can be switched on for a fixed url, and then an internal address is refused at start', () => {
+    it('can be switched on for a fixed url, and then an internal address is rejected at startup', () => {
       expect(() => createTransport('', { url: `http://127.0.0.1:${port}/`, ssrfGuard: true })).toThrow(
         ConfigurationError,
       );
@@ -270,7 +276,7 @@ describe('HttpTransport with the SSRF guard', () => {
       expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
     });
 
-    it('credentials and other schemes are refused even with the guard off', async () => {
+    it('credentials and other schemes are rejected even with the guard off', async () => {
       for (const url of ['file:///etc/passwd', 'http://user:hunter2@127.0.0.1/']) {
         const outcome = await publishOne(createTransport(url, { ssrfGuard: false }));
         expect(outcome).toMatchObject({ kind: 'dead' });

@@ -54,7 +54,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     };
 
   const neverEnding: Record<string, RequestListener> = {
-    'never answers': () => undefined,
+    'never responds': () => undefined,
     'sends headers and then stalls': (_, response) => response.writeHead(200).flushHeaders(),
     'stalls in the middle of a declared body': (_, response) =>
       response.writeHead(200, { 'content-length': 9 }).write('x'),
@@ -71,7 +71,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
   };
 
   it.each(Object.entries(neverEnding))(
-    'a receiver that %s costs one retry at the deadline and its connection',
+    'if a receiver %s, the connection is closed at the deadline and the event is retried',
     async (_, listener) => {
       respond = listener;
       const startedAt = performance.now();
@@ -144,21 +144,21 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry' });
   });
 
-  it('an answer that is no HTTP is retried and not quoted', async () => {
+  it('a response that is not HTTP is retried, and is not quoted in the error', async () => {
     respond = ({ socket }) => socket.end('SSH-2.0-secret\r\n');
     const outcome = await publishOne(createTransport());
     expect(outcome).toMatchObject({ kind: 'retry' });
     expect(JSON.stringify(outcome)).not.toContain('secret');
   });
 
-  it('a refusal counts once its status is there, even if its body never ends', async () => {
+  it('an error status decides the outcome, even if the response body never ends', async () => {
     respond = trickle(400);
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     respond = trickle(500);
     expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry', error: `${url} responded 500.` });
   });
 
-  it('classify cannot turn an incomplete answer into a delivery', async () => {
+  it('classify cannot mark an incomplete response as delivered', async () => {
     respond = trickle(409);
     const transport = createTransport({ classify: () => ({ kind: 'delivered' }) });
     expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
@@ -181,8 +181,8 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     expect(await hung).toMatchObject({ kind: 'retry' });
   });
 
-  describe('the signal of the call', () => {
-    it('ends an exchange that was sent with retry, and closes its connection', async () => {
+  describe('the abort signal of publish()', () => {
+    it('gives a request that was already sent the outcome "retry", and closes its connection', async () => {
       let hasArrived = false;
       respond = () => {
         hasArrived = true;
@@ -222,12 +222,12 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
       expect(ids).toEqual([first.envelope.id, third.envelope.id]);
     });
 
-    it('opens no connection when it was aborted before', async () => {
+    it('prevents any connection if it is already aborted', async () => {
       expect(await publishOne(createTransport(), outgoingEvent(), AbortSignal.abort())).toEqual({ kind: 'held' });
       expect(sockets).toHaveLength(0);
     });
 
-    it('that is a timeout means unreachable when nothing was sent, so that nothing spins', async () => {
+    it('gives the outcome "unreachable" if it times out before anything was sent', async () => {
       const transport = createTransport({ url: 'http://silent.invalid', timeoutMs: 20_000, lookup: () => undefined });
       expect(await publishOne(transport, outgoingEvent(), AbortSignal.timeout(50))).toMatchObject({
         kind: 'unreachable',
@@ -235,8 +235,8 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     });
   });
 
-  describe('close', () => {
-    it('ends what hangs at once and closes every connection', async () => {
+  describe('close()', () => {
+    it('aborts pending requests immediately and closes every connection', async () => {
       let arrived = 0;
       respond = () => {
         arrived += 1;
@@ -278,7 +278,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     });
   });
 
-  it('events that follow each other share connections', async () => {
+  it('consecutive events reuse connections', async () => {
     respond = (_, response) => response.end('ok');
     const transport = createTransport();
     for (let count = 0; count < 20; count += 1) await publishOne(transport);

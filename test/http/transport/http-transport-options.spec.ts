@@ -19,14 +19,14 @@ describe('HttpTransport options', () => {
     ['unreachableDelayMs', { url: () => 'http://a.example', unreachableDelayMs: 0 }],
     ['source', { source: '' }],
     ['source', { source: 'not a reference' }],
-  ])('%s out of its bounds is refused at start, by name', (name, options) => {
+  ])('an out-of-range %s is rejected at startup, and the error names the option', (name, options) => {
     const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', ...options });
     expect(create).toThrow(ConfigurationError);
     expect(create).toThrow(`"${name}"`);
   });
 
   it.each(['content-type', 'Content-Length', 'HOST', 'webhook-id', 'Webhook-Signature', 'webhook-timestamp', 'expect'])(
-    'the header %s, which the transport sets itself, is refused at start',
+    'the header %s, which the transport sets itself, is rejected at startup',
     (name) => {
       const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', headers: { [name]: SECRET } });
       expect(create).toThrow(ConfigurationError);
@@ -35,17 +35,17 @@ describe('HttpTransport options', () => {
   );
 
   it.each<[string, Record<string, string>]>([
-    ['a line end in a value', { authorization: `${SECRET}\r\nx: y` }],
-    ['a name that is no token', { 'a b': SECRET }],
+    ['a line break in a value', { authorization: `${SECRET}\r\nx: y` }],
+    ['an invalid name', { 'a b': SECRET }],
     ['two spellings of one name', { 'X-Key': SECRET, 'x-key': SECRET }],
-  ])('headers with %s are refused at start, without the value', (_, headers) => {
+  ])('headers with %s are rejected at startup, and the error omits the value', (_, headers) => {
     const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', headers });
     expect(create).toThrow(ConfigurationError);
     expect(create).not.toThrow(SECRET);
   });
 
   it.each([`http://user:${SECRET}@a.example/`, `ftp://a.example/${SECRET}`, `//${SECRET}`])(
-    'a fixed url that cannot be used is refused at start, without being shown',
+    'a fixed url that cannot be used is rejected at startup, without being shown',
     (url) => {
       const create = (): HttpTransport => new HttpTransport({ url });
       expect(create).toThrow(ConfigurationError);
@@ -53,7 +53,7 @@ describe('HttpTransport options', () => {
     },
   );
 
-  it('a function from the options that throws makes publish reject, as the port says', async () => {
+  it('publish() rejects if a callback option throws, as the Transport interface specifies', async () => {
     const url = (): string => {
       throw new TypeError('no such tenant');
     };
@@ -61,7 +61,7 @@ describe('HttpTransport options', () => {
   });
 });
 
-describe('What must stay secret does not enter an outcome', () => {
+describe('secrets of HttpTransport', () => {
   let server: RecordingServer;
   let transport: HttpTransport;
 
@@ -81,35 +81,41 @@ describe('What must stay secret does not enter an outcome', () => {
     await server.close();
   });
 
-  it.each([200, 302, 400, 401, 404, 429, 500, 503])('when a %i echoes it in body and headers', async (status) => {
-    server.answerWith(({ headers, url }) => ({
-      status,
-      headers: {
-        location: url,
-        'retry-after': '5',
-        'x-echo': String(headers.authorization),
-        'www-authenticate': SECRET,
-      },
-      body: JSON.stringify({ headers, url }),
-    }));
-    const outcome = await publishOne(transport);
-    expect(server.requests[0]?.url).toContain(SECRET);
-    expect(JSON.stringify(outcome)).not.toContain('hunter2');
-  });
+  it.each([200, 302, 400, 401, 404, 429, 500, 503])(
+    'do not appear in the outcome when a %i response echoes them in its body and headers',
+    async (status) => {
+      server.answerWith(({ headers, url }) => ({
+        status,
+        headers: {
+          location: url,
+          'retry-after': '5',
+          'x-echo': String(headers.authorization),
+          'www-authenticate': SECRET,
+        },
+        body: JSON.stringify({ headers, url }),
+      }));
+      const outcome = await publishOne(transport);
+      expect(server.requests[0]?.url).toContain(SECRET);
+      expect(JSON.stringify(outcome)).not.toContain('hunter2');
+    },
+  );
 
-  it.each(['hang', 'reset'] as const)('when the receiver answers with a %s', async (answer) => {
-    server.answerWith(() => answer);
-    expect(JSON.stringify(await publishOne(transport))).not.toContain('hunter2');
-  });
+  it.each(['hang', 'reset'] as const)(
+    'do not appear in the outcome when the receiver responds with a %s',
+    async (answer) => {
+      server.answerWith(() => answer);
+      expect(JSON.stringify(await publishOne(transport))).not.toContain('hunter2');
+    },
+  );
 
-  it('when the receiver cannot be reached', async () => {
+  it('do not appear in the outcome when the receiver cannot be reached', async () => {
     await server.close();
     const outcome = await publishOne(transport);
     expect(outcome).toMatchObject({ kind: 'defer' });
     expect(JSON.stringify(outcome)).not.toContain('hunter2');
   });
 
-  it('and not the thrown errors of the constructor', () => {
+  it('do not appear in errors that the constructor throws', () => {
     try {
       new HttpTransport({ url: server.url, secret: SECRET, headers: { host: SECRET } });
     } catch (error) {

@@ -104,10 +104,10 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
     ['only the prefix', 'whsec_'],
     ['an empty list', []],
     ['undefined, as an unset environment variable is', undefined],
-    ['no base64', `whsec_${'!'.repeat(32)}`],
+    ['not base64', `whsec_${'!'.repeat(32)}`],
     ['an asymmetric key', OLD_SECRET.replace('whsec_', 'whsk_')],
-    ['good and then empty', [OLD_SECRET, '']],
-  ])('a secret that is %s is refused at start, without being shown', (_, secret) => {
+    ['a list with a valid and an empty entry', [OLD_SECRET, '']],
+  ])('a secret that is %s is rejected at startup, without being shown', (_, secret) => {
     const create = (): HttpTransport => new HttpTransport({ url: server.url, secret });
     expect(create).toThrow(ConfigurationError);
     expect(create).not.toThrow(/[A-Za-z0-9+/!]{30}/);

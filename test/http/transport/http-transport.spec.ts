@@ -64,12 +64,12 @@ describe('HttpTransport', () => {
       });
     });
 
-    it('static headers travel with every request', async () => {
+    it('static headers are sent with every request', async () => {
       await publishOne(createTransport({ headers: { Authorization: 'Bearer abc' } }));
       expect(server.requests[0]?.headers.authorization).toBe('Bearer abc');
     });
 
-    it('a url function is asked for each event, query included', async () => {
+    it('a url function is called for each event, and its query string is kept', async () => {
       const transport = createTransport({
         url: ({ envelope }) => `${server.url}/${envelope.type}?of=${envelope.aggregateId}#ignored`,
         ssrfGuard: false,
@@ -78,7 +78,7 @@ describe('HttpTransport', () => {
       expect(server.requests[0]?.url).toBe('/order.placed?of=a%20b');
     });
 
-    it('outcomes have the length and the order of the batch', async () => {
+    it('publish() returns one outcome for each event, in batch order', async () => {
       const statusByType: Record<string, number> = { first: 400, second: 204, third: 500 };
       server.answerWith(({ body }) => ({ status: statusByType[JSON.parse(String(body)).type] ?? 500 }));
       const batch = ['first', 'second', 'third'].map((type) => outgoingEvent({ type }));
@@ -86,25 +86,25 @@ describe('HttpTransport', () => {
       expect(outcomes.map(({ kind }) => kind)).toEqual(['dead', 'delivered', 'retry']);
     });
 
-    it('an event that CloudEvents cannot express is dead, not retried', async () => {
+    it('an event that CloudEvents cannot express becomes a dead letter without a retry', async () => {
       expect(await publishOne(createTransport(), outgoingEvent({ aggregateId: '' }))).toMatchObject({ kind: 'dead' });
       expect(server.requests).toHaveLength(0);
     });
   });
 
   describe('status classes', () => {
-    it.each([200, 202, 204, 299])('%i is delivered', async (status) => {
+    it.each([200, 202, 204, 299])('status %i counts as delivered', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({ kind: 'delivered' });
     });
 
-    it.each([429, 503])('%i means that the receiver did nothing', async (status) => {
+    it.each([429, 503])('status %i gives the outcome "unreachable"', async (status) => {
       answer(status);
       const error = `${server.url} responded ${status}.`;
       expect(await publishOne(createTransport())).toEqual({ kind: 'unreachable', error, mayBeEvent: true });
     });
 
-    it.each([401, 403, 404, 408, 425, 500, 501, 502, 504, 599])('%i is retried', async (status) => {
+    it.each([401, 403, 404, 408, 425, 500, 501, 502, 504, 599])('status %i is retried', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'retry',
@@ -113,7 +113,7 @@ describe('HttpTransport', () => {
       });
     });
 
-    it.each([400, 409, 413, 422, 451])('%i is dead', async (status) => {
+    it.each([400, 409, 413, 422, 451])('status %i makes the event a dead letter', async (status) => {
       answer(status);
       expect(await publishOne(createTransport())).toEqual({
         kind: 'dead',
@@ -121,26 +121,29 @@ describe('HttpTransport', () => {
       });
     });
 
-    it.each([301, 302, 303, 304, 307, 308])('%i is dead, and the redirect is not followed', async (status) => {
-      answer(status, { location: `${server.url}/elsewhere` });
-      expect(await publishOne(createTransport())).toEqual({
-        kind: 'dead',
-        error: `${server.url} responded ${status}; redirects are not followed.`,
-      });
-      expect(server.requests).toHaveLength(1);
-    });
+    it.each([301, 302, 303, 304, 307, 308])(
+      'status %i makes the event a dead letter, and the redirect is not followed',
+      async (status) => {
+        answer(status, { location: `${server.url}/elsewhere` });
+        expect(await publishOne(createTransport())).toEqual({
+          kind: 'dead',
+          error: `${server.url} responded ${status}; redirects are not followed.`,
+        });
+        expect(server.requests).toHaveLength(1);
+      },
+    );
 
-    it('a consumer that says "duplicate" has the event, and the outcome says so', async () => {
+    it('a "duplicate" response counts as delivered, and the outcome is marked as a duplicate', async () => {
       answer(200, { 'inbox-outcome': 'duplicate' });
       expect(await publishOne(createTransport())).toEqual({ kind: 'delivered', duplicate: true });
     });
 
-    it('"duplicate" on a refusal does not make it a delivery', async () => {
+    it('an error response marked "duplicate" does not count as delivered', async () => {
       answer(409, { 'inbox-outcome': 'duplicate' });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     });
 
-    it.each([200, 404, 410, 429, 500, 302])('classify overrides the verdict on %i', async (status) => {
+    it.each([200, 404, 410, 429, 500, 302])('classify overrides the outcome of status %i', async (status) => {
       answer(status, { 'x-kind': 'own' });
       const transport = createTransport({
         classify: (response) => ({ kind: 'retry', error: `own ${response.status} ${response.headers['x-kind']}` }),
@@ -148,7 +151,7 @@ describe('HttpTransport', () => {
       expect(await publishOne(transport)).toEqual({ kind: 'retry', error: `own ${status} own` });
     });
 
-    it('classify leaves a response to the default with undefined', async () => {
+    it('the default outcome applies if classify returns undefined', async () => {
       answer(400);
       expect(await publishOne(createTransport({ classify: () => undefined }))).toMatchObject({ kind: 'dead' });
     });
@@ -156,7 +159,7 @@ describe('HttpTransport', () => {
 
   describe('Retry-After', () => {
     it.each([408, 410, 425, 429, 500, 502, 503, 504])(
-      '%i with seconds defers the endpoint by exactly that much',
+      'status %i with a value in seconds defers the endpoint for exactly that long',
       async (status) => {
         answer(status, { 'retry-after': '2' });
         expect(await publishOne(createTransport())).toEqual({
@@ -216,7 +219,7 @@ describe('HttpTransport', () => {
       expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
     });
 
-    it.each([400, 301])('%i stays dead whatever Retry-After says', async (status) => {
+    it.each([400, 301])('status %i makes the event a dead letter regardless of Retry-After', async (status) => {
       answer(status, { 'retry-after': '2' });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'dead' });
     });
@@ -251,7 +254,7 @@ describe('HttpTransport', () => {
       expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable' });
     });
 
-    it('DNS that never answers means unreachable when the time is over', async () => {
+    it('a DNS lookup that times out means that the destination is unreachable', async () => {
       const transport = createTransport({ url: 'http://silent.invalid/', timeoutMs: 200, lookup: () => undefined });
       expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable' });
     });

@@ -61,7 +61,7 @@ describe('the headers of an event, from emit to the handler of another applicati
     ]);
   });
 
-  it('no headers arrive as none', async () => {
+  it('an event without headers arrives without headers', async () => {
     const event = Object.assign(new OrderPlaced(), { orderId: ONE, amountCents: 1 });
     await app.outbox.transaction(() => app.outbox.emit(event));
     await app.dispatcher.drain();

@@ -5,7 +5,7 @@ import { environmentOf } from '../../support/dispatcher-process.js';
 import { diedAt, dieInside, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
-describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
+describe('when a dispatcher process is killed', { timeout: 60_000 }, () => {
   let scene: CrashScene;
   beforeAll(async () => {
     scene = await startCrashScene();
@@ -37,7 +37,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     await expectSentAndShippedOnce(ids);
   };
 
-  it('in its claim, which PostgreSQL abandons, has spent no attempt: its successor delivers at once', async () => {
+  it('a claim that PostgreSQL rolls back spends no attempt, and the next dispatcher delivers immediately', async () => {
     const ids = await scene.place(3);
     await dieInClaim('abandon');
     for (const delivery of await scene.undone(ids))
@@ -46,19 +46,19 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     await expectSentAndShippedOnce(ids);
   });
 
-  it('in its claim, which PostgreSQL completes, has spent an attempt: its successor delivers when the lease ends', async () => {
+  it('a claim that PostgreSQL still commits spends an attempt, and the next dispatcher delivers after the lease expires', async () => {
     const ids = await scene.place(3);
     await dieInClaim('complete');
     await expectDeliveredWhenTheLeaseEnds(ids);
   });
 
-  it('after its claim and before it saw the answer has spent an attempt: its successor delivers when the lease ends', async () => {
+  it('a claim whose result was never received spends an attempt, and the next dispatcher delivers after the lease expires', async () => {
     const ids = await scene.place(3);
     await dieAfterClaim();
     await expectDeliveredWhenTheLeaseEnds(ids);
   });
 
-  it('with an aggregate in its hands: nothing of it overtakes, and it goes on in order when the lease ends', async () => {
+  it('the events of a claimed aggregate wait until the lease expires, and are then delivered in order', async () => {
     const aggregate = randomUUID();
     const claimed = await scene.queue.emitOrdered(aggregate, 2);
     await diedAt(scene.queue.database, start('after ordered-claim'), 'after ordered-claim');

@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { diedAt, dieInside, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
-describe('a receiving application that is killed', { timeout: 60_000 }, () => {
+describe('a crash of the receiving application', { timeout: 60_000 }, () => {
   let scene: CrashScene;
   let ids: readonly string[];
   let outcomes: (string | undefined)[];
@@ -30,7 +30,7 @@ describe('a receiving application that is killed', { timeout: 60_000 }, () => {
   };
   const recorded = async (): Promise<number> =>
     (await scene.queue.database.query('select from processed_events where event_id = any ($1)', [ids])).length;
-  /** The sender has noted that it got no answer, and an attempt is spent. */
+  /** The sender has recorded that it got no response, and an attempt is spent. */
   const expectNoAnswer = async (): Promise<void> => {
     expect(outcomes).toEqual(['reset']);
     expect(await scene.undone(ids)).toMatchObject([{ status: 0, attempts: 1, hasLease: false }]);
@@ -74,37 +74,37 @@ describe('a receiving application that is killed', { timeout: 60_000 }, () => {
     expect(outcomes).toEqual(['reset', 'duplicate']);
   };
 
-  it('before its record: nothing is there, and the next delivery is processed', async () => {
+  it('a crash before the inbox record is written stores nothing, and the next delivery is processed', async () => {
     await dieAt('before record');
     await expectUntouchedThenProcessed();
   });
 
-  it('after its record and before the effect: nothing is there, and the next delivery is processed', async () => {
+  it("a crash between the inbox record and the handler's write stores nothing, and the next delivery is processed", async () => {
     await dieAt('before shipment');
     await expectUntouchedThenProcessed();
   });
 
-  it('after the effect and before COMMIT: nothing is there, and the next delivery is processed', async () => {
+  it("a crash between the handler's write and COMMIT stores nothing, and the next delivery is processed", async () => {
     await dieAt('before commit');
     await expectUntouchedThenProcessed();
   });
 
-  it('during its COMMIT, which PostgreSQL abandons: nothing is there, and the next delivery is processed', async () => {
+  it('a crash during a COMMIT that PostgreSQL aborts stores nothing, and the next delivery is processed', async () => {
     await dieInCommit('abandon');
     await expectUntouchedThenProcessed();
   });
 
-  it('during its COMMIT, which PostgreSQL completes: the next delivery is a duplicate, shipped once', async () => {
+  it('a crash during a COMMIT that PostgreSQL completes ships once, and the next delivery is a duplicate', async () => {
     await dieInCommit('complete');
     await expectProcessedThenDuplicate();
   });
 
-  it('after its COMMIT and before it saw the answer: the next delivery is a duplicate, shipped once', async () => {
+  it('a crash before the result of COMMIT arrives ships once, and the next delivery is a duplicate', async () => {
     await dieAt('after commit');
     await expectProcessedThenDuplicate();
   });
 
-  it('after its COMMIT and before it answered the sender: the next delivery is a duplicate, shipped once', async () => {
+  it('a crash between COMMIT and the HTTP response ships once, and the next delivery is a duplicate', async () => {
     await dieAt('before answer');
     await expectProcessedThenDuplicate();
   });

@@ -5,7 +5,7 @@ import { eventually } from '../../support/eventually.js';
 import { type Operation, startStall } from './crash-window-stall.js';
 
 export interface DoomedOptions {
-  /** The point at which it kills itself; see crash-point in test/processes. Without one, somebody else does. */
+  /** The point at which it kills itself; see crash-point in test/processes. Without one, the test kills it. */
   readonly dieAt?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -40,7 +40,7 @@ export interface Inside {
   readonly operation: Operation;
   /** Rows that are changed before the one at which it dies; default none. */
   readonly afterRows?: number;
-  /** PostgreSQL rolls the statement back, or carries it out although nobody waits for the answer. */
+  /** PostgreSQL rolls the statement back, or completes it although the client has disconnected. */
   readonly ending: 'abandon' | 'complete';
 }
 

@@ -9,7 +9,7 @@ import { gate } from '../../support/gate.js';
 import { diedAt, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
-describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
+describe('when a dispatcher process is killed', { timeout: 60_000 }, () => {
   let scene: CrashScene;
   beforeAll(async () => {
     scene = await startCrashScene();
@@ -59,14 +59,14 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
       expect(scene.sent(ids)).toHaveLength(2);
     };
 
-    it('before it renewed the lease: it ends when the claim said, and the event is sent again', async () => {
+    it('a lease that was not yet renewed expires at its original time, and the event is sent again', async () => {
       const ids = await scene.place(1);
       const [given, left] = await dieAt('before renewal', ids);
       expect(left).toEqual(given);
       await expectSentAgainAndShippedOnce(ids);
     });
 
-    it('after it renewed the lease and before it saw the answer: it ends later, and the event is sent again', async () => {
+    it('a lease that was just renewed expires later, and the event is sent again', async () => {
       const ids = await scene.place(1);
       const [given, left] = await dieAt('after renewal', ids);
       expect(Date.parse(String(left))).toBeGreaterThan(Date.parse(String(given)));
@@ -75,7 +75,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
   });
 
   describe('while it is shutting down', () => {
-    /** One of three is being sent when it is told to end, and is answered after that. */
+    /** One of three events is being sent when shutdown starts, and its response arrives afterwards. */
     const dieAt = async (point: string): Promise<void> => {
       const told = gate();
       scene.receiver.answerWith(async (request) => {
@@ -93,7 +93,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
       scene.receiver.answerWith(scene.handOn);
     };
 
-    it('before it recorded and gave back: all it had claimed waits for the lease, one attempt spent', async () => {
+    it('deliveries that were not yet finalized or released wait for the lease to expire, and spend one attempt', async () => {
       const ids = await scene.queue.emitOrdered(randomUUID(), 3);
       await dieAt('before finalize');
       const undone = await scene.undone(ids);
@@ -108,7 +108,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
       await expectShippedOnce(ids);
     });
 
-    it('after it recorded and gave back: the rest is delivered at once, no attempt spent', async () => {
+    it('deliveries that were already released are delivered immediately, and spend no attempt', async () => {
       const ids = await scene.queue.emitOrdered(randomUUID(), 3);
       await dieAt('after finalize');
       const undone = await scene.undone(ids);
@@ -120,7 +120,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     });
   });
 
-  it('in the last attempt leaves a dead letter although it was shipped; redriven, it is recognised as a duplicate', async () => {
+  it('an event that was received in its last attempt becomes a dead letter, and its redrive is recognized as a duplicate', async () => {
     const ids = await scene.place(1);
     await scene.queue.database.query(
       'update outbox_delivery set attempts = 11, lease_until = now() where event_id = any ($1::uuid[])',

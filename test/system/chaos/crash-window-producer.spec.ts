@@ -52,42 +52,42 @@ describe('an application that is killed while it places an order', { timeout: 60
     expect(await traces()).toEqual(SHIPPED);
   };
 
-  it('before BEGIN: there is neither order nor event', async () => {
+  it('a crash before BEGIN stores neither the order nor the event', async () => {
     await dieAt('before begin');
     await expectNothing();
   });
 
-  it('after the business write and before the event: there is neither order nor event', async () => {
+  it('a crash between the business write and emit() stores neither the order nor the event', async () => {
     await dieAt('after order');
     await expectNothing();
   });
 
-  it('after the event and before COMMIT: there is neither order nor event', async () => {
+  it('a crash between emit() and COMMIT stores neither the order nor the event', async () => {
     await dieAt('before commit');
     await expectNothing();
   });
 
-  it('during its COMMIT, which PostgreSQL abandons: there is neither order nor event', async () => {
+  it('a crash during a COMMIT that PostgreSQL aborts stores neither the order nor the event', async () => {
     await dieInCommit('abandon');
     await expectNothing();
   });
 
-  it('during its COMMIT, which PostgreSQL completes: there are both, and the order is shipped once', async () => {
+  it('a crash during a COMMIT that PostgreSQL completes stores the order and the event, and the order is shipped once', async () => {
     await dieInCommit('complete');
     await expectShippedOnce();
   });
 
-  it('after its COMMIT and before it saw the answer: there are both, and the order is shipped once', async () => {
+  it('a crash before the result of COMMIT arrives stores the order and the event, and the order is shipped once', async () => {
     await dieAt('after commit');
     await expectShippedOnce();
   });
 
-  it('after its COMMIT, before its caller was answered and anybody was woken: the order is shipped once', async () => {
+  it('the order is shipped once after a crash that follows COMMIT and precedes the response and the wake-up', async () => {
     await dieAt('before answer');
     await expectShippedOnce();
   });
 
-  it('before it woke the dispatchers: polling finds the event', async () => {
+  it('polling finds the event after a crash that precedes the wake-up', async () => {
     const { database } = scene.queue;
     const dispatching = await startOutboxApp({
       database,

@@ -4,7 +4,7 @@ import { environmentOf } from '../../support/dispatcher-process.js';
 import { diedAt, dieInside, startDoomed } from './crash-window-doomed.js';
 import { type CrashScene, startCrashScene } from './crash-window-scene.js';
 
-describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
+describe('when a dispatcher process is killed', { timeout: 60_000 }, () => {
   let scene: CrashScene;
   beforeAll(async () => {
     scene = await startCrashScene();
@@ -44,7 +44,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     expect(await scene.shipped(ids)).toEqual(ids);
   };
 
-  it('while its request is on the way to a receiver that does nothing: sent again, the very same bytes', async () => {
+  it('a request that the receiver has not processed is sent again with identical bytes', async () => {
     const ids = await scene.place(1);
     const doomed = start();
     scene.receiver.answerWith(async () => {
@@ -59,7 +59,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     expect(second?.body).toEqual(first?.body);
   });
 
-  it('while it waits for the answer of a receiver that has done its work: sent again, shipped once', async () => {
+  it('a request that the receiver has processed but not responded to is sent again, and the order is shipped once', async () => {
     const ids = await scene.place(1);
     const doomed = start();
     scene.receiver.answerWith(async (request) => {
@@ -73,21 +73,21 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     await expectSentAgainAndShippedOnce(ids);
   });
 
-  it('after the answers and before it recorded them: all are sent again, each shipped once', async () => {
+  it('events that were acknowledged but not finalized are sent again, and each order is shipped once', async () => {
     const ids = await scene.place(3);
     await dieAt('before finalize');
     expect(await scene.shipped(ids)).toEqual(ids);
     await expectSentAgainAndShippedOnce(ids);
   });
 
-  it('while its outcomes are written, which PostgreSQL abandons: all are sent again, each shipped once', async () => {
+  it('events whose finalize PostgreSQL rolls back are sent again, and each order is shipped once', async () => {
     const ids = await scene.place(3);
     await dieInFinalize('abandon');
     expect(await scene.shipped(ids)).toEqual(ids);
     await expectSentAgainAndShippedOnce(ids);
   });
 
-  it('while its outcomes are written, which goes on without it: all are recorded or none, each is shipped once', async () => {
+  it('a finalize that is still running records all outcomes or none, and each order is shipped once', async () => {
     const ids = await scene.place(3);
     await dieInFinalize('complete');
     // The statements after the one that was held may be lost with the connection, the COMMIT among them.
@@ -96,7 +96,7 @@ describe('a dispatcher process that is killed', { timeout: 60_000 }, () => {
     else await expectSentAgainAndShippedOnce(ids);
   });
 
-  it('after its outcomes were written and before it saw the answer: nothing is sent again', async () => {
+  it('finalized events are not sent again, even if the result of the finalize was never received', async () => {
     const ids = await scene.place(3);
     await dieAt('after finalize');
     await expectOver(ids);

@@ -41,19 +41,19 @@ describe('a process that is killed while an operator redrives dead letters', { t
     expect(await scene.shipped(ids)).toEqual(ids);
   };
 
-  it('before it was sent: every dead letter is still one', async () => {
+  it('a crash before the redrive statement leaves every dead letter unchanged', async () => {
     const ids = await placeDead();
     await dieAt('before redrive', ids);
     await expectStillDead(ids);
   });
 
-  it('in the middle of it, and PostgreSQL abandons it: every dead letter is still one', async () => {
+  it('a redrive that PostgreSQL rolls back leaves every dead letter unchanged', async () => {
     const ids = await placeDead();
     await dieInside(scene.queue.database, { operation: 'UPDATE', afterRows: 1, ending: 'abandon' }, () => start(ids));
     await expectStillDead(ids);
   });
 
-  it('after it and before it saw the answer: all are delivered once, and a second redrive finds none', async () => {
+  it('a redrive that committed before the crash delivers each event once, and a second redrive finds nothing', async () => {
     const ids = await placeDead();
     await dieAt('after redrive', ids);
     expect((await scene.undone(ids)).map(({ status, attempts }) => [status, attempts])).toEqual(ids.map(() => [0, 0]));

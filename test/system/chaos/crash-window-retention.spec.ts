@@ -40,7 +40,7 @@ describe('a process that is killed while retention prunes', { timeout: 60_000 },
     expect(await scene.shipped(undone)).toEqual(undone.slice(1));
   };
 
-  it('between two batches: the first is gone, the rest goes next time, and what is undelivered or dead stays', async () => {
+  it('after a crash between two batches, the next run prunes the rest and keeps undelivered events and dead letters', async () => {
     const before = await countOf('outbox_event');
     await diedAt(scene.queue.database, start('prune', 'after prune-events'), 'after prune-events');
     expect(await countOf('outbox_event')).toBe(before - 2);
@@ -48,14 +48,14 @@ describe('a process that is killed while retention prunes', { timeout: 60_000 },
     await expectTheRestToGo();
   });
 
-  it('in the middle of a batch, and PostgreSQL abandons it: nothing of it is gone', async () => {
+  it('a batch that PostgreSQL rolls back deletes nothing', async () => {
     const before = await countOf('outbox_event');
     await dieInside(scene.queue.database, BETWEEN_TWO_ROWS, () => start('prune'));
     expect(await countOf('outbox_event')).toBe(before);
     await expectTheRestToGo();
   });
 
-  it('between kept deliveries and their events: the events still show as done, and go next time', async () => {
+  it('events whose deliveries were pruned before the crash still show as done, and the next run prunes them', async () => {
     const { database } = scene.queue;
     const [kept] = await scene.place(1);
     await database.query('update outbox_delivery set status = 2, done_at = now() where event_id = $1', [kept]);
@@ -67,7 +67,7 @@ describe('a process that is killed while retention prunes', { timeout: 60_000 },
     await expectTheRestToGo();
   });
 
-  it('in the middle of a batch of the inbox, and PostgreSQL abandons it: an event that comes again is still a duplicate', async () => {
+  it('a redelivered event is still a duplicate if PostgreSQL rolls back the pruning of its inbox record', async () => {
     const { database } = scene.queue;
     await database.query(`update processed_events set processed_at = now() - interval '3 days'`);
     await dieInside(database, BETWEEN_TWO_ROWS, () => start('prune-inbox'));

@@ -14,7 +14,7 @@ const DAY_MS = 86_400_000;
 export interface CrashScene {
   readonly queue: OutboxQueue;
   readonly receiver: RecordingServer;
-  /** Hands a request on and answers what shipping does; `reset` when shipping is gone before its answer. */
+  /** Forwards a request to shipping and returns its response, or `reset` if shipping exits first. */
   handOn(request: RecordedRequest): Promise<HandedOn>;
   /** From now on shipping is there; without a URL, at the one that lives. */
   shipAt(url?: string): void;

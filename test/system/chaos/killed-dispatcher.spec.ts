@@ -5,7 +5,7 @@ import { eventually } from '../../support/eventually.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
-describe('a dispatcher process that is killed with SIGKILL', () => {
+describe('when a dispatcher process is killed with SIGKILL', () => {
   let queue: OutboxQueue;
   let receiver: RecordingServer;
   beforeEach(async () => {
@@ -30,7 +30,7 @@ describe('a dispatcher process that is killed with SIGKILL', () => {
   const queueIsEmpty = (): Promise<void> =>
     eventually(async () => expect(await queue.deliveries()).toEqual([]), { timeoutMs: 20_000 });
 
-  it('after it published 3 of 5 and before it recorded them: 8 arrive, 5 different ones, under the same ids', async () => {
+  it('the 3 of 5 events that were published but not finalized are sent again with the same ids', async () => {
     const emitted = await queue.emitUnordered(5);
     await killBeforePublish(4);
     const before = receivedIds(receiver);
@@ -45,7 +45,7 @@ describe('a dispatcher process that is killed with SIGKILL', () => {
     await successor.kill('SIGTERM');
   });
 
-  it('in the middle of an aggregate: its successor goes on in order, from the first that was not recorded', async () => {
+  it('the next dispatcher continues an aggregate in order, from the first event that was not finalized', async () => {
     const emitted = await queue.emitOrdered(randomUUID(), 5);
     await killBeforePublish(3);
     const successor = await startDispatcherProcess(queue.database, receiver);
@@ -54,7 +54,7 @@ describe('a dispatcher process that is killed with SIGKILL', () => {
     await successor.kill('SIGTERM');
   });
 
-  it('after its claim and before it published anything: everything is delivered later, once', async () => {
+  it('events that were claimed but not published are delivered once', async () => {
     const emitted = await queue.emitUnordered(5);
     await killBeforePublish(1);
     expect(receiver.requests).toEqual([]);

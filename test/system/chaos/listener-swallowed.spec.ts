@@ -12,7 +12,7 @@ const LISTENING = /outbox-listen/;
 const LISTENERS = `select pid from pg_stat_activity
   where datname = current_database() and application_name like '%:outbox-listen' and query like 'listen%'`;
 
-describe('a dispatcher whose listening connection dies without a word', () => {
+describe('a dispatcher whose LISTEN connection fails silently', () => {
   let database: TestDatabase;
   let proxy: TcpProxy;
   let emitter: OutboxApp;
@@ -44,7 +44,7 @@ describe('a dispatcher whose listening connection dies without a word', () => {
   };
   const emit = (): Promise<string[]> => emitter.outbox.transaction(() => emitter.outbox.emit(noted(randomUUID())));
 
-  it('finds by polling, within the interval, what it is no longer told of', async () => {
+  it('finds new events by polling, within the poll interval', async () => {
     await start({});
     proxy.swallow(LISTENING, 'dead');
     for (let count = 2; count <= 3; count += 1) {
@@ -54,7 +54,7 @@ describe('a dispatcher whose listening connection dies without a word', () => {
     }
   });
 
-  it('notices it by itself within a minute, listens again, and finds what it missed though it never polls', async () => {
+  it('detects the failure within a minute, listens again, and finds the missed events without polling', async () => {
     await start({ pollIntervalMs: HOUR_MS });
     const [before] = await database.query<{ pid: number }>(LISTENERS);
     proxy.swallow(LISTENING);

@@ -6,7 +6,7 @@ import { eventually } from '../../support/eventually.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
-describe('a dispatcher process whose database sessions are all ended', () => {
+describe('a dispatcher process whose database sessions are all terminated', () => {
   let queue: OutboxQueue;
   let receiver: RecordingServer;
   let child: ChildProgram;
@@ -39,14 +39,14 @@ describe('a dispatcher process whose database sessions are all ended', () => {
     expect(child.lines.filter((line) => /unhandledRejection|uncaughtException/.test(line))).toEqual([]);
   };
 
-  it('while it is idle lives on and delivers what comes next', async () => {
+  it('survives a termination while idle, and delivers later events', async () => {
     for (let round = 0; round < 3; round += 1) {
       await eventually(async () => expect(await endSessions()).toBeGreaterThan(0));
       await livesOn();
     }
   });
 
-  it('in the middle of a batch lives on and delivers everything', async () => {
+  it('survives a termination during a batch, and delivers every event', async () => {
     let isFirst = true;
     receiver.answerWith(async () => {
       if (isFirst) {
@@ -61,7 +61,7 @@ describe('a dispatcher process whose database sessions are all ended', () => {
     await livesOn();
   });
 
-  it('over and over while it works loses nothing', async () => {
+  it('loses no event through repeated terminations', async () => {
     receiver.answerWith(async (_, index) => {
       if (index % 25 === 0) await endSessions();
       return { status: 204, delayMs: 2 };
@@ -74,7 +74,7 @@ describe('a dispatcher process whose database sessions are all ended', () => {
     await livesOn();
   });
 
-  it('and who is not let in for a while says so, goes on by itself, and says that too', async () => {
+  it('logs that its connections are refused, recovers automatically, and logs the recovery', async () => {
     await shutOut(queue.database);
     await child.waitForLine(/outbox database unavailable/);
     await letInAgain(queue.database);

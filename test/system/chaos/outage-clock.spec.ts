@@ -49,7 +49,7 @@ describe('applications whose clocks are ten minutes off, one ahead and one behin
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + shiftMs });
   };
 
-  it('respect a lease for as long as the database says, whoever gave it', async () => {
+  it('use the database clock to expire a lease, whichever application holds it', async () => {
     for (const shiftMs of [TEN_MINUTES_MS, -TEN_MINUTES_MS]) {
       const [held] = await queue.emitUnordered(1);
       const holder = await startDispatcher(shiftMs, { LEASE_MS: 60_000, PAUSE_BEFORE: 1 });
@@ -71,7 +71,7 @@ describe('applications whose clocks are ten minutes off, one ahead and one behin
     }
   });
 
-  it('keep the order of commit, by whichever clock it was written', async () => {
+  it('deliver events in commit order, whichever application emitted them', async () => {
     const aggregate = randomUUID();
     const ids: string[] = [];
     for (const shiftMs of [TEN_MINUTES_MS, -TEN_MINUTES_MS, TEN_MINUTES_MS, -TEN_MINUTES_MS]) {
@@ -87,7 +87,7 @@ describe('applications whose clocks are ten minutes off, one ahead and one behin
     await Promise.all([ahead.kill('SIGTERM'), behind.kill('SIGTERM')]);
   });
 
-  it('prune by the age in the database', async () => {
+  it('use the database clock for retention', async () => {
     const retention = queue.module.get(RetentionService);
     const [old, young] = await queue.emitUnordered(2);
     await queue.dispatcher.drain();

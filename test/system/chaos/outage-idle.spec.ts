@@ -9,7 +9,7 @@ import { type RestartablePostgres, startRestartablePostgres } from './outage-pos
 
 const PATIENT = { timeoutMs: 60_000 };
 
-describe('a dispatcher process that does nothing between two polls, while PostgreSQL crashes and comes back', () => {
+describe('an idle dispatcher process, when PostgreSQL crashes and restarts between two polls', () => {
   let postgres: RestartablePostgres;
   let queue: OutboxQueue;
   let receiver: RecordingServer;
@@ -45,7 +45,7 @@ describe('a dispatcher process that does nothing between two polls, while Postgr
   };
   const said = (phrase: RegExp): number => child.lines.filter((line) => phrase.test(line)).length;
 
-  it('loses its idle connections without harm, listens again by itself, and looks for what it missed', async () => {
+  it('survives the loss of its connections, listens again, and checks for missed events', async () => {
     await isListening();
     await isDelivered(await queue.emitUnordered(1));
     await isIdle();
@@ -55,7 +55,7 @@ describe('a dispatcher process that does nothing between two polls, while Postgr
     await door.open();
     await postgres.start();
 
-    // Whether it listens by now or not: nobody polls within an hour.
+    // The next poll is an hour away, whether or not the dispatcher is listening yet.
     await isDelivered(await queue.emitUnordered(1));
     await isListening();
     await isDelivered(await queue.emitUnordered(1));

@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { finalization, idsOf, mustClaim, type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type RestartablePostgres, startRestartablePostgres } from './outage-postgres.js';
 
-describe('a claim that PostgreSQL loses in a crash, because nobody waited until it was on the disk', () => {
+describe('an asynchronously committed claim that is lost in a PostgreSQL crash', () => {
   let postgres: RestartablePostgres;
   let queue: OutboxQueue;
   beforeAll(async () => {
     postgres = await startRestartablePostgres();
-    // What nobody waits for is written much later than the crash comes.
+    // Asynchronous commits are not flushed before the crash.
     await postgres.database.query(`alter system set wal_writer_delay = '10s'`);
     await postgres.database.query('select pg_reload_conf()');
     queue = await startOutboxQueue({ database: postgres.database });
@@ -17,7 +17,7 @@ describe('a claim that PostgreSQL loses in a crash, because nobody waited until 
     await postgres.close();
   });
 
-  it('was no claim: the next one has another token, and who still holds the lost one changes nothing', async () => {
+  it('can no longer change its deliveries, because the next claim has a different fencing token', async () => {
     await queue.emitUnordered(2);
     await queue.emitOrdered('o', 2);
     const before = await queue.deliveries();

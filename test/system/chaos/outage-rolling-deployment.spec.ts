@@ -42,7 +42,7 @@ describe('while two versions of an application run side by side', () => {
   const refusing = (): MemoryTransport =>
     new MemoryTransport({ respond: () => ({ kind: 'dead', error: 'refused for good' }) });
 
-  it('a delivery to a destination that only the newer one knows is left untouched by the older one', async () => {
+  it('the older version does not touch a delivery whose destination only the newer version has', async () => {
     const search = new MemoryTransport();
     await start(
       {
@@ -62,7 +62,7 @@ describe('while two versions of an application run side by side', () => {
     expect(idsIn(search)).toEqual([id]);
   });
 
-  it('an event of a type that the older one does not know is delivered by it, and cannot be emitted by it', async () => {
+  it('the older version delivers an event of a type that it does not know, but cannot emit it', async () => {
     await start({}, { routes: ONLY_NOTED });
     const ids = await emit(newer, step(randomUUID(), 1), step(randomUUID(), 1));
     expect(await older.dispatcher.drain()).toMatchObject({ delivered: 2 });
@@ -70,7 +70,7 @@ describe('while two versions of an application run side by side', () => {
     await expect(emit(older, step(randomUUID(), 2))).rejects.toBeInstanceOf(UnroutedEventError);
   });
 
-  it('a dead letter of a type that the older one does not know holds its followers until a person decides', async () => {
+  it('a dead letter of a type that the older version does not know blocks its aggregate until it is redriven', async () => {
     await start({}, { routes: ONLY_NOTED, destinations: { memory: { transport: refusing() } } });
     const orderId = randomUUID();
     const [dead, follower] = await emit(newer, skippable(orderId, 1), skippable(orderId, 2));
@@ -85,7 +85,7 @@ describe('while two versions of an application run side by side', () => {
     expect(idsIn(newer.memory)).toEqual([dead, follower]);
   });
 
-  it('columns that a newer version added disturb an older one in nothing', async () => {
+  it('columns that the newer version added do not affect the older version', async () => {
     await start(
       { routes: [{ events: [OrderNoted, SkippableStep], to: ['memory'] }] },
       { completion: 'archive', destinations: { memory: { transport: refusing(), maxAttempts: 1 } } },

@@ -29,7 +29,7 @@ describe('three dispatcher processes that are restarted one after the other', { 
   const start = (): Promise<ChildProgram> =>
     startDispatcherProcess(queue.database, receiver, { LEASE_MS: 3_600_000, BATCH_SIZE: 10, GRACE_MS: 60_000 });
 
-  it('under constant emits lose nothing, leave nothing, send nothing twice and waste no attempt', async () => {
+  it('deliver every event once under constant load, and waste no attempt', async () => {
     const { finished } = await rememberAttempts(queue.database);
     const aggregates = Array.from({ length: 4 }, () => randomUUID());
     const ordered = new Map<string, string[]>(aggregates.map((aggregate) => [aggregate, []]));

@@ -20,7 +20,7 @@ describe('a dispatcher with the instanceName of one that was killed', { timeout:
     await queue.close();
   });
 
-  it('takes nothing that is leased under its name, and rescues all of it when the lease ends', async () => {
+  it('claims the deliveries that are leased under its name only after the lease expires', async () => {
     const ids = await queue.emitUnordered(2);
     ids.push(...(await queue.emitOrdered('an-order', 2)));
     const killed = await startDispatcherProcess(queue.database, receiver, {

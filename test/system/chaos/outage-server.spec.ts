@@ -11,7 +11,7 @@ import { type RestartablePostgres, startRestartablePostgres } from './outage-pos
 
 const PATIENT = { timeoutMs: 60_000 };
 
-describe('a dispatcher process whose PostgreSQL crashes and comes back seconds later', { timeout: 120_000 }, () => {
+describe('when PostgreSQL crashes and restarts seconds later', { timeout: 120_000 }, () => {
   let postgres: RestartablePostgres;
   let queue: OutboxQueue;
   let receiver: RecordingServer;
@@ -76,7 +76,7 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
     await eventually(async () => expect(await queue.deliveries()).toEqual([]), PATIENT);
   };
 
-  it('while it is idle: it goes on by itself, with another listening connection', async () => {
+  it('an idle dispatcher recovers automatically, with a new LISTEN connection', async () => {
     await start({});
     const [before] = await listeners();
     await postgres.crash();
@@ -86,7 +86,7 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
     expect(await listeners()).not.toEqual([before]);
   });
 
-  it('during its claim: the claim is undone with its attempt, and everything is delivered once', async () => {
+  it('an interrupted claim is rolled back with its attempt, and every event is delivered once', async () => {
     const ids = await queue.emitUnordered(3);
     const blocker = new pg.Client(postgres.database.url);
     blocker.on('error', () => undefined); // it goes down with the server
@@ -108,7 +108,7 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
   /** The server crashes while the fourth of ten events is being sent; the rest of the batch needs no database. */
   const crashInBatch = async (): Promise<readonly string[]> => {
     receiver.answerWith(async (_, index) => {
-      // Whoever commits waits until everything before it is on the disk: the claim is not to be lost.
+      // A synchronous commit flushes all earlier WAL, so the claim survives the crash.
       if (index === 3) await postgres.database.query('create table if not exists on_disk (); drop table on_disk');
       if (index === 3) await postgres.crash();
       return { status: 204 };
@@ -119,14 +119,14 @@ describe('a dispatcher process whose PostgreSQL crashes and comes back seconds l
     return ids;
   };
 
-  it('in a batch, before the lease ends: its outcomes are recorded late, and nothing is sent twice', async () => {
+  it('a batch whose lease outlasts the outage is finalized afterwards, and no event is sent twice', async () => {
     await start({ LEASE_MS: 3_600_000, TAKES_BATCHES: true });
     const ids = await crashInBatch();
     await expectCalm();
     expect(receivedIds(receiver).toSorted()).toEqual(ids.toSorted());
   });
 
-  it('in a batch, for longer than the lease: it is sent again under the same ids, unless its outcomes are first', async () => {
+  it('a batch whose lease expires during the outage is either finalized late or sent again with the same ids', async () => {
     await start({ LEASE_MS: 1000, TAKES_BATCHES: true });
     const ids = await crashInBatch();
     await eventually(async () => expect(await queue.deliveries()).toEqual([]), PATIENT);

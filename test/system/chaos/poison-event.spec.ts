@@ -41,7 +41,7 @@ describe('an event that kills the process', { timeout: 180_000 }, () => {
   const untilLeft = (rows: object[]) =>
     eventually(async () => expect(await queue.deliveries()).toMatchObject(rows), { timeoutMs: 40_000 });
 
-  it('becomes a dead letter alone', async () => {
+  it('is the only event that becomes a dead letter', async () => {
     const eventId = (await queue.emitUnordered(100))[7];
     await supervise(eventId);
     await untilLeft([{ eventId, status: 1, attempts: 3 }]);

@@ -34,13 +34,13 @@ describe('two dispatcher processes side by side', () => {
     for (const child of children) expect(child.lines.some((line) => line.startsWith('published'))).toBe(true);
   });
 
-  it('one of them stopped past its lease and woken again: it completes nothing, reorders nothing, and says so', async () => {
+  it('a process that resumes from SIGSTOP after its lease expired finalizes nothing, keeps the order, and logs the lost lease', async () => {
     let hang: ((answer: RecordedAnswer) => void) | undefined;
     receiver.answerWith((_, index) =>
       index > 0 ? { status: 204 } : new Promise<RecordedAnswer>((resolve) => (hang = resolve)),
     );
     const stopped = await startDispatcherProcess(queue.database, receiver);
-    // One claim: the two of an aggregate in their order, and three that belong to nobody, in whatever order.
+    // One claim: the two of an aggregate in their order, and three unordered events in any order.
     const emitted = await queue.emit(step('o', 1), step('o', 2), ...[1, 2, 3].map(() => noted(randomUUID())));
     await eventually(() => expect(receiver.requests).toHaveLength(1));
     const [sentTwice] = receivedIds(receiver);

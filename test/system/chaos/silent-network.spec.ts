@@ -14,7 +14,7 @@ const PATIENT = { timeoutMs: 25_000 };
 describe('a network that drops packets silently', () => {
   afterEach(() => vi.restoreAllMocks());
 
-  it('between a finalize and its COMMIT does not block the next dispatcher', async () => {
+  it('packet loss between a finalize and its COMMIT does not block the next dispatcher', async () => {
     const memory = new MemoryTransport();
     const destinations = { memory: { transport: memory, leaseMs: 2000, publishTimeoutMs: 500 } };
     const app = await startOutboxApp({ memory, outbox: { destinations } });
@@ -46,7 +46,7 @@ describe('a network that drops packets silently', () => {
     }, PATIENT);
   });
 
-  it('on the replication connection shows in health and logs until the reader reconnects', {
+  it('packet loss on the replication connection shows in health and logs until the reader reconnects', {
     timeout: 120_000,
   }, async () => {
     const app = await startOutboxApp();

@@ -9,7 +9,7 @@ const OK: RecordedAnswer = { status: 204 };
 /** A process that waited this long would fail the test by its timeout. */
 const LONGER_THAN_THE_TEST_MS = 600_000;
 
-describe('a dispatcher process that is told to end with SIGTERM', () => {
+describe('a dispatcher process that receives SIGTERM', () => {
   let queue: OutboxQueue;
   let receiver: RecordingServer;
   let answer: (answer: RecordedAnswer) => void;
@@ -33,7 +33,7 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
     await eventually(() => expect(receiver.requests).toHaveLength(2));
     return child;
   };
-  it('finishes and records what it is sending, gives back the rest at once, unspent, and ends before the grace does', async () => {
+  it('finalizes running publishes, releases other deliveries without spending an attempt, and exits within the grace period', async () => {
     await queue.emitUnordered(10);
     const child = await startSending(LONGER_THAN_THE_TEST_MS);
     process.kill(child.pid, 'SIGTERM');
@@ -50,7 +50,7 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
     expect((await mustClaim(queue.openStore())).deliveries).toHaveLength(8);
   });
 
-  it('claims nothing more, while another process goes on', async () => {
+  it('stops claiming, while another process continues', async () => {
     await queue.emitUnordered(2);
     const child = await startSending(LONGER_THAN_THE_TEST_MS, 4);
     process.kill(child.pid, 'SIGTERM');
@@ -64,7 +64,7 @@ describe('a dispatcher process that is told to end with SIGTERM', () => {
     await successor.kill('SIGTERM');
   });
 
-  it('with a grace shorter than a send ends in time; only what it was sending is sent again', async () => {
+  it('exits on time if a publish outlasts the grace period, and only the interrupted events are sent again', async () => {
     const emitted = await queue.emitUnordered(10);
     const child = await startSending(300);
     process.kill(child.pid, 'SIGTERM');

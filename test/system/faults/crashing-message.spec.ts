@@ -83,7 +83,7 @@ async function expectOnlyTheCulpritIsParked(queue: Queue, isOrdered = false) {
   expect(log).toMatch(/a process seems to have ended while it handled this message.*message="[\da-f-]{36}" times=2/);
 }
 
-describe('a message that kills the process is parked, and the others are applied', { timeout: 180_000 }, () => {
+describe('a message that kills the process', { timeout: 180_000 }, () => {
   describe.skipIf(rabbitmq4.mayLack)('on RabbitMQ 4', () => {
     let server: RabbitmqServer;
     beforeAll(async () => {
@@ -101,16 +101,16 @@ describe('a message that kills the process is parked, and the others are applied
       };
     }
 
-    it.each(['quorum', 'classic'])('with a %s queue', async (type) => {
+    it.each(['quorum', 'classic'])('is parked from a %s queue, and the other messages are applied', async (type) => {
       await expectOnlyTheCulpritIsParked(await openQueue(type));
     });
 
-    it('with later events of its aggregate waiting behind it', async () => {
+    it('is parked, and the later events of its aggregate are applied', async () => {
       await expectOnlyTheCulpritIsParked(await openQueue(), true);
     });
 
     it.each([false, true])(
-      'with too many culprits for the delivery limit, none is lost (ordered: %s)',
+      'no message is lost when the crashes outnumber the delivery limit (ordered: %s)',
       async (isOrdered) => {
         const culprits = allBut(1, 10, 20);
         const { applied, parked } = await consume(await openQueue(), { culprits, isOrdered });
@@ -119,53 +119,62 @@ describe('a message that kills the process is parked, and the others are applied
     );
   });
 
-  it.skipIf(nats.mayLack)('on JetStream with a max_deliver of 10', async () => {
-    const stream = `test-${randomUUID()}`;
-    const manager = await jetstreamManager(closedAfterTest(await connect({ servers: nats.url })));
-    await manager.streams.add({ name: stream, subjects: [stream], storage: 'memory' });
-    onTestFinished(async () => void (await manager.streams.delete(stream)));
-    const durable = { durable_name: 'shipping', ack_wait: nanos(1500), max_deliver: 10 };
-    await manager.consumers.add(stream, { ...durable, ack_policy: 'explicit' });
-    await expectOnlyTheCulpritIsParked({
-      broker: 'jetstream',
-      transport: new NatsTransport({ nats: nats.url, subject: () => stream }),
-      options: { nats: nats.url, stream, durable: 'shipping', concurrency: EVENTS },
-    });
-  });
+  it.skipIf(nats.mayLack)(
+    'is parked on JetStream with a max_deliver of 10, and the other messages are applied',
+    async () => {
+      const stream = `test-${randomUUID()}`;
+      const manager = await jetstreamManager(closedAfterTest(await connect({ servers: nats.url })));
+      await manager.streams.add({ name: stream, subjects: [stream], storage: 'memory' });
+      onTestFinished(async () => void (await manager.streams.delete(stream)));
+      const durable = { durable_name: 'shipping', ack_wait: nanos(1500), max_deliver: 10 };
+      await manager.consumers.add(stream, { ...durable, ack_policy: 'explicit' });
+      await expectOnlyTheCulpritIsParked({
+        broker: 'jetstream',
+        transport: new NatsTransport({ nats: nats.url, subject: () => stream }),
+        options: { nats: nats.url, stream, durable: 'shipping', concurrency: EVENTS },
+      });
+    },
+  );
 
-  it.skipIf(mayLackElasticmq)('on SQS (ElasticMQ) with a maxReceiveCount of 4', async () => {
-    const server = await startElasticmq();
-    onTestFinished(() => server.stop());
-    const sqs = { ...SQS_ACCOUNT, endpoint: server.url };
-    const client = new SQS(sqs);
-    const { QueueUrl } = await client.createQueue({ QueueName: 'dead' });
-    const { Attributes } = await client.getQueueAttributes({ QueueUrl, AttributeNames: ['QueueArn'] });
-    const RedrivePolicy = JSON.stringify({ deadLetterTargetArn: Attributes?.QueueArn, maxReceiveCount: 4 });
-    const queue = await client.createQueue({ QueueName: 'shipping', Attributes: { RedrivePolicy } });
-    client.destroy();
-    const options = { queueUrl: queue.QueueUrl ?? '', sqs };
-    await expectOnlyTheCulpritIsParked({
-      broker: 'sqs',
-      transport: new SqsTransport(options),
-      options: { ...options, waitSeconds: 1, visibilitySeconds: 3 },
-    });
-  });
+  it.skipIf(mayLackElasticmq)(
+    'is parked on SQS (ElasticMQ) with a maxReceiveCount of 4, and the other messages are applied',
+    async () => {
+      const server = await startElasticmq();
+      onTestFinished(() => server.stop());
+      const sqs = { ...SQS_ACCOUNT, endpoint: server.url };
+      const client = new SQS(sqs);
+      const { QueueUrl } = await client.createQueue({ QueueName: 'dead' });
+      const { Attributes } = await client.getQueueAttributes({ QueueUrl, AttributeNames: ['QueueArn'] });
+      const RedrivePolicy = JSON.stringify({ deadLetterTargetArn: Attributes?.QueueArn, maxReceiveCount: 4 });
+      const queue = await client.createQueue({ QueueName: 'shipping', Attributes: { RedrivePolicy } });
+      client.destroy();
+      const options = { queueUrl: queue.QueueUrl ?? '', sqs };
+      await expectOnlyTheCulpritIsParked({
+        broker: 'sqs',
+        transport: new SqsTransport(options),
+        options: { ...options, waitSeconds: 1, visibilitySeconds: 3 },
+      });
+    },
+  );
 
-  it.skipIf(redis.mayLack).each([false, true])('on Redis Streams (activeConsumer: %s)', async (activeConsumer) => {
-    const stream = `test-${randomUUID()}`;
-    onTestFinished(async () => {
-      const client = new Redis(redis.url);
-      await client.del(stream);
-      client.disconnect();
-    });
-    await expectOnlyTheCulpritIsParked({
-      broker: 'redis-streams',
-      transport: new RedisStreamsTransport({ redis: redis.url, stream: () => stream }),
-      options: { redis: redis.url, streams: [stream], group: 'shipping', takeOverAfterMs: 1000, activeConsumer },
-    });
-  });
+  it.skipIf(redis.mayLack).each([false, true])(
+    'is parked on Redis Streams, and the other messages are applied (activeConsumer: %s)',
+    async (activeConsumer) => {
+      const stream = `test-${randomUUID()}`;
+      onTestFinished(async () => {
+        const client = new Redis(redis.url);
+        await client.del(stream);
+        client.disconnect();
+      });
+      await expectOnlyTheCulpritIsParked({
+        broker: 'redis-streams',
+        transport: new RedisStreamsTransport({ redis: redis.url, stream: () => stream }),
+        options: { redis: redis.url, streams: [stream], group: 'shipping', takeOverAfterMs: 1000, activeConsumer },
+      });
+    },
+  );
 
-  it.skipIf(installedServer('kafka').mayLack)('on Kafka, where it would block its partition', async () => {
+  it.skipIf(installedServer('kafka').mayLack)('is parked on Kafka, and does not block its partition', async () => {
     const cluster = closedAfterTest(await startKafka());
     await cluster.createTopics(['outbox.event.order', 'order.placed'], { partitions: 1 });
     const client = { brokers: [...cluster.brokers], logLevel: 0 };

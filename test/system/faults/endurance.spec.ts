@@ -51,7 +51,7 @@ describe.skipIf(mayLackRedisServer)(
       expect(published, 'the inbox was given duplicates').toBeGreaterThan(EVENTS);
     });
 
-    it('fail the check after a planted loss', async () => {
+    it('the check fails if an effect is removed on purpose', async () => {
       await system.emitWithoutDelivery();
       await system.settle();
       const counts = await tally();
@@ -60,7 +60,7 @@ describe.skipIf(mayLackRedisServer)(
       expect(() => check(counts)).toThrow();
     });
 
-    it('show a planted repetition of an old effect as duplicated and reordered', async () => {
+    it('the check reports an old effect that is repeated on purpose as duplicated and reordered', async () => {
       await system.shipping.query(
         'insert into effects (event_id, order_id, step) select event_id, order_id, step from effects order by id limit 1',
       );

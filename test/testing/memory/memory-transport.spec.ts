@@ -15,7 +15,7 @@ describe('MemoryTransport', () => {
     expect(transport.accepted).toEqual(batch);
   });
 
-  it('takes a whole batch before anything else can run, when there is no answer to wait for', async () => {
+  it('accepts a whole batch synchronously if there is no outcome to await', async () => {
     const transport = new MemoryTransport();
     const batch = [outgoingEvent(), outgoingEvent(), outgoingEvent()];
     const outcomes = transport.publish(batch, open);
@@ -23,13 +23,13 @@ describe('MemoryTransport', () => {
     expect(await outcomes).toHaveLength(3);
   });
 
-  it('takes nothing when the call was called off before', async () => {
+  it('accepts nothing if the signal is already aborted', async () => {
     const transport = new MemoryTransport();
     expect(await transport.publish([outgoingEvent()], AbortSignal.abort())).toEqual([{ kind: 'held' }]);
     expect(transport.received).toEqual([]);
   });
 
-  it('answers as told, with the attempt of the event', async () => {
+  it("returns the outcome of the respond callback, which can read the event's attempt", async () => {
     const transport = new MemoryTransport({
       respond: async (_, attempt) =>
         attempt < 3 ? { kind: 'retry', error: `attempt ${attempt}` } : { kind: 'delivered', duplicate: true },
@@ -72,7 +72,7 @@ describe('MemoryTransport', () => {
     },
   );
 
-  it('an unordered event that fails holds nobody', async () => {
+  it('a failed unordered event holds back no other event', async () => {
     const transport = new MemoryTransport({
       respond: ({ envelope }) =>
         envelope.type === 'bad' ? { kind: 'retry', error: 'told so' } : { kind: 'delivered' },
@@ -89,11 +89,11 @@ describe('MemoryTransport', () => {
       },
     ],
     ['rejects', () => Promise.reject(new Error('broken'))],
-  ])('publish rejects when the answer %s, as with a broken transport', async (_, respond) => {
+  ])('publish rejects when the respond callback %s, as with a broken transport', async (_, respond) => {
     await expect(publishOne(new MemoryTransport({ respond }))).rejects.toThrow('broken');
   });
 
-  it('an answer that never comes ends with the signal, and the rest is held', async () => {
+  it('the abort signal ends the wait for a respond callback that hangs, and the remaining events are held', async () => {
     const caller = new AbortController();
     const transport = new MemoryTransport({ respond: () => new Promise(() => undefined) });
     const outcomes = transport.publish([outgoingEvent(), outgoingEvent()], caller.signal);
@@ -104,7 +104,7 @@ describe('MemoryTransport', () => {
   });
 
   describe('waitForCount', () => {
-    it('resolves as soon as that many were accepted, not merely handed over', async () => {
+    it('resolves as soon as the given number of events are accepted, not merely attempted', async () => {
       const transport = new MemoryTransport({
         respond: (_, attempt) => (attempt === 1 ? { kind: 'retry', error: 'told so' } : { kind: 'delivered' }),
       });
@@ -116,14 +116,14 @@ describe('MemoryTransport', () => {
       expect(await waiting).toEqual(events.slice(1));
     });
 
-    it('resolves at once when there are enough already', async () => {
+    it('resolves immediately if enough events were already accepted', async () => {
       const transport = new MemoryTransport();
       await publishOne(transport);
       expect(await transport.waitForCount(1, 0)).toHaveLength(1);
       expect(await transport.waitForCount(0, 0)).toHaveLength(1);
     });
 
-    it('rejects when the time is over and says how many there were', async () => {
+    it('rejects at the timeout, and reports the current count', async () => {
       const transport = new MemoryTransport();
       await publishOne(transport);
       const failure = transport.waitForCount(2, 10);
@@ -133,7 +133,7 @@ describe('MemoryTransport', () => {
     });
   });
 
-  it('clear() forgets everything and counts anew', async () => {
+  it('clear() removes all events and resets the count', async () => {
     const transport = new MemoryTransport();
     await publishOne(transport);
     const before = transport.received;

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ApplicationPool } from '../../../../libs/outbox/src/core/database/application-pool.js';
 import { startOutboxApp } from '../../../support/outbox-app.js';
 
-it('a dispatcher notifies the others before the DataSource can be closed', async () => {
+it('at shutdown, a dispatcher notifies other dispatchers before the DataSource is closed', async () => {
   const app = await startOutboxApp();
   const query = vi.spyOn(ApplicationPool.prototype, 'query');
   onTestFinished(() => app.close().finally(() => query.mockRestore()));

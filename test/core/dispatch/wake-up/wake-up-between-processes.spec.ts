@@ -45,7 +45,7 @@ describe('a dispatcher that would poll once an hour', () => {
     await emitter.close();
   });
 
-  it('delivers at once what another process committed', async () => {
+  it('immediately delivers an event that another process committed', async () => {
     await start();
     await eventually(async () => expect(await emitter.database.query(LISTENERS)).toHaveLength(1));
     const [id] = await emit();
@@ -53,7 +53,7 @@ describe('a dispatcher that would poll once an hour', () => {
     expect(received?.envelope.id).toBe(id);
   });
 
-  it('listens again after its connection was lost, and looks for what it missed meanwhile', async () => {
+  it('listens again after its connection was lost, and checks for missed events', async () => {
     await start();
     await eventually(async () => expect(await emitter.database.query(LISTENERS)).toHaveLength(1));
     for (let round = 1; round <= 3; round += 1) {
@@ -79,7 +79,7 @@ describe('a dispatcher that would poll once an hour', () => {
     expect(await emitter.database.query(LISTENERS)).toEqual([]);
   });
 
-  it('delivers at once what another process committed right before it ended', async () => {
+  it('immediately delivers an event that another process committed just before it shut down', async () => {
     await start();
     await eventually(async () => expect(await emitter.database.query(LISTENERS)).toHaveLength(1));
     const { module, outbox } = await another({ enabled: false });
@@ -89,16 +89,16 @@ describe('a dispatcher that would poll once an hour', () => {
   });
 
   it.each([
-    ['without a loop', { enabled: false }],
-    ['with a loop', { schedule: 'loop' }],
-  ] as const)('delivers at once what a process %s commits while it ends', async (_, options) => {
+    ['without a dispatcher loop', { enabled: false }],
+    ['with a dispatcher loop', { schedule: 'loop' }],
+  ] as const)('immediately delivers an event that a process %s commits during shutdown', async (_, options) => {
     const watch = watchClaims();
     onTestFinished(() => watch.stop());
     await start();
     await eventually(async () => expect(await emitter.database.query(LISTENERS)).toHaveLength(1));
     let ending: OutboxApp;
     const lateRequest = {
-      // The dispatcher has left already, and requests are still being answered.
+      // The dispatcher has stopped already, and requests are still being served.
       beforeApplicationShutdown: async () => {
         await watch.quiet(); // otherwise a claim caused by the shutdown could find the event
         await ending.outbox.transaction(() => ending.outbox.emit(noted(randomUUID())));
@@ -110,7 +110,7 @@ describe('a dispatcher that would poll once an hour', () => {
     expect(ending.memory.accepted).toEqual([]);
   });
 
-  it('takes over at once what another dispatcher gave back when it ended', async () => {
+  it('immediately claims the deliveries that another dispatcher released at shutdown', async () => {
     emitter = await startOutboxApp({ outbox: { dispatcher: { enabled: false } } });
     const memory = new MemoryTransport();
     let publishing = (): void => undefined;
@@ -147,7 +147,7 @@ describe('a dispatcher that would poll once an hour', () => {
     expect(memory.accepted.map(({ envelope }) => envelope.id)).toContain(untried);
   });
 
-  it('does not tell others of what it commits itself, until it ends', async () => {
+  it('sends no NOTIFY for its own commits until it shuts down', async () => {
     await start();
     const listener = new pg.Client(emitter.database.url);
     await listener.connect();

@@ -31,7 +31,7 @@ class Told {
   pooled = 0;
 }
 
-describe('a listener', () => {
+describe('the wake-up listener', () => {
   let database: TestDatabase;
   let proxy: TcpProxy;
   let dataSource: DataSource;
@@ -87,7 +87,7 @@ describe('a listener', () => {
     };
   };
 
-  it('whose connection dies without a word replaces it, 20 times over, and leaves nothing behind', async () => {
+  it('replaces a connection that fails silently, 20 times in a row, without leaking resources', async () => {
     const warnings: unknown[] = [];
     const warn = (warning: unknown): number => warnings.push(warning);
     process.on('warning', warn);
@@ -118,7 +118,7 @@ describe('a listener', () => {
     expect(warnings).toEqual([]);
   }, 60_000);
 
-  it('does not take an answer for a notification: it replaces a connection that answers and delivers none', async () => {
+  it('replaces a connection that responds to queries but delivers no notifications', async () => {
     const told = listen();
     await isListening(told);
     proxy.swallowFrames('A'); // NotificationResponse
@@ -134,7 +134,7 @@ describe('a listener', () => {
     expect(told.pooled).toBe(0);
   });
 
-  it('that cannot send a probe keeps a connection which answers, and believes nothing until one came in', async () => {
+  it('keeps a responsive connection while it cannot send a test notification, and reports listening only after one arrives', async () => {
     const client = new DataSourceClient(dataSource);
     let isBroken = true;
     let refused = 0;
@@ -156,7 +156,7 @@ describe('a listener', () => {
     expect(proxy.knocks(LISTENING)).toHaveLength(1);
   });
 
-  it('that cannot send a probe still replaces a connection which does not answer', async () => {
+  it('replaces an unresponsive connection even if it cannot send a test notification', async () => {
     const told = listen({}, { query: async () => Promise.reject(new Error('the pool is exhausted')) });
     await eventually(() => expect(told.woken).toEqual([undefined]));
     proxy.swallow(LISTENING);
@@ -164,7 +164,7 @@ describe('a listener', () => {
     expect(told.lost[0]).toContain('did not respond');
   });
 
-  it('is not woken by probes, neither its own nor those of others, and one probes for all', async () => {
+  it('is not woken by test notifications, and sends no more of its own while those of another listener arrive', async () => {
     const slow = counting();
     const quick = counting();
     const other = listen({ checkIntervalMs: 1000 }, slow);
@@ -179,7 +179,7 @@ describe('a listener', () => {
     expect(other.lost).toEqual([]);
   });
 
-  it('looks for what was announced between its connect and its LISTEN', async () => {
+  it('checks for events that were committed between connecting and LISTEN', async () => {
     const listening = proxy.holdBack(/listen "/);
     const told = listen({ checkTimeoutMs: 5000 });
     await listening.held;
@@ -211,8 +211,8 @@ describe('a listener', () => {
 
   it.each([
     ['connects', /outbox-listen/],
-    ['says LISTEN', /listen "/],
-  ])('that is told to stop while it %s, and nobody answers, stops', async (_, packet) => {
+    ['sends LISTEN', /listen "/],
+  ])('can be stopped while it %s and the server does not respond', async (_, packet) => {
     const reached = proxy.holdBack(packet);
     listen({ checkTimeoutMs: 60_000 });
     await reached.held;
@@ -222,14 +222,14 @@ describe('a listener', () => {
     reached.letGo();
   });
 
-  it('that is told to stop when the network is dead says no endless goodbye', async () => {
+  it('stops without hanging when the network is down', async () => {
     await isListening(listen({ checkIntervalMs: 60_000 }));
     proxy.swallow(LISTENING, 'dead');
     const [listener] = listeners.splice(0);
     await listener?.stop();
   }, 10_000);
 
-  it('that heard something right before its connection was lost does not believe that it still hears', async () => {
+  it('reports that it is not listening after a lost connection, even if a notification arrived just before', async () => {
     const sender = counting();
     const told = listen({ checkIntervalMs: 100, reconnectBaseMs: 1000, reconnectCapMs: 1000 }, sender);
     await isListening(told);
@@ -242,7 +242,7 @@ describe('a listener', () => {
     expect(sender.sent).toBe(sent);
   });
 
-  it('whose DataSource is destroyed goes on trying, and listens when it is there again', async () => {
+  it('keeps retrying while its DataSource is destroyed, and listens again once it is initialized', async () => {
     const told = listen();
     await isListening(told);
     await dataSource.destroy();
@@ -254,7 +254,7 @@ describe('a listener', () => {
     expect(told.lost).toHaveLength(1);
   });
 
-  it('of another channel hears nothing', async () => {
+  it('receives no notifications from another channel', async () => {
     const told = listen();
     await isListening(told);
     await database.query('select pg_notify($1, $2)', [`${CHANNEL}x`, randomUUID()]);

@@ -3,7 +3,7 @@ import { LookPacer } from '../../../../libs/outbox/src/core/dispatch/wake-up/loo
 import { WakeUpNotifier } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up-notifier.js';
 import { RecordingLogger } from '../../../support/bare-dispatcher.js';
 
-describe('the notifications of a process', () => {
+describe('the wake-up notifications of a process', () => {
   let at: { readonly ms: number; readonly destinations: readonly string[] }[];
   let answer: () => Promise<void>;
   let logger: RecordingLogger;
@@ -28,7 +28,7 @@ describe('the notifications of a process', () => {
   });
   afterEach(() => void vi.useRealTimers());
 
-  it('the first of a quiet period goes at once, what follows within 5 ms is one', async () => {
+  it('are sent immediately after a quiet period, and merged into one during the next 5 ms', async () => {
     notifier.notify('a');
     expect(at).toEqual([{ ms: 0, destinations: ['a'] }]);
     await vi.advanceTimersByTimeAsync(1);
@@ -46,7 +46,7 @@ describe('the notifications of a process', () => {
     { commitsPerMs: 0.2, atMost: 201, atLeast: 190 },
     { commitsPerMs: 1, atMost: 201, atLeast: 190 },
     { commitsPerMs: 10, atMost: 45, atLeast: 40 },
-  ])('are $atMost statements a second at most, with $commitsPerMs commits a ms', async (load) => {
+  ])('use at most $atMost statements a second at $commitsPerMs commits a millisecond', async (load) => {
     for (let commit = 0; commit < 1000 * load.commitsPerMs; commit += 1) {
       notifier.notify('a');
       await vi.advanceTimersByTimeAsync(1 / load.commitsPerMs);
@@ -55,7 +55,7 @@ describe('the notifications of a process', () => {
     expect(at.length).toBeLessThanOrEqual(load.atMost);
   });
 
-  it('never take more than one connection: while one is on its way, the next one waits', async () => {
+  it('are sent one at a time, so they use at most one connection', async () => {
     let arrive = (): void => undefined;
     answer = () =>
       new Promise((resolve) => {
@@ -74,7 +74,7 @@ describe('the notifications of a process', () => {
     await vi.advanceTimersByTimeAsync(5);
   });
 
-  it('that fail are complained of once until one succeeds, and hold up nothing', async () => {
+  it('log a failure only once until the next success, and block nothing', async () => {
     answer = () => Promise.reject(new Error('the database is away'));
     for (let count = 0; count < 10; count += 1) {
       notifier.notify('a');
@@ -92,7 +92,7 @@ describe('the notifications of a process', () => {
     expect(logger.lines).toHaveLength(2);
   });
 
-  it('that wait are sent at the end without delay, and a database that does not answer is not waited for', async () => {
+  it('are flushed at shutdown, without waiting for an unresponsive database', async () => {
     notifier.notify('a');
     notifier.notify('b');
     await notifier.stop();
@@ -109,7 +109,7 @@ describe('the notifications of a process', () => {
   });
 });
 
-describe('the looks that wake-ups ask for', () => {
+describe('the pacing of wake-ups', () => {
   let looks: string[];
   let pacer: LookPacer;
   beforeEach(() => {
@@ -123,7 +123,7 @@ describe('the looks that wake-ups ask for', () => {
     vi.useRealTimers();
   });
 
-  it('come at once and a second time a few milliseconds later, for the destination that was woken', () => {
+  it('a wake-up polls its destination immediately, and again 5 ms later', () => {
     pacer.wake('a');
     expect(looks).toEqual(['a']);
     vi.advanceTimersByTime(4);
@@ -134,7 +134,7 @@ describe('the looks that wake-ups ask for', () => {
     expect(looks).toHaveLength(2);
   });
 
-  it('are one for all wake-ups that come close together, and one more after the last', () => {
+  it('a burst of wake-ups causes one poll, and one more after the last wake-up', () => {
     for (let ms = 0; ms < 1000; ms += 1) {
       pacer.wake('a');
       vi.advanceTimersByTime(1);
@@ -146,7 +146,7 @@ describe('the looks that wake-ups ask for', () => {
     expect(looks).toHaveLength(202);
   });
 
-  it('are fewer the more wake-ups come, down to one in 25 ms', () => {
+  it('frequent wake-ups are throttled, down to one poll every 25 ms', () => {
     for (let ms = 0; ms < 1000; ms += 1) {
       for (let count = 0; count < 10; count += 1) pacer.wake('a');
       vi.advanceTimersByTime(1);
@@ -155,19 +155,19 @@ describe('the looks that wake-ups ask for', () => {
     expect(looks.length).toBeLessThanOrEqual(43);
   });
 
-  it('do not wait for those of another destination', () => {
+  it('a wake-up is not delayed by those of another destination', () => {
     pacer.wake('a');
     pacer.wake('b');
     expect(looks).toEqual(['a', 'b']);
   });
 
-  it('are for every destination when nobody knows which one has work', () => {
+  it('a wake-up without a destination polls every destination', () => {
     pacer.wake(undefined);
     vi.advanceTimersByTime(5);
     expect(looks.toSorted()).toEqual(['a', 'a', 'b', 'b']);
   });
 
-  it('are not for what is unknown, nor after the end', () => {
+  it('a wake-up is ignored for an unknown destination, and after stop()', () => {
     pacer.wake('elsewhere');
     pacer.wake('a');
     pacer.stop();

@@ -30,15 +30,15 @@ describe('the poll interval', () => {
   it.each<[string, DispatcherOptions, number, number]>([
     ['is 5 s while wake-ups arrive, and 1 s while they do not', {}, 5000, 1000],
     ['is 1 s without wake-ups', { wakeUp: false }, 1000, 1000],
-    ['is what is given, in both cases', { pollIntervalMs: 300 }, 300, 300],
-    ['is what is given, without wake-ups', { pollIntervalMs: 30_000, wakeUp: false }, 30_000, 30_000],
+    ['is the configured value, whether or not wake-ups arrive', { pollIntervalMs: 300 }, 300, 300],
+    ['is the configured value when wake-ups are disabled', { pollIntervalMs: 30_000, wakeUp: false }, 30_000, 30_000],
   ])('%s', (_, options, withWakeUps, without) => {
     const { pollIntervalMs, pollIntervalWithoutWakeUpMs } = dispatcherOf(options);
     expect([pollIntervalMs, pollIntervalWithoutWakeUpMs]).toEqual([withWakeUps, without]);
   });
 });
 
-describe('the safety poll', () => {
+describe('the fallback poll', () => {
   const schedules: DispatchSchedule[] = [];
   beforeEach(() => void vi.useFakeTimers());
   afterEach(async () => {
@@ -58,7 +58,7 @@ describe('the safety poll', () => {
     return { schedule, ticks, waits };
   };
 
-  it('waits never longer than the interval, and never shorter than three quarters of it', async () => {
+  it('waits at least three quarters of the interval, and at most the whole interval', async () => {
     const { ticks, waits } = await start(1, { wakeUp: false });
     vi.advanceTimersByTime(1_000_000);
     expect(ticks[0]).toBeLessThanOrEqual(1000);
@@ -68,7 +68,7 @@ describe('the safety poll', () => {
     expect(Math.max(...waits())).toBeGreaterThan(990);
   });
 
-  it('of instances that start, or lose their wake-ups, at the same moment comes at different ones', async () => {
+  it('runs at different times in instances that startup, or lose their wake-ups, simultaneously', async () => {
     const all = await Promise.all(Array.from({ length: 20 }, (_, index) => start(index)));
     for (const { schedule } of all) schedule.relyOnWakeUps(true);
     vi.advanceTimersByTime(60_000);
@@ -84,7 +84,7 @@ describe('the safety poll', () => {
     expect(together(60_000, 1000)).toBeLessThan(7);
   });
 
-  it('comes every second until wake-ups arrive, every five while they do, every second when they no longer do', async () => {
+  it('runs every five seconds while wake-ups arrive, and every second before and after', async () => {
     const { schedule, ticks } = await start(1);
     const in100s = (): number => {
       ticks.splice(0);
@@ -99,7 +99,7 @@ describe('the safety poll', () => {
     expect(in100s()).toBeGreaterThanOrEqual(99);
   });
 
-  it('does not come any more once it is stopped, whatever is heard of wake-ups', async () => {
+  it('does not run after it is stopped, even if the wake-up state changes', async () => {
     const { schedule, ticks } = await start(1);
     await schedule.stop();
     schedule.relyOnWakeUps(true);
@@ -159,7 +159,7 @@ describe('a dispatcher at its defaults', () => {
     await emitter.close();
   });
 
-  it('polls every second while it cannot listen, and rests when it can', async () => {
+  it('polls every second while it cannot listen, and less often when it can', async () => {
     proxy.refuse(LISTENING);
     app = await startOutboxApp({
       database: { ...database, url: proxy.through(database.url) },

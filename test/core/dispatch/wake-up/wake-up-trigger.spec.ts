@@ -19,7 +19,7 @@ import { type OutboxApp, startOutboxApp } from '../../../support/outbox-app.js';
 const HOUR_MS = 3_600_000;
 const LISTENERS = `select pid from pg_stat_activity
   where datname = current_database() and application_name like '%:outbox-listen' and query like 'listen%'`;
-/** As somebody writes who has only psql. */
+/** Plain SQL, as it would be typed in psql. */
 const INSERT_EVENT = `with event as (
   insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations)
   values ($1, 'order', '42', 'order.noted', '{"orderId": "42"}', '{memory}')
@@ -78,7 +78,7 @@ describe('the trigger for writers outside the library', () => {
       watch.stop();
     });
 
-    it('has what plain SQL inserts delivered at once', async () => {
+    it('a delivery that is inserted with plain SQL is published immediately', async () => {
       for (let count = 1; count <= 3; count += 1) {
         const id = randomUUID();
         await watch.quiet(); // otherwise a claim for the previous event could find this one
@@ -100,7 +100,7 @@ describe('the trigger for writers outside the library', () => {
     expect(heard).toHaveLength(4);
   });
 
-  it('says nothing of what is rolled back', async () => {
+  it('sends no notification for a rolled-back insert', async () => {
     const heard = await hear();
     const writer = await connect();
     await writer.query('begin');
@@ -110,7 +110,7 @@ describe('the trigger for writers outside the library', () => {
     await eventually(() => expect(heard).toEqual(['b']));
   });
 
-  it('lets one of the transactions that write at the same time notify, and none of them waits', async () => {
+  it('notifies from only one of the concurrent transactions for a destination, and blocks none of them', async () => {
     const heard = await hear();
     const [first, second] = [await connect(), await connect()];
     await second.query(`set lock_timeout = '2s'`);
@@ -127,7 +127,7 @@ describe('the trigger for writers outside the library', () => {
     await eventually(() => expect(heard).toEqual(['b', 'a', 'a']));
   });
 
-  it('asks for no right beside that to insert', async () => {
+  it('requires only the INSERT privilege', async () => {
     const heard = await hear();
     const role = `writer_${randomUUID().replaceAll('-', '')}`;
     await database.query(`create role ${role}; grant insert, select on outbox_event, outbox_delivery to ${role}`);
@@ -139,7 +139,7 @@ describe('the trigger for writers outside the library', () => {
     await writer.query(`drop owned by ${role}; drop role ${role}`);
   });
 
-  it('can be installed twice, and goes without a trace, also twice', async () => {
+  it('can be installed and removed twice, and leaves no objects behind', async () => {
     await database.query(outboxWakeUpTriggerSql());
     expect(await database.query(TRIGGERS)).toHaveLength(2);
     await database.query(outboxWakeUpTriggerDownSql());
@@ -147,7 +147,7 @@ describe('the trigger for writers outside the library', () => {
     await database.query(outboxWakeUpTriggerDownSql());
   });
 
-  it('fits other schemas and names', async () => {
+  it('works with custom schema and table names', async () => {
     const options = { schema: `it's "odd"`, tables: { delivery: `Lieferung "€" $1` } };
     await database.query(`create schema "it's ""odd"""`);
     await database.query(outboxSchemaSql(options));

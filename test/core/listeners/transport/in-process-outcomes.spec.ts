@@ -9,7 +9,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { describe, expect, it } from 'vitest';
 import { outgoingEvent, publishOne } from '../../transport/transport-events.js';
 
-/** A transport of an application whose inbox answers so, and how often it was asked. */
+/** A transport of an application whose inbox gives this result, and its number of calls. */
 function answeredWith(answer: () => Promise<'processed' | 'duplicate'>): {
   readonly transport: InProcessTransport;
   asked: number;
@@ -32,27 +32,31 @@ function answeredWith(answer: () => Promise<'processed' | 'duplicate'>): {
   return started;
 }
 
-describe('InProcessTransport, by what the inbox answers', () => {
+describe('the outcomes of InProcessTransport', () => {
   it.each<[string, () => Promise<'processed' | 'duplicate'>, PublishOutcome]>([
-    ['processed: delivered', async () => 'processed', { kind: 'delivered' }],
-    ['processed before: delivered, and told', async () => 'duplicate', { kind: 'delivered', duplicate: true }],
+    ['a processed event is delivered', async () => 'processed', { kind: 'delivered' }],
     [
-      'being processed elsewhere, or the database is away: put off, without an attempt',
+      'an event that was already processed is delivered and marked as a duplicate',
+      async () => 'duplicate',
+      { kind: 'delivered', duplicate: true },
+    ],
+    [
+      'an event spends no attempt while it is being processed elsewhere or the database is down',
       () => Promise.reject(new InboxUnavailableError('busy', 7)),
       { kind: 'defer', reason: expect.stringContaining('busy'), delayMs: 7000 },
     ],
     [
-      'refused: dead',
+      'a rejected event becomes a dead letter',
       () => Promise.reject(new InboxRefusedError('no such field', 422)),
       { kind: 'dead', error: expect.stringContaining('no such field') },
     ],
     [
-      'the id of another event: dead',
+      'an event that reuses the id of another event becomes a dead letter',
       () => Promise.reject(new InboxConflictError('shipping', 'e1')),
       { kind: 'dead', error: expect.stringContaining('different content') },
     ],
     [
-      'a failure of the handler: tried again',
+      'an event whose handler fails is retried',
       () => Promise.reject(new Error('no paper')),
       { kind: 'retry', error: expect.stringContaining('no paper') },
     ],
@@ -60,7 +64,7 @@ describe('InProcessTransport, by what the inbox answers', () => {
     expect(await publishOne(answeredWith(answer).transport)).toEqual(outcome);
   });
 
-  it('called off before it began, no handler is called', async () => {
+  it('no handler is called if the signal is already aborted', async () => {
     const started = answeredWith(async () => 'processed');
     expect(await publishOne(started.transport, outgoingEvent(), AbortSignal.abort())).toEqual({ kind: 'held' });
     expect(started.asked).toBe(0);
@@ -69,7 +73,7 @@ describe('InProcessTransport, by what the inbox answers', () => {
   it.each([
     ['succeeds', () => Promise.resolve('processed' as const), 'delivered'],
     ['reports an outage', () => Promise.reject(new InboxUnavailableError('down', 5)), 'retry'],
-  ])('aborted while the handler runs, it waits for a handler that then %s', async (_, end, kind) => {
+  ])('after an abort, publish() waits for a running handler that then %s', async (_, end, kind) => {
     const abort = new AbortController();
     const started = answeredWith(async () => {
       await setImmediate();

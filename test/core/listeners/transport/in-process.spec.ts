@@ -139,14 +139,14 @@ describe('InProcessTransport', () => {
   const effects = async (consumer: string): Promise<number> =>
     (await database.query('select 1 from shipments where consumer = $1', [consumer])).length;
 
-  it('each consumer applies an event once, and what its handler emits goes on', async () => {
+  it('each consumer applies an event once, and the events that its handler emits are delivered', async () => {
     await start();
     await emit();
     expect(await drainTwice()).toBe(3);
     expect([await effects('invoicing'), await effects('statistics')]).toEqual([1, 2]);
   });
 
-  it('a handler that fails rolls back its effect and what it emitted, and is tried again; the other is done', async () => {
+  it("a failing handler is rolled back with its emitted events and retried, while the other consumer's work stays committed", async () => {
     await start();
     module.get(Trouble).failing = 1;
     await emit();
@@ -177,7 +177,7 @@ describe('InProcessTransport', () => {
     expect(await effects('invoicing')).toBe(1);
   });
 
-  it('a redrive of what was processed is told to be a duplicate', async () => {
+  it('a redrive of a processed event is reported as a duplicate', async () => {
     await start();
     await emit();
     await drainTwice();
@@ -195,7 +195,7 @@ describe('InProcessTransport', () => {
     expect([await effects('invoicing'), await effects('statistics')]).toEqual([1, 0]);
   });
 
-  it('an event whose fields the handler does not take is a dead letter at once', async () => {
+  it('an event with invalid fields becomes a dead letter immediately', async () => {
     await start();
     await emit();
     await database.query(`update outbox_event set payload = '{"orderId": 7}'`);
@@ -206,7 +206,7 @@ describe('InProcessTransport', () => {
   it.each([
     ['no inbox', {}, false, /Import InboxModule/],
     [
-      'a routed type that no handler takes',
+      'a routed type that no handler subscribes to',
       { routes: [{ events: [OrderPaid], to: ['invoicing'] }] },
       true,
       /no handler accepts "order.paid"/,
@@ -220,7 +220,7 @@ describe('InProcessTransport', () => {
       true,
       /@OnOutboxEvent\('accounting'/,
     ],
-  ] as const)('%s stops the start', async (_, options, withInbox, message) => {
+  ] as const)('startup fails with %s', async (_, options, withInbox, message) => {
     await expect(start(options as Partial<OutboxModuleOptions>, withInbox)).rejects.toThrow(message);
   });
 });
