@@ -8,12 +8,12 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import { eventually } from '../../support/eventually.js';
 import { installedServer } from '../../support/installed-server.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { followTopic, readTopic } from '../../support/kafka-reader.js';
 import { KafkaWire } from '../../support/kafka-wire.js';
+import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const TOPIC = 'outbox.event.order';
 const node22 = installedServer('node-22');
@@ -75,22 +75,24 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
     KAFKA_TIMEOUT_MS,
   );
 
-  it('sends the result of encode with the event id', async () => {
-    const topic = 'custom';
-    await cluster.administer((admin) => admin.createTopics({ topics: [{ topic }], waitForLeaders: false }));
-    await eventually(() => cluster.administer((admin) => admin.fetchTopicOffsets(topic)));
-    const id = await publishEncoded(
-      (encode) => new KafkaTransport({ kafka: { brokers: cluster.brokers }, topic: () => topic, encode }),
-      [{ body: Buffer.alloc(1_000_001) }],
-      { ...BINARY, headers: { tenant: 'a b', ce_id: 'replaced' } },
-    );
-    const [record] = await readTopic(cluster, topic);
-    expect(record?.value).toEqual(BINARY.body);
-    expect(
-      Object.entries(record?.headers ?? {})
-        .flat()
-        .map(String),
-    ).toEqual(['content-type', BINARY.contentType, 'tenant', 'a b', 'ce_id', id]);
+  itSendsTheResultOfEncode({
+    idHeader: 'ce_id',
+    valid: { headers: { tenant: 'a b', ce_id: 'replaced' } },
+    invalid: [{ body: Buffer.alloc(1_000_001) }],
+    async open(encode) {
+      const topic = 'custom';
+      await cluster.administer((admin) => admin.createTopics({ topics: [{ topic }], waitForLeaders: false }));
+      await eventually(() => cluster.administer((admin) => admin.fetchTopicOffsets(topic)));
+      return new KafkaTransport({ kafka: { brokers: cluster.brokers }, topic: () => topic, encode });
+    },
+    async read() {
+      const [record] = await readTopic(cluster, 'custom');
+      const headers = Object.fromEntries(
+        Object.entries(record?.headers ?? {}).map(([key, value]) => [key, String(value)]),
+      );
+      expect(Object.keys(headers)).toEqual(['content-type', 'tenant', 'ce_id']);
+      return [{ body: record?.value, headers }];
+    },
   });
 
   it('a replayed event has the time of publishing as its timestamp, from which retention counts', async () => {

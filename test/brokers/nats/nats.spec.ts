@@ -8,9 +8,9 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import { nats } from '../../support/brokers.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
+import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const NOWHERE = 'nats://127.0.0.1:1';
 const MAX_MESSAGE_BYTES = 100_000;
@@ -69,21 +69,21 @@ describe.skipIf(nats.mayLack)('NatsTransport', () => {
     (count) => arrivals.take(count),
   );
 
-  it('sends the result of encode with the event id', async () => {
-    const custom = `custom-${name}`;
-    await manager.streams.add({ name: custom, subjects: [custom], storage: 'memory' });
-    onTestFinished(async () => void (await manager.streams.delete(custom)));
-    const id = await publishEncoded(
-      (encode) => new NatsTransport({ ...options, subject: () => custom, encode }),
-      [{ body: Buffer.alloc(2_000_000) }],
-    );
-    const stored = await manager.streams.getMessage(custom, { seq: 1 });
-    expect(Buffer.from(stored?.data ?? [])).toEqual(BINARY.body);
-    expect(['ce-id', 'content-type', 'tenant'].map((key) => stored?.header.get(key))).toEqual([
-      id,
-      BINARY.contentType,
-      'a b',
-    ]);
+  itSendsTheResultOfEncode({
+    idHeader: 'ce-id',
+    invalid: [{ body: Buffer.alloc(2_000_000) }],
+    async open(encode) {
+      const custom = `custom-${name}`;
+      await manager.streams.add({ name: custom, subjects: [custom], storage: 'memory' });
+      onTestFinished(async () => void (await manager.streams.delete(custom)));
+      return new NatsTransport({ ...options, subject: () => custom, encode });
+    },
+    async read() {
+      const stored = await manager.streams.getMessage(`custom-${name}`, { seq: 1 });
+      if (!stored) return [];
+      const headers = Object.fromEntries(stored.header.keys().map((key) => [key, stored.header.get(key)]));
+      return [{ body: Buffer.from(stored.data), headers }];
+    },
   });
 
   it('a repeated event counts as delivered and is marked as a duplicate', async () => {

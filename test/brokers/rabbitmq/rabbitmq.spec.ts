@@ -6,9 +6,9 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
+import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
 
@@ -46,17 +46,21 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     (count) => arrivals.take(count),
   );
 
-  it('sends the result of encode with the event id', async () => {
-    const { queue } = await channel.assertQueue('', { exclusive: true });
-    await channel.bindQueue(queue, exchange, 'custom');
-    const id = await publishEncoded(
-      (encode) => new RabbitmqTransport({ ...options, routingKey: () => 'custom', encode }),
-      [{ headers: { CC: 'a' } }, { headers: { long: 'x'.repeat(70_000) } }],
-    );
-    expect(await channel.get(queue, { noAck: true })).toMatchObject({
-      content: BINARY.body,
-      properties: { messageId: id, contentType: BINARY.contentType, headers: { tenant: 'a b', cloudEvents_id: id } },
-    });
+  itSendsTheResultOfEncode({
+    idHeader: 'cloudEvents_id',
+    invalid: [{ headers: { CC: 'a' } }, { headers: { long: 'x'.repeat(70_000) } }],
+    async open(encode) {
+      const { queue } = await channel.assertQueue(`${exchange}.custom`, { exclusive: true });
+      await channel.bindQueue(queue, exchange, 'custom');
+      return new RabbitmqTransport({ ...options, routingKey: () => 'custom', encode });
+    },
+    async read(eventId) {
+      const message = await channel.get(`${exchange}.custom`, { noAck: true });
+      if (!message) return [];
+      const { messageId, contentType, headers } = message.properties;
+      expect(messageId).toBe(eventId);
+      return [{ body: message.content, headers: { ...headers, 'content-type': contentType } }];
+    },
   });
 
   it("unroutable: 'dead' makes an unroutable event a dead letter immediately", async () => {

@@ -6,9 +6,9 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
 import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } from '../../support/redis-server.js';
+import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const NOWHERE = 'redis://127.0.0.1:1';
 const open = new AbortController().signal;
@@ -77,14 +77,17 @@ function declareTests(flavour: RedisFlavour): void {
     expect(await take(1)).toHaveLength(1);
   });
 
-  it('sends the result of encode with the event id', async () => {
-    const id = await publishEncoded(
-      (encode) => new RedisStreamsTransport({ redis: server.url, stream: () => 'custom', encode }),
-      [{ headers: { data: 'a' } }],
-    );
-    const fields = (await client.xrangeBuffer('custom', '-', '+')).flatMap(([, values]) => values);
-    expect(fields.pop()).toEqual(BINARY.body);
-    expect(fields.map(String)).toEqual(['content-type', BINARY.contentType, 'tenant', 'a b', 'ce_id', id, 'data']);
+  itSendsTheResultOfEncode({
+    idHeader: 'ce_id',
+    invalid: [{ headers: { data: 'a' } }],
+    open: (encode) => new RedisStreamsTransport({ redis: server.url, stream: () => 'custom', encode }),
+    async read() {
+      const fields = (await client.xrangeBuffer('custom', '-', '+')).flatMap(([, values]) => values);
+      const names = fields.filter((_, index) => index % 2 === 0).map(String);
+      expect(names).toEqual(['content-type', 'tenant', 'ce_id', 'data']);
+      const headers = Object.fromEntries(names.map((name, index) => [name, String(fields[2 * index + 1])]));
+      return [{ body: fields.at(-1), headers }];
+    },
   });
 
   it('a stream is trimmed to approximately maxLength entries', async () => {

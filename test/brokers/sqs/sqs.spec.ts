@@ -5,8 +5,8 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { structuredEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import { SQS_EMULATORS, type SqsEmulator } from '../../support/sqs-emulators.js';
+import { BINARY, itSendsTheResultOfEncode } from './encoded-events.js';
 
 const ACCOUNT = { region: 'eu-central-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
 
@@ -80,25 +80,27 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
     );
   });
 
-  it('sends the result of encode with the event id', async () => {
-    const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'custom' }));
-    const nine = Object.fromEntries([...'abcdefghi'].map((name) => [name, name]));
-    const id = await publishEncoded(
-      (encode) => new SqsTransport({ queueUrl: QueueUrl, sqs: client, encode }),
-      [BINARY, { body: '' }, { headers: nine }],
-      { ...BINARY, body: '<a>€</a>' },
-    );
-    const { Messages } = await client.send(new ReceiveMessageCommand({ QueueUrl, MessageAttributeNames: ['All'] }));
-    expect(Messages).toMatchObject([
-      {
-        Body: '<a>€</a>',
-        MessageAttributes: {
-          ce_id: { StringValue: id },
-          tenant: { StringValue: 'a b' },
-          'content-type': { StringValue: BINARY.contentType },
-        },
-      },
-    ]);
+  let customUrl: string;
+  itSendsTheResultOfEncode({
+    idHeader: 'ce_id',
+    valid: { body: '<a>€</a>' },
+    invalid: [BINARY, { body: '' }, { headers: Object.fromEntries([...'abcdefghi'].map((name) => [name, name])) }],
+    async open(encode) {
+      const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'custom' }));
+      customUrl = QueueUrl;
+      return new SqsTransport({ queueUrl: customUrl, sqs: client, encode });
+    },
+    async read() {
+      const { Messages = [] } = await client.send(
+        new ReceiveMessageCommand({ QueueUrl: customUrl, MessageAttributeNames: ['All'] }),
+      );
+      return Messages.map(({ Body, MessageAttributes = {} }) => ({
+        body: Body,
+        headers: Object.fromEntries(
+          Object.entries(MessageAttributes).map(([name, value]) => [name, value.StringValue]),
+        ),
+      }));
+    },
   });
 
   it('delivers a batch that exceeds ten events and the size limit of one request', async () => {

@@ -7,11 +7,11 @@ import { Webhook } from 'standardwebhooks';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
-import { BINARY, publishEncoded } from '../../formats/encoded-events.js';
 import { eventually } from '../../support/eventually.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 import { noted } from '../../support/outbox-app.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
+import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 type Example<Name extends string> = Record<Name, (...args: unknown[]) => HttpTransport>;
 
@@ -123,11 +123,11 @@ it.each([
   expect(server.requests).toEqual([]);
 });
 
-it('sends the result of encode with the event id', async () => {
-  const id = await publishEncoded((encode) => open({ encode }), [{ headers: { 'Webhook-Id': 'other' } }]);
-  expect(server.requests).toMatchObject([
-    { body: BINARY.body, headers: { 'webhook-id': id, 'content-type': BINARY.contentType, ...BINARY.headers } },
-  ]);
+itSendsTheResultOfEncode({
+  idHeader: 'webhook-id',
+  invalid: [{ headers: { 'Webhook-Id': 'other' } }],
+  open: (encode) => open({ encode }),
+  read: async () => server.requests,
 });
 
 it('signs the bytes of the documented encoder', async () => {
