@@ -44,7 +44,7 @@ describe('a server that does not allow logical replication', () => {
     await server.stop();
   });
 
-  it('the relay falls back to polling, and the log, the doctor and switchTo() name the setting to change', async () => {
+  it('the relay falls back to polling, and the log, the doctor and "outbox relay switch" name the setting to change', async () => {
     const lines = said();
     const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
     await saying(lines, POLLED);

@@ -117,7 +117,7 @@ describe('ClientProxyTransport', () => {
     it.skipIf(nats.mayLack)('an event counts as delivered on NATS, although only current subscribers receive it', () =>
       expectProvesNothing({ transport: NestTransport.NATS, options: { servers: [nats.url] } }),
     );
-    it.skipIf(rabbitmq.mayLack)('an event counts as delivered on RabbitMQ, and stays in the queue', () =>
+    it.skipIf(rabbitmq.mayLack)('an event counts as delivered on RabbitMQ, although no consumer reads the queue', () =>
       expectProvesNothing({
         transport: NestTransport.RMQ,
         options: {

@@ -81,7 +81,7 @@ describe.each([
     }
   });
 
-  it('is not continued by a delivery that an operator requested again', async () => {
+  it('is not continued by a redriven delivery', async () => {
     await shop.emit(placed());
     await shop.database.query(`update outbox_delivery set status = 1, available_at = now(), last_error = 'gave up'`);
     await shop.module.get(DeadLetterService).redrive({ destination: 'shop' }, byHand);

@@ -134,7 +134,7 @@ describe('the pacing of wake-ups', () => {
     expect(looks).toHaveLength(2);
   });
 
-  it('a burst of wake-ups causes one poll, and one more after the last wake-up', () => {
+  it('wake-ups within 5 ms share one poll, and one more poll follows the last wake-up', () => {
     for (let ms = 0; ms < 1000; ms += 1) {
       pacer.wake('a');
       vi.advanceTimersByTime(1);
