@@ -1,7 +1,8 @@
+import { Logger } from '@nestjs/common';
 import { outboxMigrations } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { createTestDatabase } from '../../support/database.js';
 import { startOutboxApp } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
@@ -44,9 +45,33 @@ it('a dispatcher that could not record a delivery sends nothing, and keeps the a
 
   await withRestrictedRole(database, withoutArchive, async (url) => {
     const destinations = { memory: { transport: new MemoryTransport(), leaseMs: 1000, publishTimeoutMs: 500 } };
-    const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
+    const outbox = { migrate: 'verify', completion: 'archive', destinations } as const;
+    const app = await startOutboxApp({ database: { ...database, url }, outbox });
     await app.dispatcher.drain().finally(() => app.close());
     expect(destinations.memory.transport.received).toEqual([]);
     expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
+  });
+});
+
+it.each([
+  { tables: 'outbox_delivery_archive', sent: 1 },
+  { tables: 'outbox_delivery_archive, outbox_delivery', sent: 0 },
+])("with completion 'delete', a role that may not write $tables sends $sent", async ({ tables, sent }) => {
+  const database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  await migrate(database.url, 7);
+  await database.query(`${QUEUED_EVENT}; update outbox_delivery set history = '[{"error": "timeout"}]'`);
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  const restrict = (role: string): string => `revoke insert, delete on ${tables} from ${role}`;
+
+  await withRestrictedRole(database, restrict, async (url) => {
+    const destinations = { memory: { transport: new MemoryTransport() }, other: { transport: new MemoryTransport() } };
+    const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
+    expect(await app.dispatcher.drain().finally(() => app.close())).toMatchObject({ delivered: sent });
+    expect(destinations.memory.transport.received).toHaveLength(sent);
+    expect(await database.query('select from outbox_delivery')).toHaveLength(1 - sent);
+    const grant = 'grant insert on "public"."outbox_delivery_archive"';
+    expect(warn.mock.calls.filter(([line]) => String(line).includes(grant))).toHaveLength(sent);
   });
 });

@@ -5,6 +5,7 @@ import type { OutboxNames } from '../../database/table-names.js';
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
 const p = FINALIZE_DELIVERED.placeholders;
+const OURS = `id = any (${p.ids}) and lease_version = ${p.token} and status <> ${DONE}`;
 
 /**
  * Completes what was delivered. A success is kept even for a dead letter, if the token is still its own: it was reaped
@@ -14,22 +15,29 @@ const p = FINALIZE_DELIVERED.placeholders;
  * does not start the erased events behind it.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
-  const ours = `id = any (${p.ids}) and lease_version = ${p.token} and status <> ${DONE}`;
   if (completion === 'keep') {
     return `with kept as (
   update ${names.delivery} set status = ${DONE}, done_at = clock_timestamp(), holds_key = false,
     lease_owner = null, lease_until = null, last_error = null
-  where ${ours} returning id, is_erased
+  where ${OURS} returning id, is_erased
 )
 select id from kept where not is_erased`;
   }
   const isArchived = completion === 'archive' ? 'true' : `history @? '$[*].error'`;
   return `with gone as (
-  delete from ${names.delivery} where ${ours} returning id, event_id, destination, attempts, history, is_erased
+  delete from ${names.delivery} where ${OURS} returning id, event_id, destination, attempts, history, is_erased
 ), archived as (
   insert into ${names.archive} (id, event_id, destination, attempts, history, done_at)
   select id, event_id, destination, attempts, history, clock_timestamp() from gone where ${isArchived} and not is_erased
   on conflict do nothing
+)
+select id from gone where not is_erased`;
+}
+
+/** The same for `completion: 'delete'` and a role that may not write to the archive. The history is lost. */
+export function finalizeWithoutHistorySql(names: OutboxNames): string {
+  return `with gone as (
+  delete from ${names.delivery} where ${OURS} returning id, is_erased
 )
 select id from gone where not is_erased`;
 }

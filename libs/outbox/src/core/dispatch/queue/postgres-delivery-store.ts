@@ -2,6 +2,7 @@ import type { Completion } from '../../config/module-options.js';
 import { withAsciiFallback } from '../../database/ascii-fallback.js';
 import { bigints } from '../../database/parameters.js';
 import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../../database/sql-client.js';
+import { isInaccessible } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { type ClaimFacts, factsOf, toAnswer } from '../claim/claim-answer.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
@@ -12,7 +13,11 @@ import { NarrowClaims } from '../claim/narrow-claims.js';
 import { RENEW_LEASES, renewLeasesSql } from '../claim/renew-leases.sql.js';
 import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
 import { SHARE_LANES, shareLanesSql } from '../claim/share-lanes.sql.js';
-import { FINALIZE_DELIVERED, finalizeDeliveredSql } from '../finalize/finalize-delivered.sql.js';
+import {
+  FINALIZE_DELIVERED,
+  finalizeDeliveredSql,
+  finalizeWithoutHistorySql,
+} from '../finalize/finalize-delivered.sql.js';
 import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from '../finalize/finalize-undelivered.sql.js';
 import { REFUND_FOLLOWERS, refundFollowersSql } from '../finalize/refund-followers.sql.js';
 import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
@@ -41,6 +46,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     shareLanes: statement('share-lanes', shareLanesSql(names)),
     setAside: statement('set-aside', setAsideSql(names)),
     delivered: statement('delivered', finalizeDeliveredSql(names, completion)),
+    withoutHistory: statement('without-history', finalizeWithoutHistorySql(names)),
     undelivered: statement('undelivered', finalizeUndeliveredSql(names)),
     refundFollowers: statement('refund-followers', refundFollowersSql(names)),
     findUntried: statement('find-untried', findUntriedSql(names)),
@@ -63,19 +69,21 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   private readonly prepared = new Set<string>();
   private readonly deleted = new Set<string>();
   private readonly narrowing = new Map<string, NarrowClaims>();
+  private keepsHistory = true;
 
+  /** @param onArchiveDenied is called once if deliveries are completed without their history. */
   constructor(
     private readonly client: SqlClient & SqlSteps,
     private readonly names: OutboxNames,
-    completion: Completion,
+    private readonly completion: Completion,
+    private readonly onArchiveDenied?: () => void,
   ) {
     this.sql = statementsOf(names, completion);
   }
 
   async prepare(destination: string): Promise<void> {
     await this.client.query(this.sql.prepare.text, [destination]);
-    // Changes nothing. A dispatcher that lacks a column or a privilege for it would send each event again and again.
-    await this.client.query(this.sql.delivered.text, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
+    await this.checkFinalize();
     this.prepared.add(destination);
   }
 
@@ -123,7 +131,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
           : await this.claimAfter(writes, request);
       const changedBy = (step: Step): number => {
         const result = results[writes.indexOf(step)];
-        return Number((step.statement === this.sql.delivered ? result?.count : result?.rows[0]?.[0]) ?? 0);
+        return Number((step.statement === this.sql.undelivered ? result?.rows[0]?.[0] : result?.count) ?? 0);
       };
       const missed = groups.map(({ outcomes }, index) =>
         (stepsOfGroups[index] ?? []).reduce((left, step) => left - changedBy(step), countOf(outcomes)),
@@ -171,6 +179,20 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
   async findBusy(destinations: readonly string[]): Promise<ReadonlySet<string>> {
     const [result] = await this.client.execute([{ statement: this.sql.findBusy, values: [destinations] }]);
     return new Set(result?.rows.flatMap(([destination]) => destination ?? []));
+  }
+
+  /** Rejects if a column or a privilege is missing to record a delivery. Each event would be sent again and again. */
+  private async checkFinalize(): Promise<void> {
+    const check = ({ text }: Statement): Promise<unknown> =>
+      this.client.query(`explain ${text}`, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
+    try {
+      await check(this.sql.delivered);
+    } catch (error) {
+      if (this.completion !== 'delete' || !isInaccessible(error)) throw error;
+      await check(this.sql.withoutHistory);
+      if (this.keepsHistory) this.onArchiveDenied?.();
+      this.keepsHistory = false;
+    }
   }
 
   /**
@@ -239,7 +261,7 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     const steps: Step[] = [];
     if (delivered.length > 0) {
       const values = FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
-      steps.push({ statement: this.sql.delivered, values });
+      steps.push({ statement: this.keepsHistory ? this.sql.delivered : this.sql.withoutHistory, values });
     }
     if (countOf(outcomes) > delivered.length) {
       const toJson = (list: readonly object[]): string =>
