@@ -1,7 +1,8 @@
 import { ClientProxyFactory, Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
+import type { ChannelWrapper } from 'amqp-connection-manager';
 import { lastValueFrom } from 'rxjs';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Faults, RequestHandlers } from '../brokers/shared/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../core/inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
@@ -27,10 +28,13 @@ it.skipIf(rabbitmq.mayLack)('a failed request is settled and reported although a
   service.useGlobalFilters(new AlwaysOkFilter()).useGlobalGuards({ canActivate: () => ++calls > 1 });
   service.get(Faults).left.set('asked', 1);
   await service.listen();
+  const replies = vi.spyOn(service.unwrap<{ _channels: [ChannelWrapper] }>()._channels[0], 'sendToQueue');
 
   const event = JSON.parse(structured(orderPlaced()));
   const send = () => lastValueFrom(client.send('order.asked', event), { defaultValue: 'acknowledged' });
   await expect(send()).rejects.toMatchObject({ message: expect.stringContaining('not processed') });
   await expect(send()).rejects.toMatchObject({ message: expect.stringContaining('not processed') });
   expect(await send()).toEqual({ shipped: true });
+  // A reply can arrive before the broker confirms it. Closing then rejects a promise that Nest does not handle.
+  await Promise.all(replies.mock.results.map(({ value }) => value));
 });
