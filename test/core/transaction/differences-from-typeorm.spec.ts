@@ -114,6 +114,31 @@ describe('a statement on a second connection', () => {
     await call(query);
   });
 
+  it('is served after an exhausted pool, although other traffic keeps its queue filled', async () => {
+    const query: Work = () => outsideTransaction(() => dataSource.query('select 1'));
+    const full = gate();
+    let started = 0;
+    const burst = Array.from({ length: POOL_SIZE }, () =>
+      call(() => {
+        if (++started === POOL_SIZE) full.open();
+        return full.opened.then(query);
+      }),
+    );
+    await full.opened;
+    let isBusy = true;
+    const traffic = Array.from({ length: 4 * POOL_SIZE }, async () => {
+      while (isBusy) await dataSource.query('select 1');
+    });
+    try {
+      await expect(Promise.all(burst)).rejects.toThrow(DatabaseUnreachableError);
+      await Promise.allSettled(burst);
+      expect(await call(query)).toHaveLength(1);
+    } finally {
+      isBusy = false;
+      await Promise.all(traffic);
+    }
+  });
+
   it('may wait longer than the timeout for a pool whose queue moves', async () => {
     const sleep: Work = () => outsideTransaction(() => dataSource.query('select pg_sleep(0.2)'));
     expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);

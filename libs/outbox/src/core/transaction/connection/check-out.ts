@@ -8,8 +8,10 @@ import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type Pg
 
 interface Progress {
   count: number;
-  /** A wait for a second connection has failed, and the pool's queue has not been empty since. */
-  isExhausted?: boolean;
+  /** The transactions that wait for a second connection, by request. */
+  readonly waiting: Map<Promise<unknown>, readonly { readonly isOver: boolean }[]>;
+  /** How many were waiting when such a wait failed. Unset once the pool's queue is empty. */
+  exhaustedBy?: number;
   standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
 }
 
@@ -105,10 +107,10 @@ export function standstillOf(pool: PgPool, timeoutMs: number): Promise<unknown> 
 export function watchCheckOuts(pool: PgPool): Progress {
   const known = checkOuts.get(pool);
   if (known !== undefined) return known;
-  const progress: Progress = { count: 0 };
+  const progress: Progress = { count: 0, waiting: new Map() };
   pool.on('acquire', (client: PgClient) => {
     progress.count += 1;
-    if (pool.waitingCount === 0) progress.isExhausted = false;
+    if (pool.waitingCount === 0) progress.exhaustedBy = undefined;
     progress.standstill?.timer.refresh();
     // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
     // from the packet that made the connection available, would end the process.

@@ -34,14 +34,21 @@ async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, 
   if (holders.length === 0 || pool === undefined) return request;
   const timeoutMs = databaseTimeoutMs(dataSource);
   const progress = watchCheckOuts(pool);
+  const countWaiting = (): number =>
+    new Set([...progress.waiting.values()].flat().filter(({ isOver }) => !isOver)).size;
+  progress.waiting.set(request, holders);
   // The calls in the queue would exhaust the pool again, and each group would block the application for another timeout.
-  const mayWait = !progress.isExhausted;
-  if (mayWait) {
-    const standstill = standstillOf(pool, timeoutMs);
-    const stalled = await stalledBy(request, holders);
-    const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
-    if (isServed || stalled.every(({ isOver }) => isOver)) return request;
-    progress.isExhausted = true;
+  const mayWait = progress.exhaustedBy === undefined || countWaiting() < progress.exhaustedBy;
+  try {
+    if (mayWait) {
+      const standstill = standstillOf(pool, timeoutMs);
+      const stalled = await stalledBy(request, holders);
+      const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
+      if (isServed || stalled.every(({ isOver }) => isOver)) return request;
+      progress.exhaustedBy ??= countWaiting();
+    }
+  } finally {
+    progress.waiting.delete(request);
   }
   // The request cannot be withdrawn. Its failure adds nothing to the error below.
   request.then(([, release]) => release()).catch(() => undefined);
