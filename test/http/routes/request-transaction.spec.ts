@@ -5,7 +5,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Inbox, InboxTransaction, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { rollBackAfter } from 'nestjs-transactional-outbox/testing';
 import { EntityManager } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { cloudEventHeaders, orderPlaced, signature, startInboxApp, structured } from '../../core/inbox/inbox-app.js';
 
 @Controller()
@@ -28,6 +28,7 @@ const outboxModule = () => OutboxModule.forRoot({ destinations: {}, routes: [], 
 /** @param statement what the middleware runs in its transaction before it calls the route. */
 async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10 } = {}) {
   let transaction: Promise<unknown> | undefined;
+  const afterResponse = vi.fn();
   const app = await startInboxApp({
     controllers: [Orders],
     imports: [outboxModule()],
@@ -39,6 +40,7 @@ async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10
           if (statement !== undefined) await manager.query(statement);
           next();
           await once(response, 'finish');
+          await afterResponse();
           if (rollsBackOn5xx && response.statusCode >= 500) throw new Error('the request failed');
         };
         transaction = application.get(OutboxService).transaction(work).catch(String);
@@ -47,12 +49,12 @@ async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10
   });
   onTestFinished(() => app.close());
   const message = orderPlaced();
-  const deliver = async () => {
-    const answer = await app.deliver(message);
+  const deliver = async (sent = message) => {
+    const answer = await app.deliver(sent);
     await transaction;
     return answer;
   };
-  return { app, deliver };
+  return { app, deliver, afterResponse };
 }
 
 describe('an inbox route behind middleware that commits after the response', () => {
@@ -99,6 +101,14 @@ describe('an inbox route behind middleware that commits after the response', () 
     app.dataSource.subscribers.push(Object(subscriber));
     expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 503]);
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
+  });
+
+  it('still waits for the commit after a rollback by middleware that usually commits', async () => {
+    const { app, deliver, afterResponse } = await start(TENANT);
+    await deliver(orderPlaced());
+    afterResponse.mockRejectedValue(new Error('the access log is unavailable'));
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 503]);
+    expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
   it('processes an event if the middleware rolls back on a 5xx', async () => {

@@ -13,8 +13,8 @@ import {
 
 const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
 
-/** Routes whose middleware has rolled back after the 503 below. No event would ever commit there without a 2xx. */
-const commitsOnlyAfter2xx = new WeakSet<GuardedHandler>();
+/** Whether a route's middleware has ever tried to commit after the 503 below. If it only rolls back, an event needs a 2xx. */
+const commitsAfter503 = new WeakMap<GuardedHandler, boolean>();
 
 /**
  * For a request that arrives in a transaction of middleware, which commits only after the response. The route uses its own
@@ -32,14 +32,14 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       return result;
     });
     if (applied.outcome === 'duplicate') return applied;
-    if (commitsOnlyAfter2xx.has(handler)) {
+    if (commitsAfter503.get(handler) === false) {
       new Logger('Inbox').warn(
         `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
       );
       return applied;
     }
     void rollbackOf(outer).then((rollback) => {
-      if (rollback?.hasTriedCommit === false) commitsOnlyAfter2xx.add(handler);
+      if (!commitsAfter503.get(handler)) commitsAfter503.set(handler, rollback?.hasTriedCommit ?? true);
     });
     throw new InboxUnavailableError(
       `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. ${ADVICE}`,
