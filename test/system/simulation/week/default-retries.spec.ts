@@ -74,4 +74,12 @@ describe.each(CASES)('the default retries at $rate ($form)', { timeout: 300_000 
     // Calls that time out hold their slots, so a good event can wait for several rounds of them.
     expect(longestMs).toBeLessThan(failure === 'timeout' ? 8 * MINUTE : MINUTE);
   });
+
+  it('retry a good event that fails once behind 300 bad ones within a minute', async () => {
+    const respond: Week['respond'] = ({ isBad, calls }) => (isBad || calls === 0 ? 'error' : 'success');
+    const fates = await simulate(300, respond, 15 * MINUTE, 20 * MINUTE);
+    const longestMs = most(fates.filter(({ isBad }) => !isBad).map(lifeOf));
+    print('behind 300 bad events: one failure', `waits up to ${inWords(longestMs)}`);
+    expect(longestMs).toBeLessThan(MINUTE);
+  });
 });
