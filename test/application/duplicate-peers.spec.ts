@@ -15,7 +15,7 @@ it.each([
   ['typeorm', 'outbox'],
   ['class-transformer', 'inbox'],
   ['@nestjs/core', 'inbox'],
-] as const)('a second copy of %s is named before injection fails in the %s', async (peer, module) => {
+] as const)('the startup error names a second copy of %s before injection fails in the %s', async (peer, module) => {
   const directory = mkdtempSync(join(tmpdir(), 'outbox-peers-'));
   onTestFinished(() => {
     vi.restoreAllMocks();

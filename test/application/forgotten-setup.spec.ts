@@ -70,7 +70,7 @@ const sold = (): ItemSold => Object.assign(new ItemSold(), { sku: 'lamp' });
 describe('a forgotten "listeners" option', () => {
   const ADVICE = 'Mail.onSold listens to it, but OutboxModule has no "listeners" option. Add listeners: {';
 
-  it('is named when a method emits the event', async () => {
+  it('is named in the error when a method emits the event', async () => {
     await expect(start({ imports: [inbox(), outbox()], providers: [Shop, Mail] })).rejects.toThrow(ADVICE);
   });
 
@@ -106,7 +106,7 @@ describe('a forgotten module', () => {
   });
 });
 
-it('emit() outside a transaction names currentManager', async () => {
+it('the error of emit() outside a transaction mentions currentManager', async () => {
   const app = await start({ imports: [outbox({ routes: [{ events: [ItemSold], to: [] }] })] });
   await expect(app.get(OutboxService).emit(sold())).rejects.toThrow('set "currentManager" in OutboxModule');
 });

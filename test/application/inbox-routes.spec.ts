@@ -81,7 +81,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
       },
     });
 
-  it('one line accepts the largest default payload in both content modes', async () => {
+  it('enableInboxRoutes() accepts the largest default payload in both content modes', async () => {
     const app = await startWithOneLine();
     expect((await app.deliver(padded(1_048_576))).status).toBe(201);
     const { id, type, data } = padded(1_048_576);
@@ -93,7 +93,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
     expect(() => enableInboxRoutes(app.app)).toThrow('before app.listen()');
   });
 
-  it('one line leaves the parser and the limit of other routes unchanged', async () => {
+  it('enableInboxRoutes() leaves the parser and the limit of other routes unchanged', async () => {
     const app = await startWithOneLine({ inbox: { maxBodyBytes: 3_000_000 } });
     expect((await app.deliver(padded(2_500_000))).status).toBe(201);
     expect((await app.post('/other', '{"a":1}', JSON_TYPE)).json).toEqual({ body: { a: 1 }, hasRawBody: false });
@@ -101,7 +101,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
     expect((await app.post('/other', JSON.stringify(padded(1_048_576)), JSON_TYPE)).status).toBe(413);
   });
 
-  it('one line works with a prefix, versions, path parameters and an earlier parser', async () => {
+  it('enableInboxRoutes() works with a prefix, versions, path parameters and an earlier parser', async () => {
     const app = await startWithOneLine({
       bodyParser: true,
       prepare: (nest) =>

@@ -42,7 +42,7 @@ function proxied(instance: unknown): unknown {
   });
 }
 
-it('an application whose instances are all proxies emits in its transactions, and hears of it by HTTP and in process', async () => {
+it('an application whose providers are all proxies emits in its transactions and receives events over HTTP and in process', async () => {
   const heard: string[] = [];
 
   @Controller('events')

@@ -105,7 +105,7 @@ describe('an application with an outbox in each of two databases', () => {
     expect(await module.get(BacklogService).read()).toEqual([]);
   });
 
-  it('stores an event in the database whose transaction it is', async () => {
+  it('stores an event in the database of the current transaction', async () => {
     const sold = await shop.sell(order());
     const entered = await ledger.enter(order());
     const noted1 = noted(randomUUID());
@@ -125,7 +125,7 @@ describe('an application with an outbox in each of two databases', () => {
     expect([shopTransport.accepted.length, ledgerTransport.accepted.length]).toEqual([1, 1]);
   });
 
-  it('refuses a manager of the other DataSource with an error that names both, and the transaction goes on', async () => {
+  it('rejects a manager of the other DataSource with an error that names both, and the transaction stays usable', async () => {
     const name = ({ url }: TestDatabase): string => new URL(url).pathname.slice(1);
     await shop.dataSource.transaction(async (manager) => {
       const refused = ledger.outbox.emit(manager, noted(randomUUID()));
@@ -141,7 +141,7 @@ describe('an application with an outbox in each of two databases', () => {
     expect([await events(shopDatabase), await events(ledgerDatabase)]).toEqual([[], []]);
   });
 
-  it('takes the transaction of one DataSource for no transaction of the other', async () => {
+  it('does not treat a transaction of one DataSource as a transaction of the other', async () => {
     await shop.outbox.transaction(() =>
       expect(ledger.outbox.emit(noted(randomUUID()))).rejects.toThrow(NoActiveTransactionError),
     );

@@ -60,7 +60,7 @@ describe('an application whose only DataSource has a name', () => {
   });
   afterEach(() => harness.end());
 
-  it('has an outbox in it, and needs no default one', async () => {
+  it('runs an outbox without a default DataSource', async () => {
     const module = await harness.start({
       imports: [
         await harness.typeOrm(database, { name: 'ledger' }),
@@ -83,7 +83,7 @@ describe('an application whose only DataSource has a name', () => {
     await expect(started).rejects.toThrow(/DataSource/);
   });
 
-  it('does not start when a method emits into an outbox that is not there', async () => {
+  it('does not start when a method emits into an outbox that is not registered', async () => {
     const started = harness.start({
       imports: [
         await harness.typeOrm(database, { name: 'ledger' }),

@@ -72,14 +72,18 @@ const wrong: [string, OutboxModuleOptions, string[]][] = [
     given({ destinations: { ' ': { transport } } }),
     ['The destination name " " is invalid'],
   ],
-  ['a long destination', given({ destinations: { ['x'.repeat(101)]: { transport } } }), ['1 to 100 characters']],
+  [
+    'a destination name that is too long',
+    given({ destinations: { ['x'.repeat(101)]: { transport } } }),
+    ['1 to 100 characters'],
+  ],
   ['an unknown destination', route({ to: ['memroy'] }), ['routes[0].to', '"memroy"', 'Known: "memory"']],
   ['no destination at all', given({ destinations: {} }), ['routes[0].to', '"memory"', 'Known: none']],
   ['a route without events', route({ events: [] }), ['routes[0].events']],
-  ['a route to nowhere', route({ to: undefined }), ['routes[0].to']],
-  ['a route to a text', route({ to: 'memory' }), ['routes[0].to']],
+  ['a route without destinations', route({ to: undefined }), ['routes[0].to']],
+  ['a route whose destinations are a string', route({ to: 'memory' }), ['routes[0].to']],
   ['no route', given({ routes: [undefined] }), ['routes[0]']],
-  ['routes that are no list', given({ routes: { events: [OrderNoted], to: ['memory'] } }), ['routes']],
+  ['routes that are not an array', given({ routes: { events: [OrderNoted], to: ['memory'] } }), ['routes']],
   ['an event class without decorator', route({ events: [Undecorated] }), ['Undecorated', '@OutboxEvent']],
   ['an event that is undefined', route({ events: [undefined] }), ['routes[0].events']],
   ['an event without a name', route({ events: [''] }), ['routes[0].events']],
@@ -92,18 +96,18 @@ const wrong: [string, OutboxModuleOptions, string[]][] = [
   ['a schema of 64 bytes', given({ schema: 'x'.repeat(64) }), ['schema', '63 bytes']],
   ['a schema with NUL', given({ schema: 'a\u0000b' }), ['schema']],
   ['a table of 49 bytes', given({ tables: { lane: 'ä'.repeat(25) } }), ['tables.lane', '48 bytes']],
-  ['two tables of one name', given({ tables: { event: 'x', lane: 'x' } }), ['tables.event', 'tables.lane']],
+  ['two tables with the same name', given({ tables: { event: 'x', lane: 'x' } }), ['tables.event', 'tables.lane']],
   [
-    'a table of the name of the archive',
+    'a table with the name of the archive',
     given({ tables: { delivery: 'd', lane: 'd_archive' } }),
     ['tables.lane', 'tables.delivery'],
   ],
   [
-    'a table of the name of the view',
+    'a table with the name of the view',
     given({ tables: { event: 'e', destination: 'e_status' } }),
     ['tables.destination', 'tables.event'],
   ],
-  ['a table of the name of the version table', given({ tables: { lane: 'outbox_schema_version' } }), ['tables.lane']],
+  ['a table with the name of the version table', given({ tables: { lane: 'outbox_schema_version' } }), ['tables.lane']],
   ['an unknown migrate mode', given({ migrate: 'yes' }), ['migrate', 'verify, auto, off']],
   ['an unknown completion', given({ completion: 'drop' }), ['completion', 'delete, keep, archive']],
   ['a schedule that is true', dispatcher({ schedule: true }), ['dispatcher.schedule']],
@@ -111,11 +115,15 @@ const wrong: [string, OutboxModuleOptions, string[]][] = [
 
 const contradicting: [string, OutboxModuleOptions, string[]][] = [
   [
-    'a publish longer than its lease',
+    'a publish timeout longer than the lease',
     destination({ leaseMs: 5000 }),
     ['"publishTimeoutMs" (10000)', '"leaseMs" (5000)'],
   ],
-  ['a retry above its cap', destination({ retryBaseMs: 400_000 }), ['"retryBaseMs" (400000)', '"retryCapMs" (300000)']],
+  [
+    'a retry delay above its cap',
+    destination({ retryBaseMs: 400_000 }),
+    ['"retryBaseMs" (400000)', '"retryCapMs" (300000)'],
+  ],
   ['a pause above its cap', destination({ pauseBaseMs: 60_000 }), ['"pauseBaseMs" (60000)', '"pauseCapMs" (30000)']],
   [
     'an event larger than a batch',
@@ -123,7 +131,7 @@ const contradicting: [string, OutboxModuleOptions, string[]][] = [
     ['"destinations.memory.batchBytes" (2048)', '"maxPayloadBytes" (1048576)'],
   ],
   [
-    'a schedule of a dispatcher that is switched off',
+    'a schedule for a disabled dispatcher',
     dispatcher({ enabled: false, schedule: 'loop' }),
     ['"dispatcher.enabled"', '"dispatcher.schedule"'],
   ],
@@ -144,7 +152,7 @@ function messageOf(options: OutboxModuleOptions): string {
 }
 
 describe('resolveOptions', () => {
-  it('accepts the options that the others are made from', () => {
+  it('accepts the valid options on which the invalid cases are based', () => {
     expect(resolveOptions(good).schema).toBe('public');
   });
 

@@ -42,7 +42,7 @@ describe('OutboxModule registered twice', () => {
         feature(Shipping, OutboxModule.forRoot({ isGlobal: false, ...other })),
       ],
     ],
-  ])('%s is refused at start, with what to do about it', async (_how, twice) => {
+  ])('%s fails at startup with an error that names the fix', async (_how, twice) => {
     const started = harness.start({ imports: [await harness.typeOrm(database), ...twice()] });
     await expect(started).rejects.toMatchObject({ code: 'OUTBOX_CONFIGURATION' });
     await expect(started).rejects.toThrow(
@@ -50,7 +50,7 @@ describe('OutboxModule registered twice', () => {
     );
   });
 
-  it('for everybody, with tables in two schemas, is refused: only one of them could be injected', async () => {
+  it('fails if both are global, even with different schemas, because only one could be injected', async () => {
     const started = harness.start({
       imports: [
         await harness.typeOrm(database),

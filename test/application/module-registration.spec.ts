@@ -81,7 +81,7 @@ function featureModule(imports: NonNullable<ModuleMetadata['imports']>): Dynamic
 const WAYS: [string, () => DynamicModule][] = [
   ['forRoot', () => OutboxModule.forRoot(outboxOptions(Settings.transport))],
   [
-    'forRootAsync with a factory and what it injects',
+    'forRootAsync with useFactory and inject',
     () =>
       OutboxModule.forRootAsync({
         imports: [SettingsModule],
@@ -115,7 +115,7 @@ describe('OutboxModule', () => {
     expect(Settings.transport.accepted.map(({ envelope }) => envelope.id)).toEqual([id]);
   };
 
-  it.each(WAYS)('registered by %s serves modules that do not import it', async (_way, outbox) => {
+  it.each(WAYS)('is available to modules that do not import it when registered by %s', async (_way, outbox) => {
     const module = await harness.start({ imports: [await harness.typeOrm(database), outbox(), FeatureModule] });
     const emitter = module.get(Emitter, { strict: false });
     expect(emitter.injected).toBe(emitter.outbox);
@@ -126,7 +126,7 @@ describe('OutboxModule', () => {
   it.each<[string, () => DynamicModule]>([
     ['forRoot', () => OutboxModule.forRoot({ isGlobal: false, ...outboxOptions(Settings.transport) })],
     ['forRootAsync', () => OutboxModule.forRootAsync({ isGlobal: false, useClass: OptionsFactory })],
-  ])('that is not global (%s) serves the module that imports it, and no other', async (_way, makeOutbox) => {
+  ])('is available only to the importing module if it is not global (%s)', async (_way, makeOutbox) => {
     const outbox = makeOutbox();
     const typeOrm = await harness.typeOrm(database);
     const module = await harness.start({ imports: [typeOrm, featureModule([outbox])] });
@@ -137,7 +137,7 @@ describe('OutboxModule', () => {
     await expect(other).rejects.toThrow(/can't resolve dependencies of the Emitter.*OutboxService/);
   });
 
-  it('without a DataSource is refused by the name of what is missing', async () => {
+  it('fails without a DataSource, and the error names what is missing', async () => {
     const started = harness.start({ imports: [OutboxModule.forRoot(outboxOptions())] });
     await expect(started).rejects.toThrow(/DataSource/);
   });
@@ -145,13 +145,16 @@ describe('OutboxModule', () => {
   it.each([
     [OutboxModule, Emitter],
     [InboxModule, Consumer],
-  ])('%o imported as it is is refused, and says what to import, before %o misses anything', async (module, needy) => {
-    const failure = harness.start({ imports: [await harness.typeOrm(database), module], providers: [needy] });
-    await expect(failure).rejects.toThrow(ConfigurationError);
-    await expect(failure).rejects.toThrow(`Import ${module.name}.forRoot({ … })`);
-  });
+  ])(
+    'importing %o without forRoot() throws a ConfigurationError before injection into %o fails',
+    async (module, needy) => {
+      const failure = harness.start({ imports: [await harness.typeOrm(database), module], providers: [needy] });
+      await expect(failure).rejects.toThrow(ConfigurationError);
+      await expect(failure).rejects.toThrow(`Import ${module.name}.forRoot({ … })`);
+    },
+  );
 
-  it('with a factory that answers nothing says what it needs', async () => {
+  it('fails with an explanation if the options factory returns nothing', async () => {
     const nothing = (): OutboxModuleOptions => undefined as unknown as OutboxModuleOptions;
     const started = harness.start({
       imports: [await harness.typeOrm(database), OutboxModule.forRootAsync({ useFactory: nothing })],

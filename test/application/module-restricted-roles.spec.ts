@@ -7,7 +7,7 @@ import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { noted, Order, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
 // Roles belong to the server, not to a database: each test has its own, and takes it away again.
-describe('a role with few rights', () => {
+describe('a role with few privileges', () => {
   let database: TestDatabase;
   let role: string;
   let url: string;
@@ -33,7 +33,7 @@ describe('a role with few rights', () => {
     return startOutboxApp({ database, dataSource: await connect(), outbox: { migrate, schema: 'shop' } });
   }
 
-  describe('that may create tables in its schema, but no schemas', () => {
+  describe('with the privilege to create tables in its schema, but not schemas', () => {
     beforeEach(() => database.query(`grant usage, create on schema shop to ${role}`));
 
     const tables = async (): Promise<number> =>
@@ -44,7 +44,7 @@ describe('a role with few rights', () => {
       expect(await tables()).toBeGreaterThan(4);
     });
 
-    it('migrates by TypeORM', async () => {
+    it('migrates with TypeORM', async () => {
       const dataSource = await new DataSource({
         type: 'postgres',
         url,
@@ -63,7 +63,7 @@ describe('a role with few rights', () => {
       ]);
     });
 
-    it('migrates by the exported SQL', async () => {
+    it('migrates with the exported SQL', async () => {
       const client = new pg.Client(url);
       await client.connect();
       await client.query(outboxSchemaSql({ schema: 'shop' })).finally(() => client.end());
@@ -71,7 +71,7 @@ describe('a role with few rights', () => {
     });
   });
 
-  it('that may only read and write the tables runs an application on them', async () => {
+  it('runs an application if it can only read and write the tables', async () => {
     await database.query(outboxSchemaSql({ schema: 'shop' }));
     await database.query(`grant usage on schema shop to ${role}`);
     await database.query(`grant select, insert, update, delete on all tables in schema shop to ${role}`);

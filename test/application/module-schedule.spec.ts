@@ -51,13 +51,13 @@ describe('the schedule of the dispatcher', () => {
     await emit(elsewhere);
   };
 
-  it('without ScheduleModule the loop polls and delivers what others wrote', async () => {
+  it('without ScheduleModule, the loop polls and delivers events that were emitted elsewhere', async () => {
     await start({ schedule: 'loop', pollIntervalMs: 20 });
     await emitElsewhere();
     expect(await transport.waitForCount(1, 10_000)).toHaveLength(1);
   });
 
-  it('with ScheduleModule the loop is listed as "outbox-dispatcher", and is taken out by the dispatcher when it stops', async () => {
+  it('with ScheduleModule, the loop is registered as "outbox-dispatcher" until the dispatcher stops', async () => {
     const module = await start({ schedule: 'loop', pollIntervalMs: 20 }, [ScheduleModule.forRoot()]);
     const registry = module.get(SchedulerRegistry);
     expect(registry.getIntervals()).toEqual(['outbox-dispatcher']);
@@ -67,7 +67,7 @@ describe('the schedule of the dispatcher', () => {
     expect(registry.getIntervals()).toEqual([]);
   });
 
-  it('an application that removes it from the registry stops the polling, and still shuts down', async () => {
+  it('removing the loop from SchedulerRegistry stops polling, and the application still shuts down', async () => {
     const module = await start({ schedule: 'loop', pollIntervalMs: 20 }, [ScheduleModule.forRoot()]);
     await expect.poll(() => watch.polls, { timeout: 10_000 }).toBeGreaterThan(2);
     module.get(SchedulerRegistry).deleteInterval('outbox-dispatcher');
@@ -78,7 +78,7 @@ describe('the schedule of the dispatcher', () => {
     await module.close();
   });
 
-  it('a cron expression drains at its times, and is listed as "outbox-dispatcher"', async () => {
+  it('a cron schedule drains the queue on each tick, and is registered as "outbox-dispatcher"', async () => {
     const module = await start({ schedule: '* * * * * *' }, [ScheduleModule.forRoot()]);
     const registry = module.get(SchedulerRegistry);
     expect([...registry.getCronJobs().keys()]).toEqual(['outbox-dispatcher']);
@@ -88,14 +88,14 @@ describe('the schedule of the dispatcher', () => {
     expect([...registry.getCronJobs().keys()]).toEqual([]);
   });
 
-  it('a cron expression drains also without ScheduleModule', async () => {
+  it('a cron schedule also drains the queue without ScheduleModule', async () => {
     const module = await start({ schedule: '* * * * * *' });
     await emit(module);
     expect(await transport.waitForCount(1, 10_000)).toHaveLength(1);
   });
 
   it.each([['every second'], ['61 * * * * *'], ['']])(
-    '"%s" is refused at start as no cron expression',
+    'the invalid cron expression "%s" is rejected at startup',
     async (schedule) => {
       const started = start({ schedule }, [ScheduleModule.forRoot()]);
       await expect(started).rejects.toMatchObject({ code: 'OUTBOX_CONFIGURATION' });
@@ -103,7 +103,7 @@ describe('the schedule of the dispatcher', () => {
     },
   );
 
-  it('two outboxes are listed under names of their own', async () => {
+  it('two outboxes are registered under different names', async () => {
     const ledger = await harness.database();
     const options = { dispatcher: { schedule: 'loop' } } as const;
     const module = await harness.start({
@@ -121,7 +121,7 @@ describe('the schedule of the dispatcher', () => {
     ]);
   });
 
-  it('without a schedule nothing is claimed until asked for', async () => {
+  it('without a schedule, nothing is claimed until the application requests a dispatch', async () => {
     const module = await start({ schedule: false }, [ScheduleModule.forRoot()]);
     expect(module.get(SchedulerRegistry).getIntervals()).toEqual([]);
     // Time enough for a loop, which would have been woken by each of them.

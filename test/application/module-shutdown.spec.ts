@@ -8,7 +8,7 @@ import { eventually } from '../support/eventually.js';
 import { ModuleHarness, outboxOptions } from '../support/module-harness.js';
 import { noted } from '../support/outbox-app.js';
 
-describe('the end of an application', () => {
+describe('application shutdown', () => {
   const harness = new ModuleHarness();
   let database: TestDatabase;
   beforeEach(async () => {
@@ -38,7 +38,7 @@ describe('the end of an application', () => {
     return { module, transport };
   };
 
-  it('leaves no connection behind: not of the application, of its dispatcher, nor of its wake-ups', async () => {
+  it('closes the connections of the application, the dispatcher and the wake-up listener', async () => {
     const { module, transport } = await run({ schedule: 'loop' });
     await transport.waitForCount(1, 10_000);
     await eventually(async () => expect(await sessions()).toEqual(['shop', 'shop:outbox', 'shop:outbox-listen']));
@@ -47,21 +47,21 @@ describe('the end of an application', () => {
     await eventually(async () => expect(await sessions()).toEqual([]));
   });
 
-  it('leaves none behind of a process that only emits and notifies', async () => {
+  it('closes all connections of a process that only emits and notifies', async () => {
     const { module } = await run({ enabled: false, schedule: false });
     expect(await sessions()).toEqual(['shop']);
     await module.close();
     await eventually(async () => expect(await sessions()).toEqual([]));
   });
 
-  it('leaves none behind when the start failed', async () => {
+  it('leaves no connection open after a failed startup', async () => {
     const failed = run({ schedule: 'no cron expression' });
     await expect(failed).rejects.toThrow('which is not a cron expression');
     await harness.endApplications();
     await eventually(async () => expect(await sessions()).toEqual([]));
   });
 
-  it('may come twice', async () => {
+  it('can run twice', async () => {
     const { module } = await run({ schedule: 'loop' });
     await module.close();
     await module.close();

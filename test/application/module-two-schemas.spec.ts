@@ -48,7 +48,7 @@ describe.each(PAIRS)('two outboxes in the schemas %s and %s of one database', (f
   const emit = (app: OutboxApp): Promise<string[]> =>
     app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
 
-  it('do not wake each other, and each is woken by its own', async () => {
+  it('are each woken only by their own events', async () => {
     const dispatching = [await start(first, true), await start(second, true)];
     const emitting = await start(second, false);
     await eventually(async () => expect(await database.query(LISTENERS)).toHaveLength(2));
@@ -63,7 +63,7 @@ describe.each(PAIRS)('two outboxes in the schemas %s and %s of one database', (f
     expect(inFirst?.memory.received).toEqual([]);
   });
 
-  it('do not claim what the other one holds', async () => {
+  it("do not claim each other's deliveries", async () => {
     const inFirst = await startOutboxApp({ database, memory: new MemoryTransport(), outbox: { schema: first } });
     const inSecond = await startOutboxApp({ database, memory: new MemoryTransport(), outbox: { schema: second } });
     apps.push(inFirst, inSecond);

@@ -10,7 +10,7 @@ import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js'
 
 const HOUR_MS = 3_600_000;
 
-describe('a loop that would poll once an hour', () => {
+describe('a dispatcher with a poll interval of one hour', () => {
   let app: OutboxApp;
   let watch: ClaimWatch;
   beforeEach(async () => {
@@ -92,7 +92,7 @@ describe('a loop that would poll once an hour', () => {
   });
 });
 
-describe('a wake-up that goes wrong', () => {
+describe('a wake-up that throws', () => {
   let app: OutboxApp;
   beforeEach(async () => {
     app = await startOutboxApp({
@@ -104,7 +104,7 @@ describe('a wake-up that goes wrong', () => {
     await app.close();
   });
 
-  it('comes after the transaction was answered, and reaches neither it nor the process', async () => {
+  it('runs after the transaction has resolved, and is logged without failing the transaction or the process', async () => {
     const complaints = vi.spyOn(Logger.prototype, 'error').mockReturnValue(undefined);
     const order: string[] = [];
     vi.spyOn(DispatcherEngine.prototype, 'wake').mockImplementation(() => {
@@ -121,7 +121,7 @@ describe('a wake-up that goes wrong', () => {
   });
 });
 
-describe('a dispatcher that is switched off', () => {
+describe('a disabled dispatcher', () => {
   let app: OutboxApp;
   let watch: ClaimWatch;
   beforeEach(async () => {
@@ -133,7 +133,7 @@ describe('a dispatcher that is switched off', () => {
     watch.stop();
   });
 
-  it('says so when it is asked to dispatch, and has claimed nothing', async () => {
+  it('rejects a request to dispatch, and claims nothing', async () => {
     const [id] = await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     for (const asked of [() => app.dispatcher.dispatchOnce(), () => app.dispatcher.drain()]) {
       await expect((async () => asked())()).rejects.toThrow(ConfigurationError);
@@ -153,7 +153,7 @@ describe('a dispatcher that is switched off', () => {
   });
 });
 
-it('a dispatcher whose application has ended says so when it is asked to dispatch', async () => {
+it('a dispatcher rejects a request to dispatch after its application has shut down', async () => {
   const { close, dispatcher } = await startOutboxApp();
   await close();
   for (const asked of [() => dispatcher.dispatchOnce(), () => dispatcher.drain()]) {

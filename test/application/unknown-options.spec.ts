@@ -68,7 +68,7 @@ async function compile(module: DynamicModule): Promise<void> {
   await (await Test.createTestingModule({ imports }).compile()).close();
 }
 
-describe('the options of a module', () => {
+describe('unknown module options', () => {
   const memory = (settings: object): object => ({ destinations: { memory: { transport, ...settings } } });
 
   it.each<[string, object, string]>([
@@ -91,12 +91,12 @@ describe('the options of a module', () => {
     expect(warnings).toEqual([warning('OutboxModule', path, advice)]);
   });
 
-  it('forRoot() accepts the extras and reports the rest', async () => {
+  it('forRoot() accepts the extra module options and reports unknown ones', async () => {
     await compile(InboxModule.forRoot(untyped({ allowUnsigned: true, isGlobal: true, retention: { evryMs: 1 } })));
     expect(warnings).toEqual([warning('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?')]);
   });
 
-  it('an option beside the factory is reported', () => {
+  it('an option that is passed next to the factory is reported', () => {
     InboxModule.forRootAsync(untyped({ useFactory: () => ({}), inject: [], isGlobal: true, parkAfter: 3 }));
     expect(warnings).toEqual([warning('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.')]);
   });
@@ -119,7 +119,7 @@ describe('the options of a module', () => {
   });
 });
 
-describe('other options', () => {
+describe('other unknown options', () => {
   const redis = { host: '127.0.0.1', optionOfTheClient: true };
   const queueUrl = 'http://127.0.0.1/queue';
   const nats = 'nats://127.0.0.1';
@@ -200,7 +200,7 @@ describe('other options', () => {
   });
 });
 
-describe('the options of a call', () => {
+describe('unknown options of a method call', () => {
   it('each name is reported once, and the call succeeds', async () => {
     const app = await startOutboxApp({ database });
     onTestFinished(() => app.close());

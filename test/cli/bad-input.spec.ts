@@ -40,7 +40,7 @@ function expectSentence(err: string): void {
   expect(err).not.toContain('hidden');
 }
 
-describe('what is wrong with a call is said in a sentence, and changes nothing', { timeout: 120_000 }, () => {
+describe('the CLI explains bad input in one sentence and changes nothing', { timeout: 120_000 }, () => {
   let orders: DeadOrders;
   let empty: TestDatabase;
   let directory: string;
@@ -59,21 +59,21 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
       `select (select count(*) from outbox_delivery_operation) as operations, array_agg(d.status order by d.id) from outbox_delivery d`,
     );
 
-  it.each(everyCommand)('%s: an unknown option', async (_, args) => {
+  it.each(everyCommand)('%s rejects an unknown option', async (_, args) => {
     const { code, out, err } = await outbox([...args, '--sideways'], { env: orders.env });
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain("unknown option '--sideways'");
     expectSentence(err);
   });
 
-  it.each(everyCommand)('%s: a database that does not answer', async (_, args) => {
+  it.each(everyCommand)('%s reports an unreachable database', async (_, args) => {
     const { code, out, err } = await outbox([...args, '--url', NO_SERVER]);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^outbox: PostgreSQL at 127\.0\.0\.1:1, database "none", is unreachable: .*ECONNREFUSED/);
     expectSentence(err);
   });
 
-  it.each(everyCommand)('%s: no database at all', async (_, args) => {
+  it.each(everyCommand)('%s reports that no database is configured', async (_, args) => {
     const { code, err } = await outbox(args, { cwd: directory });
     expect(code).toBe(2);
     expect(err).toBe(
@@ -81,7 +81,7 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     );
   });
 
-  it.each(readingTables)('%s: missing tables', async (_, args) => {
+  it.each(readingTables)('%s reports missing tables', async (_, args) => {
     const { code, out, err } = await outbox([...args, '--url', empty.url]);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^outbox: the (outbox|inbox) tables in schema "public" are missing\. Run `outbox migrate`/);
@@ -89,13 +89,13 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
   });
 
   it.each([
-    ['a file that is not there', undefined, 'does not exist'],
+    ['a missing file', undefined, 'does not exist'],
     ['no default export', 'export const config = {};', 'has no default export'],
     ['no data source', 'export default { outbox: {} };', 'has no "dataSource"'],
     ['an unknown key', 'export default { dataSource: {}, outbocks: {} };', 'has "outbocks", which is not an option'],
-    ['an error of its own', 'throw new Error("no such variable");', 'could not be loaded: Error: no such variable'],
+    ['a file that throws', 'throw new Error("no such variable");', 'could not be loaded: Error: no such variable'],
     ['a syntax error', 'export default {', 'could not be loaded: '],
-  ])('a configuration file with %s', async (name, content, sentence) => {
+  ])('rejects a bad configuration file: %s', async (name, content, sentence) => {
     const file = join(directory, `${name.replaceAll(' ', '-')}.mjs`);
     if (content !== undefined) await writeFile(file, content);
     const { code, out, err } = await outbox(['status', '--config', file]);
@@ -119,9 +119,9 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['a group without a command', ['dead-letters'], 2, 'Usage: outbox dead-letters'],
     ['too many arguments', ['status', 'now'], 2, 'too many arguments'],
     ['a missing id', ['dead-letters', 'show'], 2, "missing required argument 'id'"],
-    ['an id that is none', ['dead-letters', 'show', 'abc'], 2, '"abc" is not a valid id'],
+    ['a malformed id', ['dead-letters', 'show', 'abc'], 2, '"abc" is not a valid id'],
     ['an unknown id', ['dead-letters', 'show', '999999'], 1, 'there is no dead letter 999999'],
-    ['an id that is none', ['dead-letters', 'redrive', '1;drop', ...BECAUSE], 2, 'is not a valid id'],
+    ['a malformed id', ['dead-letters', 'redrive', '1;drop', ...BECAUSE], 2, 'is not a valid id'],
     ['an unknown id', ['dead-letters', 'redrive', '999999', ...BECAUSE], 1, 'no dead letter matches'],
     ['an unknown destination', ['dead-letters', 'list', '--destination', 'mars'], 2, '"mars" is not a destination'],
     ['an unknown destination', ['pause', 'mars', ...BECAUSE], 2, 'Known destinations: inventory, shipping.'],
@@ -129,10 +129,10 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     ['a filter that matches nothing', ['dead-letters', 'discard', '--type', 'x', ...BECAUSE], 1, 'no dead letter'],
     ['a filter that matches nothing', ['keys', 'release', '--aggregate-id', 'x', ...BECAUSE], 1, 'no aggregate'],
     ['a filter that matches nothing', ['replay', NOWHERE, ...BECAUSE], 1, 'no delivered event matches'],
-    ['a filter that is everything', ['dead-letters', 'redrive', ...BECAUSE], 2, 'no filter given'],
-    ['a filter that is everything', ['dead-letters', 'discard', ...BECAUSE], 2, 'no filter given'],
-    ['a filter that is everything', ['keys', 'release', ...BECAUSE], 2, 'no filter given'],
-    ['a filter that is everything', ['replay', ...BECAUSE], 2, 'no filter given'],
+    ['a missing filter', ['dead-letters', 'redrive', ...BECAUSE], 2, 'no filter given'],
+    ['a missing filter', ['dead-letters', 'discard', ...BECAUSE], 2, 'no filter given'],
+    ['a missing filter', ['keys', 'release', ...BECAUSE], 2, 'no filter given'],
+    ['a missing filter', ['replay', ...BECAUSE], 2, 'no filter given'],
     [
       '--all with a filter',
       ['replay', '--all', '--type', 'x', ...BECAUSE],
@@ -151,7 +151,12 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
       2,
       '--aggregate-id accepts one value',
     ],
-    ['more than is allowed', ['replay', '--all', '--at-most', '1', ...BECAUSE], 2, 'selects more than 1 deliveries'],
+    [
+      'a selection above the allowed count',
+      ['replay', '--all', '--at-most', '1', ...BECAUSE],
+      2,
+      'selects more than 1 deliveries',
+    ],
     ['no reason', ['dead-letters', 'redrive', '--all', '--yes'], 2, '--reason is missing'],
     ['no reason', ['pause', 'shipping', '--yes'], 2, '--reason is missing'],
     ['a blank reason', ['keys', 'release', '--all', '--yes', '--reason', ' '], 2, '--reason is missing'],
@@ -161,12 +166,12 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
       2,
       '"reason" must be a string of',
     ],
-    ['a limit that is no number', ['dead-letters', 'list', '--limit', 'ten'], 2, 'must be a whole number'],
+    ['a limit that is not a number', ['dead-letters', 'list', '--limit', 'ten'], 2, 'must be a whole number'],
     ['a limit out of bounds', ['operations', '--limit', '0'], 2, 'must be a whole number from 1 to 10000'],
-    ['a time that is none', ['dead-letters', 'list', '--created-before', 'tuesday'], 2, 'must be a time'],
-    ['a duration that is none', ['retention', 'run', '--older-than', '30'], 2, 'must be a number with a unit'],
+    ['an invalid time', ['dead-letters', 'list', '--created-before', 'tuesday'], 2, 'must be a time'],
+    ['an invalid duration', ['retention', 'run', '--older-than', '30'], 2, 'must be a number with a unit'],
     ['no age', ['retention', 'run', '--yes', '--url', NO_SERVER], 2, 'no retention period.'],
-  ])('%s: %j', async (_, args, code, sentence) => {
+  ])('rejects %s: %j', async (_, args, code, sentence) => {
     const before = await fingerprint();
     const result = await outbox(args, { env: orders.env });
     expect([result.code, result.out]).toEqual([code, '']);
@@ -175,27 +180,27 @@ describe('what is wrong with a call is said in a sentence, and changes nothing',
     expect(await fingerprint()).toEqual(before);
   });
 
-  it('--verbose says where an error came from', async () => {
+  it('--verbose prints the stack trace of an error', async () => {
     const { code, err } = await outbox(['status', '--url', NO_SERVER, '--verbose']);
     expect(code).toBe(1);
     expect(err).toMatch(/^\s+at /m);
   });
 
-  it('the program itself says so too, to its caller', async () => {
+  it('the executable reports the error to the calling process', async () => {
     const missing = await outboxProgram(['status', '--config', ORDERS_CONFIG], { env: { DATABASE_URL: empty.url } });
     expect(missing).toMatchObject({ code: 1, out: '', err: expect.stringContaining('are missing') });
     const wrong = await outboxProgram(['statsu']);
     expect(wrong).toMatchObject({ code: 2, out: '', err: expect.stringContaining("unknown command 'statsu'") });
   });
 
-  it('what belongs to an outbox is not looked for where there is only an inbox', async () => {
+  it('status reports that the configuration has an inbox and no outbox', async () => {
     const file = join(directory, 'inbox.mjs');
     await writeFile(file, `export default { dataSource: { type: 'postgres' }, inbox: { allowUnsigned: true } };`);
     const { code, err } = await outbox(['status', '--config', file, '--url', empty.url]);
     expect([code, err]).toEqual([1, expect.stringContaining('has an inbox and no outbox')]);
   });
 
-  it('somebody at the terminal is asked, and no means no', async () => {
+  it('a command prompts on a terminal, and changes nothing if the operator declines', async () => {
     const args = ['dead-letters', 'discard', '--all', '--reason', 'a test'];
     const no = await outbox(args, { env: orders.env, answers: false });
     expect([no.code, no.out]).toEqual([1, '']);

@@ -5,7 +5,7 @@ import { type CliResult, ORDERS_CONFIG, outbox, outboxHere } from './outbox-cli.
 
 const BECAUSE = ['--by', 'ada', '--reason', 'the address was mended'];
 
-describe('the program outbox', { timeout: 180_000 }, () => {
+describe('the outbox CLI', { timeout: 180_000 }, () => {
   let orders: DeadOrders;
   beforeEach(async () => {
     orders = await startDeadOrders();
@@ -24,7 +24,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
   const deadIds = async (): Promise<string[]> =>
     (await orders.app.module.get(DeadLetterService).list()).map(({ id }) => id);
 
-  it('status says what is wrong, and exits with 1 until it is mended', async () => {
+  it('status prints the problem, and exits with 1 until it is fixed', async () => {
     const { code, out } = await runProgram('status');
     expect(code).toBe(1);
     expect(out).toMatch(/^inventory +ok /m);
@@ -34,7 +34,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     expect((await run('status')).code).toBe(0);
   });
 
-  it('status calls an event late that is older than it may be', async () => {
+  it('status reports an event that is older than the allowed age', async () => {
     await run('dead-letters', 'discard', '--all', ...BECAUSE, '--yes');
     await orders.app.database.query(`update outbox_delivery set created_at = now() - interval '10 minutes'`);
     expect(await json('status')).toMatchObject({
@@ -60,7 +60,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     expect((await run('dead-letters', 'show', id, '--payload')).out).toContain('amountCents');
   });
 
-  it('a redrive is recorded with who and why, and sends again what was chosen', async () => {
+  it('a redrive sends the selected events again, and records the operator and the reason', async () => {
     const [id = '', ...others] = await deadIds();
     expect(await json('dead-letters', 'redrive', id, ...BECAUSE, '--yes')).toEqual({ redriven: 1 });
     expect(await deadIds()).toEqual(others);
@@ -71,21 +71,21 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     });
   });
 
-  it('who it was is known without being told', async () => {
+  it('the recorded operator defaults to user@host', async () => {
     await run('dead-letters', 'redrive', '--all', '--reason', 'mended', '--yes');
     const [operation] = await orders.app.module.get(OperationLogService).list();
     expect(operation?.by).toMatch(/.+@.+/);
     expect(await deadIds()).toEqual([]);
   });
 
-  it('a released aggregate goes on behind its dead letter, and no other does', async () => {
+  it('releasing an aggregate delivers the events behind its dead letter, and releases no other aggregate', async () => {
     expect((await run('keys', 'blocked')).out).toContain(orders.blockedOrder);
     const released = await json('keys', 'release', '--aggregate-id', orders.blockedOrder, ...BECAUSE, '--yes');
     expect(released).toEqual({ released: 1 });
     expect((await run('keys', 'blocked')).out).toBe('No blocked aggregates.\n');
   });
 
-  it('a replay shows first what it would send, then sends it and says how far it is', async () => {
+  it('a replay previews its events, then sends them and prints its progress', async () => {
     const preview = await run('replay', '--destination', 'inventory', '--dry-run');
     expect(preview).toMatchObject({ code: 0, err: '' });
     expect(preview.out).toMatch(/^inventory +4 /m);
@@ -97,7 +97,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     expect(done).toMatchObject({ code: 0, out: '4 queued.\n', err: '4 of 4 queued\n' });
   });
 
-  it('a paused destination is shown as such, and goes on when it is resumed', async () => {
+  it('a paused destination is shown as paused, and delivery continues when it is resumed', async () => {
     expect((await run('pause', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory is paused.\n');
     expect((await run('pause', 'inventory', ...BECAUSE, '--yes')).out).toBe('inventory was already paused.\n');
     expect((await run('status')).out).toMatch(/^inventory has been paused since .+ by ada: the address was mended$/m);
@@ -121,7 +121,7 @@ describe('the program outbox', { timeout: 180_000 }, () => {
     expect(await deadIds()).toEqual(before);
   });
 
-  it('nothing is changed for nobody: without a terminal and without --yes every change is refused', async () => {
+  it('every change is refused without a terminal and without --yes', async () => {
     const before = await deadIds();
     const changes = [
       ['dead-letters', 'redrive', '--all'],

@@ -35,7 +35,7 @@ const AS_IN_THE_BEGINNING = `drop schema public cascade; create schema public; g
 const publish = (what: string): string => `create publication ${PUBLICATION} for ${what}`;
 const INSERTS = `with (publish = 'insert')`;
 
-describe('the doctor, asked for Debezium', () => {
+describe('outbox doctor --debezium', () => {
   let server: LogicalServer;
   let database: TestDatabase;
   /** Since then PostgreSQL tells since when a slot is not read, why it is lost, and copies it to standbys. */
@@ -224,7 +224,7 @@ describe('the doctor, asked for Debezium', () => {
   ];
 
   for (const [check, status, says, spoil, role] of CASES) {
-    it(`${check}: a ${status} is found: ${says}`, async () => {
+    it(`the ${check} check reports a ${status}: ${says}`, async () => {
       await spoil();
       const found = await ask(check, role);
       expect(found).toMatchObject({
@@ -235,14 +235,14 @@ describe('the doctor, asked for Debezium', () => {
     });
   }
 
-  it('slot: it is said for how long nobody has read it, where PostgreSQL knows', async () => {
+  it('the slot check reports how long the slot has been inactive, if PostgreSQL records it', async () => {
     const found = expect.stringContaining(
       isFrom17 ? '"outbox" has no reader (inactive for ' : '"outbox" has no reader; ',
     );
     expect(await ask('slot')).toMatchObject({ found });
   });
 
-  it('slot: one of another database, or one that its session takes along, is a problem', async () => {
+  it('the slot check reports a temporary slot or a slot of another database as a problem', async () => {
     const other = await server.createDatabase();
     const name = new URL(other.url).pathname.slice(1);
     try {
@@ -260,7 +260,7 @@ describe('the doctor, asked for Debezium', () => {
     expect(await ask('slot')).toMatchObject({ status: 'problem', found: expect.stringContaining('is temporary') });
   });
 
-  it('growth: a slot that keeps much is a warning, a problem when it exceeds its limit, and then the slot is lost', async () => {
+  it('the growth check warns about retained WAL, reports a problem above the limit, and then reports the lost slot', async () => {
     expect(await ask('growth')).toMatchObject({ status: 'ok', found: expect.stringContaining('without a limit') });
     await writeSegments();
     try {
@@ -288,7 +288,7 @@ describe('the doctor, asked for Debezium', () => {
   it.each([
     ['this PostgreSQL', undefined],
     ['PostgreSQL 14', AS_ON_14],
-  ])('nothing is found on %s where all is right', async (_, views) => {
+  ])('reports nothing for a correct setup on %s', async (_, views) => {
     await run(`select pg_create_physical_replication_slot('standby')`, DROP_SLOT);
     const copied = isFrom17 ? ', false, false, true' : '';
     await run(`select pg_create_logical_replication_slot('${SLOT}', 'pgoutput'${copied})`);
@@ -308,7 +308,7 @@ describe('the doctor, asked for Debezium', () => {
     });
   });
 
-  it('a partitioned log is right under its own name, and a member of rds_replication is a role that may replicate', async () => {
+  it('accepts a partitioned log with publish_via_partition_root, and a member of rds_replication', async () => {
     await run(
       PARTITIONED,
       `alter publication ${PUBLICATION} add table outbox_event`,
@@ -321,7 +321,7 @@ describe('the doctor, asked for Debezium', () => {
     expect(await ask('role', 'dbz_on_rds')).toMatchObject({ status: 'ok' });
   });
 
-  it('is an option of the command, with the names that Debezium has by default', async () => {
+  it('uses the default names of Debezium', async () => {
     const doctor = async (...args: string[]): Promise<{ code: number | null; findings: Finding[] }> => {
       const { code, out } = await outboxHere(['doctor', '--json', ...args], { env: { DATABASE_URL: database.url } });
       return { code, findings: JSON.parse(out).findings };
@@ -348,7 +348,7 @@ describe('the doctor, asked for Debezium', () => {
     );
   });
 
-  it('is refused where there is no event log to read', async () => {
+  it('fails if there is no event log', async () => {
     const { code, err } = await outboxHere(['doctor', '--debezium', '--config', INBOX_CONFIG], {
       env: { DATABASE_URL: database.url },
     });
@@ -356,7 +356,7 @@ describe('the doctor, asked for Debezium', () => {
     expect(err).toContain('Debezium has nothing to read');
   });
 
-  it('does not take a role that cannot be that of the connector for it', async () => {
+  it("asks for --debezium-role if the current role cannot be the connector's", async () => {
     await run(`create role dbz_asks login password 'asks'`, 'grant select on all tables in schema public to dbz_asks');
     const url = new URL(database.url);
     url.username = 'dbz_asks';

@@ -27,7 +27,7 @@ interface Configuration {
   readonly url?: string;
 }
 
-describe('the doctor', () => {
+describe('outbox doctor', () => {
   let database: TestDatabase;
   beforeEach(async () => {
     database = await createTestDatabase();
@@ -179,7 +179,7 @@ describe('the doctor', () => {
   ];
 
   for (const [check, wrong, status, says, spoil] of CASES) {
-    it(`${check}: a ${status} is found: ${says}`, async () => {
+    it(`the ${check} check reports a ${status}: ${says}`, async () => {
       await spoil?.();
       const found = await ask(check, wrong);
       expect(found).toMatchObject({
@@ -197,7 +197,7 @@ describe('the doctor', () => {
     });
   });
 
-  it('nothing is found where all is right', async () => {
+  it('reports nothing for a correct setup', async () => {
     await database.query(
       `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,
     );
@@ -213,14 +213,14 @@ describe('the doctor', () => {
     expect(await ask('partitions', right)).toMatchObject({ status: 'ok' });
   });
 
-  it('a clock that is off is found', async () => {
+  it('reports clock skew', async () => {
     expect(await ask('clocks')).toMatchObject({ status: 'ok' });
     const now = Date.now.bind(Date);
     vi.spyOn(Date, 'now').mockImplementation(() => now() - 60_000);
     expect(await ask('clocks')).toMatchObject({ status: 'warning', found: expect.stringContaining('60 seconds') });
   });
 
-  it.skipIf(mayLackPgBouncer)('a pooler through which no wake-up comes is found, unless none is expected', async () => {
+  it.skipIf(mayLackPgBouncer)('reports a pooler that drops wake-ups, unless no wake-ups are expected', async () => {
     const bouncer = await startPgBouncer(database.url, 'pool_mode = transaction');
     const url = bouncer.through(database.url);
     try {
@@ -240,7 +240,7 @@ describe('the doctor', () => {
     expect(await ask('orphans', given)).toMatchObject({ status: 'ok' });
   });
 
-  it('is a command that exits with 1 for a problem, and asks missing tables nothing more', async () => {
+  it('exits with 1 for a problem, and skips the checks of missing tables', async () => {
     const env = { DATABASE_URL: database.url };
     await queued(0, 'mars');
     const { code, out } = await outbox(['doctor', '--config', ORDERS_CONFIG, '--json'], { env });
@@ -251,7 +251,7 @@ describe('the doctor', () => {
     expect(inbox.out).not.toContain('the check failed');
   });
 
-  describe('at start', () => {
+  describe('the startup check', () => {
     const start = async (startUpChecks: 'warn' | 'refuse' | 'off'): Promise<string[]> => {
       const said: string[] = [];
       vi.spyOn(Logger.prototype, 'warn').mockImplementation((message: unknown) => void said.push(String(message)));
@@ -261,7 +261,7 @@ describe('the doctor', () => {
       return said.filter((line) => line.includes('startup check'));
     };
 
-    it('warns, refuses or keeps silent about a problem, as it is told', async () => {
+    it('logs a problem with "warn", throws with "refuse", and is silent with "off"', async () => {
       expect((await start('refuse')).filter((line) => line.includes('problem'))).toEqual([]);
       await queued(0, 'mars');
       expect((await start('warn')).join()).toContain('startup check found a problem check="orphans"');

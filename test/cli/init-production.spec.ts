@@ -91,7 +91,7 @@ describe('outbox init in main.ts', () => {
     expect((await init(layout)).out).not.toContain('main.ts');
   });
 
-  it('prints a step if the application is not in a variable', async () => {
+  it('prints a manual step if the application is not assigned to a variable', async () => {
     const layout = layoutOf({ ...NEST_11, ...mainOf('await (await NestFactory.create(AppModule)).listen(3000);') });
     const step = /1\. In src\/main\.ts, before the application listens:\n\n +app\.enableShutdownHooks\(\);/;
     expect(await init(layout)).toMatchObject({ code: 0, out: expect.stringMatching(step) });
@@ -123,7 +123,7 @@ describe('outbox init with options', () => {
       { 'src/cls.ts': "new ClsPluginTransactional({ connectionName: 'a' });\n" },
       "the plugin's connectionName",
     ],
-  ])('prints currentManager as a step if the plugin of nestjs-cls %s', async (_, files, step) => {
+  ])('prints currentManager as a manual step if the plugin of nestjs-cls %s', async (_, files, step) => {
     const layout = layoutOf({ ...NEST_11, ...files }, CLS);
     expect((await init(layout)).out).toContain(step);
     expect(layout.read()).not.toContain('currentManager');
@@ -161,7 +161,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     'ormconfig.ts': ORMCONFIG,
   };
 
-  it('edits both, so that TypeORM runs and reverts the migrations', { timeout: 90_000 }, async () => {
+  it('edits both DataSources, so that TypeORM runs and reverts the migrations', { timeout: 90_000 }, async () => {
     const layout = layoutOf(FILES, ['typeorm-transactional']);
     const unchangedMain = layout.read('src/main.ts');
     expect(await init(layout)).toMatchObject({ code: 0, out: expect.not.stringContaining('manually') });
@@ -197,7 +197,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     expect(layout.read('ormconfig.ts')).toBe(edited);
   });
 
-  it('finds the file that a script names, with options that it inherits', async () => {
+  it('finds the DataSource file that an npm script names, even if it inherits its options', async () => {
     const layout = layoutOf(
       { ...NEST_11, 'db/cli.ts': "export default new DataSource({ ...shared, migrations: ['db/*.ts'] });\n" },
       [],

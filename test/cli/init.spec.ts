@@ -72,7 +72,7 @@ describe('outbox init', () => {
   beforeAll(() => rmSync(OWN, { recursive: true, force: true }));
   afterAll(() => rmSync(OWN, { recursive: true, force: true }));
 
-  it('in an application of Nest 12 writes modules, migrations and an example, and the second time nothing', async () => {
+  it('writes modules, migrations and an example in a Nest 12 application, and nothing on a second run', async () => {
     const layout = layoutOf('esm', NEST_12, { type: 'module' });
     expect(await init(layout, '--yes', '--example')).toMatchObject({ code: 0, err: '' });
     expect(layout.read()).toBe(AFTER);
@@ -82,20 +82,20 @@ describe('outbox init', () => {
     expect(layout.read()).toBe(AFTER);
   });
 
-  it('in one of Nest 11, which is CommonJS, writes imports without extensions', async () => {
+  it('writes imports without extensions in a Nest 11 CommonJS application', async () => {
     const layout = layoutOf('cjs', NEST_11);
     expect(await init(layout, '--yes', '--example')).toMatchObject({ code: 0, err: '' });
     expect(layout.read()).toBe(AFTER.replaceAll(/\.js';/g, "';"));
     expect(layout.read('src/outbox-example/greeting.controller.ts')).toContain("from './greeting-sent.event';");
   });
 
-  it('what it writes compiles, in ES modules and in CommonJS', { timeout: 60_000 }, async () => {
+  it('writes code that compiles as ES modules and as CommonJS', { timeout: 60_000 }, async () => {
     const layouts = [layoutOf('esm-compiled', NEST_12, { type: 'module' }), layoutOf('cjs-compiled', NEST_11)];
     for (const layout of layouts) await init(layout, '--yes', '--example');
     for (const { directory } of layouts) expect(compilerOn(directory), directory).toBe('');
   });
 
-  it('shows what it would write, and without a yes writes nothing', async () => {
+  it('previews its changes, and writes nothing without confirmation', async () => {
     const layout = layoutOf('asked', NEST_12, { type: 'module' });
     const before = layout.read();
     const dry = await init(layout, '--dry-run', '--example');
@@ -110,12 +110,12 @@ describe('outbox init', () => {
     expect(existsSync(join(layout.directory, 'src/outbox-example'))).toBe(false);
   });
 
-  it('as JSON names the files', async () => {
+  it('lists the files in its JSON output', async () => {
     const { out } = await init(layoutOf('json', NEST_11), '--yes', '--json');
     expect(JSON.parse(out)).toEqual({ files: ['src/app.module.ts', 'src/main.ts'] });
   });
 
-  it('adds what is missing only: a consumer gets an outbox, and keeps its inbox as it is', async () => {
+  it('adds an outbox to an application that has an inbox, and leaves the inbox unchanged', async () => {
     const layout = layoutOf('consumer', {
       ...moduleOf(`imports: [\n    ${POSTGRES},\n    InboxModule.forRootAsync({ useClass: Settings }),\n  ],`, {
         before: "import { InboxModule, inboxMigrations } from 'nestjs-transactional-outbox';\n",
@@ -138,7 +138,7 @@ describe('outbox init', () => {
     ],
     ['options on the same line as the list', `imports: [${POSTGRES}],`, /\n {6}migrationsRun: true,\n {4}\}\),/],
     [
-      'a comment behind the last entry',
+      'a comment after the last entry',
       `imports: [\n    ${POSTGRES}, // the database\n  ],`,
       /\), \/\/ the database\n {4}InboxModule\.forRoot\(\{ globalEnhancers: false \}\),\n/,
     ],
@@ -152,13 +152,13 @@ describe('outbox init', () => {
       "providers: [{ provide: 'x', useValue: { type: 'postgres' } }],",
       /imports: \[\n {4}InboxModule/,
     ],
-  ])('keeps what is there: %s', async (name, imports, expected) => {
+  ])('preserves existing code with %s', async (name, imports, expected) => {
     const layout = layoutOf(name, moduleOf(imports));
     expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
     expect(layout.read()).toMatch(expected);
   });
 
-  it('writes as the file is written: tabs, double quotes, no semicolons, CRLF', async () => {
+  it('follows the style of the file: tabs, double quotes, no semicolons, CRLF', async () => {
     const source = moduleOf(`imports: [\n    ${POSTGRES},\n  ],`)['src/app.module.ts'] ?? '';
     const restyled = source.replaceAll('  ', '\t').replaceAll("'", '"').replaceAll(';', '').replaceAll('\n', '\r\n');
     const layout = layoutOf('style', { 'src/app.module.ts': restyled });
@@ -171,7 +171,7 @@ describe('outbox init', () => {
 
   it.each<[string, Files, string, RegExp]>([
     [
-      'where its own migrations are, for the application and for the command line',
+      'next to the existing ones, for the application and for the command line',
       {
         ...moduleOf(`imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations: ['dist/migrations/*.js'] })],`),
         'src/data-source.ts':
@@ -221,7 +221,7 @@ describe('outbox init', () => {
     expect(layout.read('src/settings.ts')).toBe(settings);
   });
 
-  it('says who makes the tables: the start, or the command that the application migrates with', async () => {
+  it("prints whether startup or the application's migration command creates the tables", async () => {
     const own = moduleOf(
       "imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations: ['dist/migrations/*.js'] })],",
     );
@@ -230,8 +230,12 @@ describe('outbox init', () => {
   });
 
   it.each<[string, Files, RegExp]>([
-    ['imports from elsewhere', moduleOf(`imports: shared,`, { before: `// ${POSTGRES}` }), /"imports" .* not an array/],
-    ['options from elsewhere', moduleOf(`...shared, imports: [${POSTGRES}],`), /uses spread syntax/],
+    [
+      'imports that are defined elsewhere',
+      moduleOf(`imports: shared,`, { before: `// ${POSTGRES}` }),
+      /"imports" .* not an array/,
+    ],
+    ['options that are defined elsewhere', moduleOf(`...shared, imports: [${POSTGRES}],`), /uses spread syntax/],
     ['a syntax error', moduleOf('imports: [,'), /src\/app\.module\.ts cannot be read/],
     ['no module', { 'src/app.module.ts': `const x = ${POSTGRES};` }, /no class with @Module/],
     [
@@ -247,11 +251,11 @@ describe('outbox init', () => {
       /named DataSource/,
     ],
     [
-      'a name that is taken',
+      'a conflicting name',
       moduleOf(`imports: [${POSTGRES}],`, { before: "import { OutboxModule } from './outbox.module';\n" }),
       /uses the name OutboxModule/,
     ],
-  ])('does not understand %s: says what to add by hand, and writes nothing', async (name, files, reason) => {
+  ])('prints manual steps and writes nothing for an application with %s', async (name, files, reason) => {
     const layout = layoutOf(name, files);
     const before = layout.read();
     const { code, err } = await init(layout, '--yes');
@@ -263,16 +267,16 @@ describe('outbox init', () => {
   });
 
   it.each<[string, Files, string[], RegExp]>([
-    ['another folder than that of an application', { 'package.json': '' }, ['--module', 'x.ts'], /is not valid JSON/],
+    ['a folder that is not an application', { 'package.json': '' }, ['--module', 'x.ts'], /is not valid JSON/],
     [
-      'no TypeORM',
+      'an application without TypeORM',
       { 'package.json': '{"dependencies":{"@nestjs/core":"*"}}' },
       [],
       /npm install @nestjs\/typeorm typeorm pg/,
     ],
-    ['no root module', {}, [], /src\/app\.module\.ts does not exist.*--module/],
+    ['a missing root module', {}, [], /src\/app\.module\.ts does not exist.*--module/],
     ['a root module elsewhere', NEST_11, ['--module', 'src/main.module.ts'], /src\/main\.module\.ts does not exist/],
-  ])('refuses %s', async (name, files, args, reason) => {
+  ])('fails for %s', async (name, files, args, reason) => {
     const { code, err } = await init(layoutOf(name, files), '--yes', ...args);
     expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(reason) });
   });

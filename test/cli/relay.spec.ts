@@ -26,7 +26,7 @@ describe('outbox relay', () => {
   const changes = async (): Promise<number> =>
     (await app.database.query(`select from outbox_delivery_operation where action like 'relay-%'`)).length;
 
-  it('status shows who reads, how far, and what the slot holds, for people and for machines', async () => {
+  it('status shows the reader, its position and the WAL that the slot retains, as text and as JSON', async () => {
     const { slot, owner } = await relayRow(app);
     const { code, out } = await outbox('relay', 'status');
     expect(code).toBe(0);
@@ -40,7 +40,7 @@ describe('outbox relay', () => {
     expect(json.position).toMatch(/^[0-9A-F]+\/[0-9A-F]+$/);
   });
 
-  it('outbox status says in a line that the WAL is read, and by whom', async () => {
+  it('outbox status names the WAL reader in one line', async () => {
     const { code, out } = await outbox('status');
     expect(code).toBe(0);
     expect(out).toMatch(/^.+ reads the WAL \(unread: \d+ \w+, retained: \d+ \w+\)$/m);
@@ -50,7 +50,7 @@ describe('outbox relay', () => {
     });
   });
 
-  it('switches to polling and back, reports what became of the events, and writes down who and why', async () => {
+  it('switches to polling and back, reports the affected events, and records the operator and the reason', async () => {
     await emit(1);
     await hasQueued(app, 1);
     const dry = await outbox('relay', 'switch', 'poll', '--dry-run');
@@ -76,17 +76,17 @@ describe('outbox relay', () => {
   it.each([
     ['an unknown relay', ['wall', ...BECAUSE, '--yes'], '"wall" is not a relay mode. Use "poll", "wal" or "wal-only".'],
     ['no reason', ['poll', '--yes'], '--reason'],
-    ['nobody to ask', ['poll', ...BECAUSE], 'Pass --yes'],
-    ['a time that is none', ['poll', ...BECAUSE, '--yes', '--catch-up', 'soon'], 'soon'],
+    ['no terminal for the prompt', ['poll', ...BECAUSE], 'Pass --yes'],
+    ['an invalid time', ['poll', ...BECAUSE, '--yes', '--catch-up', 'soon'], 'soon'],
     ['no relay at all', [], 'relay'],
-  ])('switch refuses %s in a sentence, and changes nothing', async (_, args, says) => {
+  ])('switch fails with one sentence and changes nothing, given %s', async (_, args, says) => {
     const before = await changes();
     const { code, out, err } = await outbox('relay', 'switch', ...args);
     expect([code, out, err]).toEqual([2, '', expect.stringContaining(says)]);
     expect([await changes(), (await relayRow(app)).mode]).toEqual([before, 2]);
   });
 
-  it('is wrong, with the reason, while nobody reads; and so when the slot is lost', async () => {
+  it('status exits with 1 and prints the reason if the WAL has no reader or the slot is lost', async () => {
     await reader.module.close();
     await emit(2);
     for (const command of [['relay', 'status'], ['status']]) {
@@ -104,8 +104,8 @@ describe('outbox relay', () => {
   });
 });
 
-describe('outbox relay switch, when no application reads', () => {
-  it('to "wal" says so, and polls as before', async () => {
+describe('outbox relay switch without a WAL reader', () => {
+  it('a switch to "wal" reports the missing reader, and polling continues', async () => {
     const database = await createTestDatabase();
     const app = await startOutboxApp({ database });
     const { code, err } = await outboxHere(['relay', 'switch', 'wal', ...BECAUSE, '--yes', '--reader-within', '1s'], {

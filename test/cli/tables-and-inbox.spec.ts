@@ -6,7 +6,7 @@ import { type CliResult, INBOX_CONFIG, ORDERS_CONFIG, outbox, outboxHere } from 
 const orderStep = (id: string): string =>
   JSON.stringify({ specversion: '1.0', id, source: '/orders', type: 'order.step', data: {} });
 
-describe('the program outbox', { timeout: 120_000 }, () => {
+describe('the outbox CLI', { timeout: 120_000 }, () => {
   let database: TestDatabase;
   beforeEach(async () => {
     database = await createTestDatabase();
@@ -19,7 +19,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
   const tables = async (): Promise<number> =>
     (await database.query(`select from pg_tables where schemaname not in ('pg_catalog', 'information_schema')`)).length;
 
-  it('migrates when it is told to, says beforehand what it would do, and does it once', async () => {
+  it('migrate previews the migrations, and applies them once after confirmation', async () => {
     const dry = await run(ORDERS_CONFIG, ['migrate', '--dry-run']);
     expect([dry.code, dry.out]).toEqual([0, expect.stringContaining('1 event-log-and-delivery-queue, 2 operations')]);
     expect((await run(ORDERS_CONFIG, ['migrate'])).code).toBe(2);
@@ -33,7 +33,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
     expect((await run(ORDERS_CONFIG, ['status'])).code).toBe(0);
   });
 
-  it('migrates both sides, into the schema that it is told', async () => {
+  it('migrates the outbox and the inbox into the given schema', async () => {
     const args = ['migrate', '--inbox', '--yes', '--schema', 'messaging', '--url', database.url];
     expect((await outboxHere(args)).code).toBe(0);
     expect(await database.query(`select component from messaging.outbox_schema_version order by 1`)).toEqual([
@@ -45,7 +45,7 @@ describe('the program outbox', { timeout: 120_000 }, () => {
   it.each([
     ['outbox', [], 'outbox_event'],
     ['inbox', ['--inbox'], 'processed_events'],
-  ])('prints SQL that makes the tables of the %s, without a database', async (_, options, table) => {
+  ])('prints SQL that creates the tables of the %s, without a database', async (_, options, table) => {
     const { out, code } = await outboxHere(['sql', ...options, '--schema', 'messaging']);
     expect(code).toBe(0);
     await database.query(out);
@@ -68,13 +68,13 @@ describe('the program outbox', { timeout: 120_000 }, () => {
     const parked = async (): Promise<number> =>
       (await database.query('select from processed_events_failed where parked_at is not null')).length;
 
-    it('shows them without what is in them', async () => {
+    it('lists the messages without their content', async () => {
       const { out, code } = await here('inbox', 'parked');
       expect([code, out]).toEqual([0, expect.stringContaining('the handler failed')]);
       expect((await here('inbox', 'parked', '--json')).out).not.toContain('specversion');
     });
 
-    it('redrives them through the handlers of the application, and says what failed again', async () => {
+    it('redrives the messages through the handlers of the application, and reports those that fail again', async () => {
       const { code, out } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes'], { APP: 'yes' });
       expect([code, out]).toEqual([1, '1 processed, 1 failed again.\n']);
       expect([await effects(), await parked()]).toEqual([1, 1]);
@@ -97,13 +97,13 @@ describe('the program outbox', { timeout: 120_000 }, () => {
       expect(await parked()).toBe(1);
     });
 
-    it('cannot redrive without the application, and says so', async () => {
+    it('reports that a redrive needs the application', async () => {
       const { code, err } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes']);
       expect([code, err]).toEqual([2, expect.stringContaining('Set "app" in the configuration')]);
       expect([await effects(), await parked()]).toEqual([0, 2]);
     });
 
-    it('discards those that are named, and asks for names', async () => {
+    it('inbox discard requires a selection, and discards only the selected messages', async () => {
       expect((await here('inbox', 'discard', '--yes')).code).toBe(2);
       expect((await here('inbox', 'discard', '--consumer', 'nobody', '--yes')).code).toBe(1);
       expect(await parked()).toBe(2);

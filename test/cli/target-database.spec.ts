@@ -53,7 +53,7 @@ describe('--url', () => {
 describe.each([
   ["TypeORM's schema option", { schema: 'billing' }],
   ['search_path', { extra: { options: '-c search_path=billing' } }],
-])('an application that is separated by %s', (_, separation) => {
+])('an application that selects its schema with %s', (_, separation) => {
   async function startupWarnings(chosen: { schema?: string }): Promise<string[]> {
     const warn = vi.spyOn(Logger.prototype, 'warn');
     const dataSource = await new DataSource({
@@ -68,11 +68,11 @@ describe.each([
     return warn.mock.calls.map(([line]) => String(line)).filter((line) => line.includes("schema: 'billing'"));
   }
 
-  it('is warned at startup that outbox and inbox use public', async () => {
+  it('gets a startup warning that the outbox and the inbox use the public schema', async () => {
     expect(await startupWarnings({})).toHaveLength(2);
   });
 
-  it('is not warned when it chose public', async () => {
+  it('gets no warning if it chose the public schema explicitly', async () => {
     expect(await startupWarnings({ schema: 'public' })).toEqual([]);
   });
 

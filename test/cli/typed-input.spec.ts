@@ -92,7 +92,7 @@ describe('a duration', () => {
     ['-5m', 'negative'],
     ['0.1ms', 'milliseconds'],
     ['99999999999999d', 'too long'],
-  ])('is not guessed from %j', (text, cause) => expect(() => durationMs(text)).toThrow(cause));
+  ])('is rejected if it is %j', (text, cause) => expect(() => durationMs(text)).toThrow(cause));
 });
 
 describe('ids', { timeout: 120_000 }, () => {

@@ -62,7 +62,7 @@ describe('mounting the dashboard', () => {
     expect(() => OutboxDashboardModule.forRoot({ path })).toThrow(ConfigurationError);
   });
 
-  it('is refused with an origin that is none', () => {
+  it('forRoot() rejects an allowedOrigins entry that has a path', () => {
     const allowedOrigins = ['https://admin.example.com/outbox'];
     expect(() => OutboxDashboardModule.forRoot({ path: 'outbox', allowedOrigins })).toThrow('not an origin');
   });
@@ -98,7 +98,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     return response.text();
   };
 
-  it('lets nobody through whom the guard keeps out, to the page, its files, its data or its acts', async () => {
+  it('applies the guard to the page, its files, its data and its actions', async () => {
     await start({ dashboard: { guards: [KeyGuard], imports: [KeysModule] } });
     for (const path of ['', '/assets/app.js', '/api/overview', '/api/dead-letters', '/api/operations']) {
       expect((await fetch(app.url + path)).status, path).toBe(403);
@@ -109,7 +109,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await pausedBy()).toEqual(['anna']);
   });
 
-  it('refuses a change without its header, with another content type, or from another site', async () => {
+  it('rejects a change without the required header, with another content type, or from another site', async () => {
     const { host, origin } = new URL(app.url);
     const why = await refused(app.post('destinations/pause', PAUSE, { 'x-outbox-dashboard': '' }), 403);
     expect(why).toContain('x-outbox-dashboard: 1');
@@ -131,20 +131,20 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect((await fetch(app.url, fromElsewhere)).status).toBe(200);
   });
 
-  it('takes changes from an origin that is named, where a proxy replaces Host', async () => {
+  it('accepts changes from an origin in allowedOrigins when a proxy replaces Host', async () => {
     await start({ dashboard: { allowedOrigins: ['https://admin.example.com'] } });
     await refused(app.post('destinations/pause', PAUSE, { origin: 'http://admin.example.com' }), 403);
     expect((await app.post('destinations/pause', PAUSE, { origin: 'https://admin.example.com' })).status).toBe(200);
   });
 
-  it('writes down whom the application knows, not whom the request names', async () => {
+  it('records the authenticated user as the operator, and ignores a name in the request', async () => {
     await start({ dashboard: { operator: (incoming) => nameOf(incoming) } });
     expect((await app.post('destinations/pause', PAUSE, { 'x-user': 'ben' })).status).toBe(200);
     expect(await pausedBy()).toEqual(['ben']);
     expect((await app.post('destinations/resume', PAUSE)).status).toBe(403);
   });
 
-  it('sends headers that keep foreign code, frames and caches away', async () => {
+  it('sends headers that forbid third-party scripts, framing and caching', async () => {
     for (const path of ['', '/assets/app.js', '/api/overview']) {
       const { headers } = await fetch(app.url + path);
       expect(headers.get('content-security-policy')).toMatch(/^default-src 'none'; script-src 'self';/);
@@ -163,7 +163,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(style.headers.get('content-type')).toBe('text/css; charset=utf-8');
   });
 
-  it('refuses input that is not what it must be, and says why', async () => {
+  it('rejects invalid input with the reason', async () => {
     const ask = async (path: string, body: unknown): Promise<string> => {
       const response = await app.post(path, body);
       expect([400, 404, 409], path).toContain(response.status);
@@ -196,7 +196,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await written()).toEqual(before);
   });
 
-  it('works below a global prefix and versions, beside pipes and interceptors of the application', async () => {
+  it('works with a global prefix, versioning, and the pipes and interceptors of the application', async () => {
     await start({
       prefix: '/internal/api',
       prepare: (nest) => {

@@ -93,7 +93,7 @@ it('adds no paths to the Swagger document', async () => {
   expect(Object.keys(SwaggerModule.createDocument(app, new DocumentBuilder().build()).paths)).toHaveLength(0);
 });
 
-it('samples only while a page is open', async () => {
+it('samples metrics only while a page is open', async () => {
   const read = vi.spyOn(DashboardFigures.prototype, 'read').mockResolvedValue([]);
   onTestFinished(() => read.mockRestore());
   const { app } = await start();

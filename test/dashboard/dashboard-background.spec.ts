@@ -22,7 +22,7 @@ const CHANGE = { by: 'anna', reason: 'the consumer lost them' };
 /** Flow is written down once a second. */
 const soon = <Value>(look: () => Value) => expect.poll(look, { timeout: 10_000 });
 
-describe('what the dashboard does between requests', () => {
+describe('the background work of the dashboard', () => {
   let app: DashboardApp;
   beforeAll(async () => {
     app = await startDashboardApp();
@@ -39,7 +39,7 @@ describe('what the dashboard does between requests', () => {
   const start = (): Promise<Response> =>
     app.post('replay', { ...CHANGE, destination: 'shipping', atMost: 1000, perSecond: 10 });
 
-  it('samples how much is delivered a second, and how old the oldest event is', async () => {
+  it('samples the deliveries per second and the age of the oldest event', async () => {
     await soon(() => samplesSince(0).then((samples) => samples.length)).toBeGreaterThan(0);
     await app.emit(...Array.from({ length: 30 }, () => noted(randomUUID())));
     await app.database.query("update outbox_delivery set created_at = now() - interval '7 seconds'");
@@ -51,14 +51,14 @@ describe('what the dashboard does between requests', () => {
     await soon(() => ofShipping().then((all) => all.at(-1)?.[1])).toBe(0);
   });
 
-  it('answers only the samples after the last one that the page has', async () => {
+  it('returns only the samples that are newer than the last one on the page', async () => {
     await soon(() => samplesSince(0).then((samples) => samples.length)).toBeGreaterThan(2);
     const [first, second] = await samplesSince(0);
     const later = await samplesSince(first?.atMs ?? 0);
     expect(later[0]).toEqual(second);
   });
 
-  it('goes on sampling after the database was away, and leaves a gap', async () => {
+  it('resumes sampling after a database outage, and leaves a gap', async () => {
     const query = vi.spyOn(app.app.get(DataSource), 'query').mockRejectedValue(new Error('gone'));
     const calls = (): number => query.mock.calls.length;
     await soon(calls).toBeGreaterThan(4);
@@ -67,7 +67,7 @@ describe('what the dashboard does between requests', () => {
     await soon(() => samplesSince(before).then((samples) => samples.length)).toBeGreaterThan(0);
   });
 
-  it('lets one replay run at a time, tells how far it is, and stops it when it is told to', async () => {
+  it('runs one replay at a time, reports its progress, and stops it on request', async () => {
     await app.emit(...Array.from({ length: 200 }, () => noted(randomUUID())));
     await app.dispatcher.drain();
     const answer = (await (await start()).json()) as { replay: Replay };
@@ -80,7 +80,7 @@ describe('what the dashboard does between requests', () => {
     expect(await app.app.get(OperationLogService).list()).toMatchObject([{ action: 'replay', affected: queued }]);
   });
 
-  it('refuses a replay of more than was shown, and queues nothing', async () => {
+  it('rejects a replay of more events than the preview counted, and queues nothing', async () => {
     const before = await app.app.get(OperationLogService).list();
     const answer = await app.post('replay', { ...CHANGE, destination: 'shipping', atMost: 5, perSecond: 10 });
     expect(answer.status).toBe(400);
@@ -88,7 +88,7 @@ describe('what the dashboard does between requests', () => {
     expect(await app.app.get(OperationLogService).list()).toEqual(before);
   });
 
-  it('ends with the application, also in the middle of a replay', async () => {
+  it('stops at application shutdown, even during a replay', async () => {
     const dying = await startDashboardApp();
     await dying.emit(...Array.from({ length: 50 }, () => noted(randomUUID())));
     await dying.dispatcher.drain();

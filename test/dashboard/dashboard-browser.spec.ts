@@ -76,11 +76,11 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ({ status }) => ['waiting', 'dead', 'done'][status] ?? '',
     );
 
-  describe('tells within one look', () => {
+  describe('the overview', () => {
     const old = (ms: number): string => `created_at = now() - interval '${ms} milliseconds'`;
 
     it.each([
-      ['that events flow', 'Delivery is healthy', 'Healthy', async () => undefined],
+      ['that events are being delivered', 'Delivery is healthy', 'Healthy', async () => undefined],
       [
         'that a destination lags',
         'shipping is lagging',
@@ -96,7 +96,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
             history = (select jsonb_agg(jsonb_build_object('at', now(), 'error', 'HTTP 500')) from generate_series(1, 3))`),
       ],
       [
-        'that nobody takes the events',
+        'that no dispatcher claims the events',
         'Delivery to shipping has stopped',
         'Stopped',
         async () => change(`set ${old(75_000)}, available_at = now() - interval '75 seconds'`),
@@ -113,7 +113,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
         'Paused',
         async () => app.post('destinations/pause', { destination: 'shipping', by: 'ben', reason: 'it moves' }),
       ],
-    ])('%s', async (_, headline, word, arrange) => {
+    ])('shows %s', async (_, headline, word, arrange) => {
       await app.emit(noted(randomUUID()));
       await app.database.query("update outbox_destination set progressed_at = now() - interval '75 seconds'");
       await arrange();
@@ -125,7 +125,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       if (word === 'Unreachable') expect(text).toContain('3 probes in a row failed. ECONNREFUSED');
     });
 
-    it('that dead letters wait, and does not call stopped what waits behind one', async () => {
+    it('shows dead letters, and does not report the events that they block as a stopped dispatcher', async () => {
       const order = randomUUID();
       await app.emit(step(order, 1), step(order, 2));
       await change(`set ${old(45_000)}, available_at = now() - interval '75 seconds'`);
@@ -144,7 +144,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ).toBe('1');
     });
 
-    it('how much flows, as a figure and a curve', async () => {
+    it('shows the throughput as a number and a chart', async () => {
       const page = await open();
       await openCard(page, 'shipping');
       await app.emit(...Array.from({ length: 40 }, () => noted(randomUUID())));
@@ -164,8 +164,8 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     });
   });
 
-  describe('does what the button says, and writes it down:', () => {
-    it('redrives what is selected', async () => {
+  describe('an operator, whose actions are recorded in the audit log,', () => {
+    it('redrives the selected dead letters', async () => {
       await emitDead(noted(randomUUID()), noted(randomUUID()), noted(randomUUID()));
       const page = await open({ section: 'dead-letters' });
       for (const index of [0, 1])
@@ -185,7 +185,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ]);
     });
 
-    it('discards all that match a filter, no more than were shown', async () => {
+    it('discards the dead letters that match a filter, but no more than were shown', async () => {
       await emitDead(noted(randomUUID()), step(randomUUID(), 1), step(randomUUID(), 1));
       const page = await open({ section: 'dead-letters' });
       expect(await page.getByRole('button', { name: 'Discard all that match' }).isDisabled()).toBe(true);
@@ -201,7 +201,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       expect(await operations()).toMatchObject([{ action: 'discard', reason: 'ordered by a test', affected: 2 }]);
     });
 
-    it('shows a dead letter with its attempts, and redrives that one with a pace', async () => {
+    it('opens a dead letter with its attempts, and redrives it with a rate limit', async () => {
       await emitDead(noted(randomUUID()), noted(randomUUID()));
       await change(`set history = '[{"at":"2030-01-31T12:00:00Z","attempt":3,"error":"HTTP 500"}]'`);
       const page = await open({ section: 'dead-letters' });
@@ -251,7 +251,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       expect(await operations()).toMatchObject([{ action: 'replay', by: 'anna', affected: 2 }]);
     });
 
-    it('shows the changes by hand, with who and why', async () => {
+    it('sees each manual change with its operator and reason', async () => {
       await app.post('destinations/pause', { destination: 'shipping', by: 'ben', reason: 'it moves' });
       const page = await open({ section: 'changes' });
       expect(await page.getByRole('row').nth(1).getByRole('cell').allTextContents()).toMatchObject([
@@ -264,7 +264,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       ]);
     });
 
-    it('drops a parked message of the inbox, and says why one cannot be redriven here', async () => {
+    it('discards a parked message, and sees why the dashboard cannot redrive one', async () => {
       await app.database.query(
         `insert into processed_events_failed (consumer_name, message_id, event_type, last_error, parked_at, source, content_type, headers, body)
          values ('stock', 'm-1', 'order.placed', 'no such sku', now(), 'queue stock', 'application/json', '{}', 'secret body')`,
@@ -324,31 +324,34 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     expect(await operations()).toMatchObject([{ action: 'resume' }, { action: 'pause' }]);
   });
 
-  it.each(['light', 'dark'] as const)('can be read in %s colours, wide and on a telephone', async (colorScheme) => {
-    await emitDead(step(randomUUID(), 1), noted(randomUUID()));
-    await app.database.query('update outbox_destination set failures = 3');
-    for (const width of [1280, 390]) {
-      const page = await open({ colorScheme, width });
-      await openCard(page, 'shipping');
-      expect(await pallidTexts(page), `overview, ${width} px`).toEqual([]);
-      await page.getByRole('link', { name: 'Dead letters' }).click();
-      await page.getByRole('table', { name: 'Dead letters' }).waitFor();
-      expect(await pallidTexts(page), `${width} px`).toEqual([]);
-      expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${width} px`).toBe(true);
-      const ground = await page.evaluate('getComputedStyle(document.body).backgroundColor');
-      expect(ground).toBe(colorScheme === 'dark' ? 'rgb(17, 21, 27)' : 'rgb(244, 246, 249)');
-      await page
-        .getByRole('checkbox', { name: 'Select all on this page' })
-        .or(page.getByRole('checkbox'))
-        .last()
-        .check();
-      await page.getByRole('button', { name: /^Discard selected/ }).click();
-      await page.getByRole('dialog').getByText('1 dead letter').waitFor();
-      expect(await pallidTexts(page), `dialog, ${width} px`).toEqual([]);
-    }
-  });
+  it.each(['light', 'dark'] as const)(
+    'is legible in %s colours, on a wide screen and on a phone',
+    async (colorScheme) => {
+      await emitDead(step(randomUUID(), 1), noted(randomUUID()));
+      await app.database.query('update outbox_destination set failures = 3');
+      for (const width of [1280, 390]) {
+        const page = await open({ colorScheme, width });
+        await openCard(page, 'shipping');
+        expect(await pallidTexts(page), `overview, ${width} px`).toEqual([]);
+        await page.getByRole('link', { name: 'Dead letters' }).click();
+        await page.getByRole('table', { name: 'Dead letters' }).waitFor();
+        expect(await pallidTexts(page), `${width} px`).toEqual([]);
+        expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${width} px`).toBe(true);
+        const ground = await page.evaluate('getComputedStyle(document.body).backgroundColor');
+        expect(ground).toBe(colorScheme === 'dark' ? 'rgb(17, 21, 27)' : 'rgb(244, 246, 249)');
+        await page
+          .getByRole('checkbox', { name: 'Select all on this page' })
+          .or(page.getByRole('checkbox'))
+          .last()
+          .check();
+        await page.getByRole('button', { name: /^Discard selected/ }).click();
+        await page.getByRole('dialog').getByText('1 dead letter').waitFor();
+        expect(await pallidTexts(page), `dialog, ${width} px`).toEqual([]);
+      }
+    },
+  );
 
-  it('shows what a hostile event holds as text, whole, and runs nothing of it', async () => {
+  it('renders the complete content of a malicious event as text, and executes none of it', async () => {
     const markup = `<img src=x onerror="alert(1)"><script>alert(2)</script>`;
     await emitDead(noted(randomUUID()));
     await app.database.query(
@@ -376,7 +379,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     expect(await page.locator('body img, body script').count()).toBe(0);
   });
 
-  it('asks nobody but the application, and for a payload only when somebody wants to see it', async () => {
+  it('sends requests only to the application, and loads a payload only on request', async () => {
     await emitDead(noted(randomUUID(), 4711));
     const page = await open({ section: 'dead-letters' });
     const [{ requests }] = opened as [OpenPage];
@@ -423,7 +426,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     expect(rows).toEqual([51, 51, 51]);
   });
 
-  it('says that what it shows is old while the database does not answer', async () => {
+  it('marks its data as stale while the database does not respond', async () => {
     const page = await open();
     const query = vi.spyOn(app.app.get(DataSource), 'query').mockRejectedValue(new Error('gone'));
     await lookAgain(page);

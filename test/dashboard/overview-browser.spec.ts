@@ -130,7 +130,7 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
     await page.getByRole('region', { name: 'Consumer stock' }).getByText('unknown SKU X-1').waitFor();
   });
 
-  it('stops counting scheduled events at 10,000, and does not say that there is nothing to deliver', async () => {
+  it('stops counting scheduled events at 10,000, and does not report that there is nothing to deliver', async () => {
     const app = await start();
     await app.database.query(`insert into outbox_event_scheduled
         (id, due_at, aggregatetype, aggregateid, type, payload, payload_bytes, headers, version, destinations)

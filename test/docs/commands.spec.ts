@@ -31,7 +31,7 @@ describe('the commands that the documentation shows', { timeout: 120_000 }, () =
     await orders.app.close();
   });
 
-  it('are there', () => {
+  it('are found in the shell snippets', () => {
     expect(commands.length).toBeGreaterThan(12);
   });
 

@@ -7,7 +7,7 @@ type Manifest = { readonly name: string } & Partial<Record<(typeof KINDS)[number
 
 const KINDS = ['dependencies', 'peerDependencies', 'devDependencies', 'optionalDependencies'] as const;
 
-it('every dependency has a reason in docs/dependencies.md, and nothing else has', () => {
+it('docs/dependencies.md gives a reason for every dependency, and lists no other package', () => {
   const manifests = manifestPaths().map((path) => JSON.parse(readFileSync(join(ROOT, path), 'utf8')) as Manifest);
   const own = new Set(manifests.map(({ name }) => name));
   const needed = manifests.flatMap((manifest) => KINDS.flatMap((kind) => Object.keys(manifest[kind] ?? {})));

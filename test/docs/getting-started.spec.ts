@@ -54,7 +54,7 @@ export class OrdersController {
 }
 `;
 
-describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
+describe('the getting-started guide', { timeout: 60_000 }, () => {
   const databases: TestDatabase[] = [];
   let [orders, shipping]: (ChildProgram | undefined)[] = [];
   let ordersUrl = '';
@@ -97,12 +97,12 @@ describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
     rmSync(FOLDER, { recursive: true, force: true });
   });
 
-  it('gets to the first event seen by what outbox init --example wrote', async () => {
+  it('delivers a first event to the code that outbox init --example wrote', async () => {
     expect((await fetch(`${ordersUrl}/greetings/ada`, { method: 'POST' })).status).toBe(201);
     await orders?.waitForLine(/\[GreetingListener\].*received a greeting for ada/);
   });
 
-  it('and from there to a second service, which applies an event that comes twice once', async () => {
+  it('adds a second service, which applies a duplicated event once', async () => {
     expect((await place('lamp')).status).toBe(201);
     await orders?.waitForLine(/take one lamp from the shelf/);
     await eventually(async () => expect(await shipments()).toHaveLength(1));
@@ -122,7 +122,7 @@ describe('the guide for the first ten minutes', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('what is placed while the second service is down reaches it when it is back', async () => {
+  it('an order that is placed while the second service is down reaches it after its restart', async () => {
     await shipping?.kill('SIGTERM');
     expect((await place('chair')).status).toBe(201);
     const [, receiver] = databases;

@@ -11,7 +11,7 @@ interface Link {
   readonly anchor: string;
 }
 
-describe('the pages', () => {
+describe('the documentation pages', () => {
   const all = pages();
   const links = [...all].flatMap(([page, text]) => linksOf(page, text));
 
@@ -33,7 +33,7 @@ describe('the pages', () => {
     }
   });
 
-  it('are there where a comment in the sources names them', () => {
+  it('exist wherever a source comment refers to them', () => {
     const named = sources().flatMap((source) =>
       [...readFileSync(source, 'utf8').matchAll(/docs\/[\w./-]+\.md/g)].map(([page]) => ({ source, page })),
     );

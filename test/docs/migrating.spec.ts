@@ -42,7 +42,7 @@ describe('moving from another outbox', () => {
     return app.memory.accepted;
   }
 
-  describe('that is hand-written', () => {
+  describe('the script for a hand-written outbox', () => {
     const write = (type: string, payload: object): Promise<unknown> =>
       app.dataSource.query('insert into outbox (type, payload) values ($1, $2)', [type, payload]);
 
@@ -90,7 +90,7 @@ describe('moving from another outbox', () => {
     });
   });
 
-  describe('that is @nestjs/outbox', () => {
+  describe('the script for @nestjs/outbox', () => {
     const add = (id: string, topic: string, payload: object, given: { at?: number; attempts?: number } = {}) =>
       app.dataSource.query(
         `insert into nest_outbox.messages (id, topic, payload, headers, created_at, available_at, attempts)
@@ -145,7 +145,7 @@ describe('moving from another outbox', () => {
       expect(answers).toEqual([true, false, false, false]);
     });
 
-    it('is counted by the query of the guide', async () => {
+    it('the query in the guide counts the messages of the old outbox', async () => {
       const [query] = codeBlocks('sql').filter(({ note }) => note === 'old=nest_outbox');
       expect(await app.database.query(query?.text ?? '')).toMatchObject([{ topic: 'order.paid', waiting: '1' }]);
     });

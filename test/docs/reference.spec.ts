@@ -24,18 +24,18 @@ describe('the reference', () => {
     expect(silent).toEqual([]);
   });
 
-  it('every error class says what happened, and what to do', () => {
+  it('every error class documents its cause and its remedy', () => {
     const errors = documentedErrors(api);
     expect(errors.length).toBeGreaterThan(15);
     expect(errors.filter(({ whatHappened, whatToDo }) => whatHappened === '' || whatToDo === '')).toEqual([]);
   });
 
-  it('every code belongs to one class', () => {
+  it('every error code belongs to one class', () => {
     const codes = documentedErrors(api).map(({ code }) => code);
     expect(codes).toEqual([...new Set(codes)]);
   });
 
-  it('every type of options that users write down has its section', () => {
+  it('every public options type has a section', () => {
     const written = api.subpaths
       .flatMap(({ exports }) => exports.map(({ name }) => name))
       .filter((name) => /(Module|Transport|Server|Dashboard)Options$/.test(name));
@@ -51,7 +51,7 @@ describe('the reference', () => {
     expect(silent).toEqual([]);
   });
 
-  it('a number that a doc comment names as the default is the one that is applied', () => {
+  it('every numeric default in a doc comment equals the applied default', () => {
     const named = OPTION_TYPES.filter(({ resolve }) => resolve !== undefined)
       .flatMap((type) => documentedOptions(api, type))
       .flatMap(({ name, comment, applied }) => {
@@ -62,12 +62,12 @@ describe('the reference', () => {
     expect(named.filter(({ said, applied }) => said !== applied)).toEqual([]);
   });
 
-  it('api.md is what the sources say', () => expect(apiPage(api)).toMatchFileSnapshot(page('api.md')));
+  it('api.md matches the sources', () => expect(apiPage(api)).toMatchFileSnapshot(page('api.md')));
 
-  it('configuration.md is what the library applies', () =>
+  it('configuration.md matches the options that the library applies', () =>
     expect(configurationPage(api)).toMatchFileSnapshot(page('configuration.md')));
 
-  it('errors.md is what the error classes say', () =>
+  it('errors.md matches the error classes', () =>
     expect(errorsPage(documentedErrors(api))).toMatchFileSnapshot(page('errors.md')));
 });
 

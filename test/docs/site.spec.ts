@@ -19,7 +19,7 @@ describe('the site that `npm run docs` builds', () => {
     html = new Map(paths.map((path) => [path, readFileSync(join(SITE, path), 'utf8')]));
   }, 240_000);
 
-  it('has every page, by its heading', () => {
+  it('contains every page under its heading', () => {
     const titles = new Set([...html.values()].map((text) => /<title>(.*?)<\/title>/.exec(text)?.[1]?.split(' | ')[0]));
     const headings = [...pages()]
       .filter(([path]) => path !== 'README.md')
@@ -60,7 +60,7 @@ describe('the site that `npm run docs` builds', () => {
     expect(subpaths.filter((subpath) => !html.has(`modules/${subpath}.html`))).toEqual([]);
   });
 
-  it('has no link that leads nowhere', () => {
+  it('has no broken link', () => {
     const links = [...html].flatMap(([page, text]) =>
       [...text.matchAll(/(?:href|src)="([^"]+)"/g)].map(([, target = '']) => ({ page, target })),
     );

@@ -17,7 +17,7 @@ const PROGRAMS = join(ROOT, 'test/docs/.snippets-run');
 
 // All pages' programs in one process, which costs a start less for each. The setup guide's `autoLoadEntities` would take the
 // entities of the others: it is the only one that has any.
-describe('the files that a page shows, put together', { timeout: 60_000 }, () => {
+describe('an application assembled from the snippets of a page', { timeout: 60_000 }, () => {
   let database: TestDatabase;
   let payments: Server;
   let port: number;
@@ -58,7 +58,7 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
     await database.drop();
   });
 
-  it('of the setup guide are an application that stores an order with its event and applies the event once', async () => {
+  it('the setup guide stores an order with its event and applies the event once', async () => {
     const response = await fetch(`http://127.0.0.1:${port}/orders`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -76,7 +76,7 @@ describe('the files that a page shows, put together', { timeout: 60_000 }, () =>
     expect(await database.query('select consumer_name from processed_events')).toEqual([{ consumer_name: 'shipping' }]);
   });
 
-  it('of the guide on side effects call a payment service until it says yes, under one idempotency key', async () => {
+  it('the side-effects guide retries a payment with one idempotency key until it succeeds', async () => {
     await eventually(() => expect(chargeKeys).toHaveLength(2));
     const [order] = await database.query<{ id: string }>('select id from placed_orders');
     const charges = await database.query<{ id: string; aggregateid: string }>(

@@ -10,7 +10,7 @@ import { codeBlocks, pages, ROOT } from './pages.js';
 
 const SNIPPETS = join(ROOT, 'test/docs/.snippets');
 
-describe('what the documentation shows', () => {
+describe('the snippets and links of the documentation', () => {
   afterAll(() => rmSync(SNIPPETS, { recursive: true, force: true }));
 
   it('every TypeScript snippet compiles', { timeout: 120_000 }, () => {
@@ -26,7 +26,7 @@ describe('what the documentation shows', () => {
     expect(compile(), snippets.map(({ place }, index) => `snippet-${index}: ${place}`).join('\n')).toBe('');
   });
 
-  it('every quotation stands in the file that it names', () => {
+  it('every quoted snippet occurs in the file that it names', () => {
     const quotations = codeBlocks('ts').filter(({ note }) => note.startsWith('quote='));
     expect(quotations.length).toBeGreaterThan(0);
     for (const { note, text, place } of quotations) {
@@ -69,7 +69,7 @@ describe('what the documentation shows', () => {
     }
   });
 
-  it('every variable, test and application that a shell snippet names is there', () => {
+  it('every variable, test and application that a shell snippet names exists', () => {
     const shell = codeBlocks('sh')
       .map(({ text }) => text)
       .join('\n');
@@ -97,7 +97,7 @@ describe('what the documentation shows', () => {
     }
   });
 
-  it('every test that a page names is there', () => {
+  it('every test that a page names exists', () => {
     const named = [...pages()].flatMap(([page, text]) =>
       [...text.matchAll(/\[([^\]]+)\]\(([^)\s]*\/test\/[^)\s]+\.ts)\)/g)].map(([, title = '', path = '']) => ({
         page,

@@ -12,7 +12,7 @@ const LOCK_FILE = new URL('../../package-lock.json', import.meta.url);
 const packages: Readonly<Record<string, LockedPackage>> = JSON.parse(readFileSync(LOCK_FILE, 'utf8')).packages;
 
 // Yarn 1 refuses to install a package whose `engines` excludes the running Node.
-it.each(['20.19.0', '22.12.0', '24.0.0', '26.0.0'])('the library and all that it installs accept Node %s', (node) => {
+it.each(['20.19.0', '22.12.0', '24.0.0', '26.0.0'])('the library and all its dependencies support Node %s', (node) => {
   const installed = installedWith('libs/outbox');
   expect(installed).toContain('node_modules/undici');
   expect(installed.filter((path) => !semver.satisfies(node, packages[path]?.engines?.node ?? '*'))).toEqual([]);

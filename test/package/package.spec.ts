@@ -21,7 +21,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FOLDER = join(ROOT, 'test/package/.tmp');
 const UNPACKED = join(FOLDER, 'node_modules/nestjs-transactional-outbox');
 
-describe('the package that is published', { timeout: 120_000 }, () => {
+describe('the published package', { timeout: 120_000 }, () => {
   let packed: PackedLibrary;
   let tarball: string;
   let paths: readonly string[];
@@ -38,7 +38,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
   });
   afterAll(() => rmSync(FOLDER, { recursive: true, force: true }));
 
-  it('holds what runs, its types, its page and its manual, and nothing of how it was made', () => {
+  it('contains the compiled code, its types, the dashboard page and the manual, and no development files', () => {
     const page = /^dist\/ops\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
     const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|js\.map|d\.c?ts)$/;
     const manual = /^(docs\/[\w/.-]+\.(md|png|svg|json|yml)|(README|CHANGELOG|CONTRIBUTING|SECURITY)\.md)$/;
@@ -53,7 +53,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
     expect(named.filter((path) => !paths.includes(path.slice(2)))).toEqual([]);
   });
 
-  it('holds every file that its README and its manual link to', () => {
+  it('contains every file that its README and its manual link to', () => {
     const links = paths
       .filter((path) => path.endsWith('.md'))
       .flatMap((page) =>
@@ -93,7 +93,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
     await execute(process.execPath, ['--no-experimental-require-module', '-e', program], { cwd: UNPACKED });
   });
 
-  it('publint has nothing to say', async () => {
+  it('publint reports no problem', async () => {
     const { messages } = await publint({ pkgDir: UNPACKED, pack: false, strict: true });
     expect(messages).toEqual([]);
   });
@@ -138,7 +138,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       expect(entries.filter(({ specifier }) => !exported[specifier]?.length)).toEqual([]);
     });
 
-    it('importing the entries changes no global, and adds only symbols in the name of the library', async () => {
+    it('importing the entries changes no global, and adds only symbols that are named after the library', async () => {
       const program = join(FOLDER, 'changed-globals.mjs');
       copyFileSync(new URL('changed-globals.mjs', import.meta.url), program);
       const peers = Object.keys(library.peerDependencies).filter((name) => name !== 'typescript');
@@ -166,7 +166,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
       expect(modules.size).toBeLessThan(10);
     });
 
-    it('a client library is loaded by the subpaths that are for it, and none by the root entry', () => {
+    it('a client library is loaded only by its own subpaths, and never by the root entry', () => {
       const loading = entries.map(({ subpath, code }) => {
         const packages = packagesFrom(graph, pathToFileURL(join(UNPACKED, code)).href);
         return [subpath, packages.filter((name) => optionalPeers.includes(name))] as const;
@@ -184,7 +184,7 @@ describe('the package that is published', { timeout: 120_000 }, () => {
   describe('on Nest 11 as CommonJS', () => {
     beforeAll(() => installNest11(), 900_000);
 
-    it('is installed as it is packed', () => {
+    it('the installed package matches the packed one', () => {
       const installed = join(NEST_11, 'node_modules', library.name);
       const files = readdirSync(installed, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
       const found = files.map((file) => join(file.parentPath, file.name).slice(installed.length + 1));

@@ -33,14 +33,14 @@ before(async () => {
 });
 after(() => app.close());
 
-test('a payment says so', () =>
+test('a payment emits an event', () =>
   rollBackAfter(app, async (manager) => {
     await app.get(OutboxService).emit(paid);
     await expectEmitted(manager, OrderPaid, { amountCents: 4200 }, { times: 1 });
     await assert.rejects(expectEmitted(manager, OrderPaid, { amountCents: 1 }), assert.AssertionError);
   }));
 
-test('shipping hears of a payment', async () => {
+test('shipping receives the event of a payment', async () => {
   await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(paid));
   assert.deepEqual((await drain(app)).left, []);
   assert.equal(shipping.accepted.length, 1);

@@ -35,7 +35,7 @@ const STATES = {
   },
 };
 
-describe.each(DATABASES)('the CLI migrates $dump of $release', (released) => {
+describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {
   let database: TestDatabase;
   const run = async (...args: string[]) => {
     const { code, out, err } = await outboxHere([...args, '--json', '--url', database.url]);
@@ -50,7 +50,7 @@ describe.each(DATABASES)('the CLI migrates $dump of $release', (released) => {
   });
   afterAll(() => database.drop());
 
-  it('and lists every event in its state', async () => {
+  it('lists every event with its state', async () => {
     const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01');
     const states: Record<string, string[]> = {};
     for (const { aggregateId, deliveries } of events) {
@@ -60,13 +60,13 @@ describe.each(DATABASES)('the CLI migrates $dump of $release', (released) => {
     expect(states).toEqual(Object.assign({}, ...written.map(([, added]) => added)));
   });
 
-  it('and shows its parked message and audit log', async () => {
+  it('shows the parked message and the audit log', async () => {
     expect(await run('inbox', 'parked', '--consumer', 'shipping')).toMatchObject({ parked: [{ messageId: 'parked' }] });
     const { operations } = await run('operations');
     expect(operations.at(-1)).toMatchObject({ action: 'discard', by: 'operator', reason: 'fixture', affected: 1 });
   });
 
-  it('and redrives its dead letter', async () => {
+  it('redrives the dead letter', async () => {
     await run('dead-letters', 'redrive', '--aggregate-id', 'dead', '--yes', '--reason', 'upgrade');
     const { events } = await run('events', 'list', '--aggregate-id', 'dead', '--emitted-after', '2000-01-01');
     expect(events).toMatchObject([{ deliveries: [{ state: 'waiting' }] }, { deliveries: [{ state: 'pending' }] }]);

@@ -12,7 +12,7 @@ describe('startChild', () => {
     expect(child.lines.toSorted()).toEqual(['arguments a b', 'greeting hello']);
   });
 
-  it('finds a line, whether it came before the call or after it', async () => {
+  it('finds a line that was printed before or after the call', async () => {
     const child = startChild(linePrinter, { args: ['x'] });
     expect(await child.waitForLine(/^arguments/)).toBe('arguments x');
     expect(await child.waitForLine(/^arguments (x)$/)).toBe('arguments x');
@@ -35,7 +35,7 @@ describe('startChild', () => {
     expect(() => process.kill(child.pid, 0)).toThrow('ESRCH');
   });
 
-  it('leaves nothing of what it has started itself', async () => {
+  it('kill() also ends the processes that the child started', async () => {
     const forever = 'setInterval(() => {}, 1000)';
     const code = `const child = require('node:child_process').spawn(process.execPath, ['-e', '${forever}']);
       console.log('started ' + child.pid); ${forever}`;

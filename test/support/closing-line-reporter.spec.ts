@@ -37,7 +37,7 @@ async function runOver(
   }
 }
 
-describe('the closing line', () => {
+describe('the summary line of a test run', () => {
   it('counts what passed, failed and was skipped', async () => {
     const { lines, exitCode } = await runOver([
       `it('one', () => {}); it('two', () => {}); it('three', () => expect(1).toBe(2));
@@ -47,7 +47,7 @@ describe('the closing line', () => {
     expect(exitCode).toBe(1);
   });
 
-  it('says nothing of skipped tests when there are none, and follows all other output', async () => {
+  it('omits the skipped count if it is zero, and follows all other output', async () => {
     const { lines, exitCode } = await runOver([`it('one', () => {});`], {
       globalSetup: `export default () => () => console.log('torn down');`,
     });
@@ -55,7 +55,7 @@ describe('the closing line', () => {
     expect(exitCode).toBe(0);
   });
 
-  it('counts what fails outside a test as failed: a file, the hooks of a file and of a suite, what nobody awaited', async () => {
+  it('counts a failed file, a failed file or suite hook, and an unhandled rejection as failures', async () => {
     const { lines, exitCode } = await runOver([
       `throw new Error('broken');`,
       `beforeAll(() => { throw 1; }); it('a', () => {});`,
@@ -77,14 +77,14 @@ describe('the closing line', () => {
     expect(exitCode).toBe(1);
   });
 
-  it('is no success when every test was skipped', async () => {
+  it('does not report success if every test was skipped', async () => {
     const { lines, exitCode } = await runOver([`it.skip('one', () => {});`]);
     expect(lines.at(-1)).toBe('0 passed, 0 failed, 1 skipped');
     expect(exitCode).toBe(1);
   });
 });
 
-it('a test file that forgets a child, or its telemetry, leaves none to those that come after it in its process', async () => {
+it('a child process or telemetry that a test file leaks does not reach later files in the same process', async () => {
   const linePrinter = join(support, '../processes/dist/line-printer.js');
   const file = `
     import { metrics } from '@opentelemetry/api';

@@ -24,7 +24,7 @@ describe('createTestDatabase', () => {
     await expect(other.query('select text from note')).rejects.toMatchObject({ code: '42P01' });
   });
 
-  it('drops a database although somebody is still connected to it', async () => {
+  it('drops a database although a client is still connected to it', async () => {
     const database = await create();
     const forgotten = new pg.Client(database.url);
     const errors: unknown[] = [];

@@ -57,17 +57,20 @@ describe('startEmbeddedPostgres', () => {
     await expectNothingLeft(server.url, directory);
   });
 
-  it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)('leaves nothing when its owner is ended by %s', async (signal) => {
-    const child = startChild(owner);
-    const url = (await child.waitForLine(/^url /)).slice('url '.length);
-    const directory = await dataDirectory(url);
+  it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)(
+    'leaves nothing behind when its parent process is ended by %s',
+    async (signal) => {
+      const child = startChild(owner);
+      const url = (await child.waitForLine(/^url /)).slice('url '.length);
+      const directory = await dataDirectory(url);
 
-    await child.kill(signal);
+      await child.kill(signal);
 
-    await eventually(() => expectNothingLeft(url, directory));
-  });
+      await eventually(() => expectNothingLeft(url, directory));
+    },
+  );
 
-  it('does not keep its owner alive, and leaves nothing when the owner just ends', async () => {
+  it('does not keep its parent process alive, and leaves nothing behind when that process exits', async () => {
     const child = startChild(owner, { args: ['end-at-once'] });
     expect(await child.exited).toBe(0);
     const url = (await child.waitForLine(/^url /)).slice('url '.length);
@@ -80,19 +83,19 @@ describe('startEmbeddedPostgres', () => {
     expect(new Set(directories).size).toBe(3);
   });
 
-  it('takes further settings', async () => {
+  it('accepts additional server settings', async () => {
     const server = await start({ wal_level: 'logical' });
     expect(await ask(server.url, `select current_setting('wal_level') as answer`)).toBe('logical');
     expect(await ask(server.url, `select current_setting('max_connections') as answer`)).toBe('300');
   });
 
-  it('says why when the server refuses to start', async () => {
+  it('reports the reason if the server fails to start', async () => {
     await expect(start({ wal_level: 'nonsense' })).rejects.toThrow(
       /did not start.*invalid value for parameter "wal_level"/s,
     );
   });
 
-  it('says so when POSTGRES_BIN names a folder without the programs', async () => {
+  it('reports a POSTGRES_BIN folder that lacks the executables', async () => {
     vi.stubEnv('POSTGRES_BIN', tmpdir());
     await expect(start()).rejects.toThrow(
       /POSTGRES_BIN names .* no PostgreSQL 14 or newer can be run there \(.*ENOENT/,

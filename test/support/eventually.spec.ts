@@ -12,7 +12,7 @@ describe('eventually', () => {
     expect(result).toBe(3);
   });
 
-  it('throws the error of the last check when the time is over', async () => {
+  it('throws the error of the last check at the timeout', async () => {
     let calls = 0;
     const waiting = eventually(
       () => {

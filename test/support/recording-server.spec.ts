@@ -22,7 +22,7 @@ describe('startRecordingServer', () => {
     expect(server.requests[0]?.body).toEqual(body);
   });
 
-  it('answers as told, by request and by number', async () => {
+  it('responds as configured, based on the request and its number', async () => {
     server.answerWith(({ url }, index) => ({
       status: 500 + index,
       headers: { 'retry-after': '7' },
@@ -36,7 +36,7 @@ describe('startRecordingServer', () => {
     expect(await response.text()).toBe('saw /again');
   });
 
-  it('waits before an answer with a delay', async () => {
+  it('delays a response as configured', async () => {
     server.answerWith(() => ({ status: 200, delayMs: 40 }));
     const startedAt = performance.now();
     await fetch(server.url);
@@ -55,7 +55,7 @@ describe('startRecordingServer', () => {
     expect(server.requests).toHaveLength(1);
   });
 
-  it('never answers when told to hang, and close() ends such a connection', async () => {
+  it('never responds if configured to hang, and close() ends that connection', async () => {
     server.answerWith(() => 'hang');
     const pending = fetch(server.url).catch(() => 'connection lost');
     await eventually(() => expect(server.requests).toHaveLength(1));

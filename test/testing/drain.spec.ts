@@ -15,7 +15,7 @@ import { noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-a
 const DAY_MS = 24 * 3_600_000;
 const retry = { kind: 'retry', error: 'not today' } as const;
 
-describe('draining in tests of applications', () => {
+describe('the drain of the testing kit', () => {
   const memory = new MemoryTransport();
   const shipping = new FaultyTransport(memory);
   let app: OutboxApp;
@@ -34,14 +34,14 @@ describe('draining in tests of applications', () => {
   afterAll(() => app.close());
   const emit = (...events: object[]): Promise<string[]> => app.outbox.transaction(() => app.outbox.emit(events));
 
-  it('delivers what is committed, and says what became of it and that nothing is left', async () => {
+  it('delivers committed events, and reports their outcomes and an empty queue', async () => {
     const ids = await emit(noted(randomUUID()), noted(randomUUID()));
     const { claimed, delivered, left } = await drain(app.module);
     expect({ claimed, delivered, left }).toEqual({ claimed: 2, delivered: 2, left: [] });
     expect(memory.accepted.map(({ envelope }) => envelope.id).toSorted()).toEqual(ids.toSorted());
   });
 
-  it('leaves what waits for a day, and says why', async () => {
+  it('leaves an event that is due in a day, and reports the reason', async () => {
     const [eventId] = await emit(noted(randomUUID()));
     shipping.answerNext(1, { kind: 'defer', reason: 'closed', delayMs: DAY_MS });
     const { left } = await drain(app.module);
@@ -52,7 +52,7 @@ describe('draining in tests of applications', () => {
     expect((await drain(app.module)).claimed).toBe(0);
   });
 
-  it('tries a retry of tomorrow as soon as it was made due, with its attempts as they were', async () => {
+  it('sends a future retry once it is made due, and preserves its attempt count', async () => {
     await emit(noted(randomUUID()));
     shipping.answerNext(1, { kind: 'defer', reason: 'closed', delayMs: DAY_MS });
     await drain(app.module);
@@ -62,14 +62,14 @@ describe('draining in tests of applications', () => {
     expect(await makeRetriesDue(app.module)).toBe(0);
   });
 
-  it('tries what failed until it is delivered when retries are now', async () => {
+  it("retries a failed event until it is delivered, with retries: 'now'", async () => {
     await emit(noted(randomUUID()));
     shipping.answerNext(2, retry);
     const { claimed, retried, delivered, left } = await drain(app.module, { retries: 'now' });
     expect({ claimed, retried, delivered, left }).toEqual({ claimed: 3, retried: 2, delivered: 1, left: [] });
   });
 
-  it('ends with a dead letter when its attempts are used up, and with what it blocks', async () => {
+  it('reports a dead letter and the events that it blocks when the attempts are used up', async () => {
     const id = randomUUID();
     await emit(step(id, 1), step(id, 2));
     shipping.answerNext(3, retry);
@@ -82,13 +82,13 @@ describe('draining in tests of applications', () => {
     expect(memory.received).toEqual([]);
   });
 
-  it('reaches a destination that was unreachable when retries are now', async () => {
+  it("retries a destination that was unreachable, with retries: 'now'", async () => {
     await emit(noted(randomUUID()), noted(randomUUID()));
     shipping.answerNext(2, { kind: 'unreachable', error: 'connection refused' });
     expect(await drain(app.module, { retries: 'now' })).toMatchObject({ delivered: 2, left: [] });
   });
 
-  it('that comes to no end says after its time what is left and why', async () => {
+  it('reports the remaining events and the reasons when it times out', async () => {
     await emit(noted(randomUUID()));
     shipping.answerNext(1000, { kind: 'defer', reason: 'closed for ever', delayMs: DAY_MS });
     await expect(drain(app.module, { retries: 'now', timeoutMs: 200 })).rejects.toThrow(
@@ -115,7 +115,7 @@ describe('draining in tests of applications', () => {
     });
   });
 
-  it('finds nothing in an outbox that was cleared, and goes on from there, in the order of each aggregate', async () => {
+  it('finds nothing in a cleared outbox, and delivers later events in order', async () => {
     const id = randomUUID();
     await emit(step(id, 1), noted(id));
     shipping.answerNext(1, { kind: 'dead', error: 'refused' });
@@ -128,7 +128,7 @@ describe('draining in tests of applications', () => {
     expect(memory.accepted.map(({ envelope }) => envelope.sequence)).toEqual([1n, 2n]);
   });
 
-  it('leaves what somebody has paused, and says so', async () => {
+  it('leaves the events of a paused destination, and reports the pause', async () => {
     const destinations = app.module.get(DestinationService);
     await destinations.pause('memory', byHand);
     await emit(noted(randomUUID()));

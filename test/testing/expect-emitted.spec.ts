@@ -13,7 +13,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ModuleHarness, outboxOptions } from '../support/module-harness.js';
 import { noted, Order, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 
-describe('what was emitted, for tests of applications', () => {
+describe('emitted events in the testing kit', () => {
   let app: OutboxApp;
   let ofThisTest: QueryRunner | undefined;
   const order = (amountCents = 100): Order => Object.assign(new Order(), { id: randomUUID(), amountCents });
@@ -26,7 +26,7 @@ describe('what was emitted, for tests of applications', () => {
   });
   afterAll(() => app.close());
 
-  it('is seen inside a transaction that is rolled back, in which the services of the application take part, and is gone afterwards', async () => {
+  it('are visible inside a test transaction that application services join, and are gone after its rollback', async () => {
     const placed = order();
     await rollBackAfter(app.module, async (manager) => {
       await app.service.place(placed);
@@ -45,7 +45,7 @@ describe('what was emitted, for tests of applications', () => {
     expect(await app.orders.countBy({ id: placed.id })).toBe(0);
   });
 
-  it('is rolled back, and the connection given back, when the test fails, and when it left a nested transaction open', async () => {
+  it('are rolled back, and the connection is released, if the test fails or leaves a nested transaction open', async () => {
     const failure = new Error('the test failed');
     await expect(
       rollBackAfter(app.module, async () => {
@@ -63,14 +63,14 @@ describe('what was emitted, for tests of applications', () => {
     await expectNothingEmitted(app.dataSource);
   });
 
-  it('is rolled back also when the test itself runs inside a transaction that commits', async () => {
+  it('are rolled back even if the test runs inside a transaction that commits', async () => {
     await app.outbox.transaction(async () => {
       await rollBackAfter(app.module, () => app.service.place(order()));
     });
     await expectNothingEmitted(app.dataSource);
   });
 
-  it('is seen in a transaction of the test’s own query runner, and after a commit by everybody', async () => {
+  it('are visible in the transaction of the test’s query runner, and to all connections after a commit', async () => {
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, noted(randomUUID()));
@@ -81,7 +81,7 @@ describe('what was emitted, for tests of applications', () => {
     await expectEmitted(app.dataSource, OrderNoted, {}, { times: 1 });
   });
 
-  it('is seen in the transaction of a query runner of each test, which `currentManager` answers', async () => {
+  it('are visible in a per-test transaction whose manager `currentManager` returns', async () => {
     ofThisTest = app.dataSource.createQueryRunner();
     await ofThisTest.startTransaction();
     const placed = order();
@@ -93,7 +93,7 @@ describe('what was emitted, for tests of applications', () => {
     ofThisTest = undefined;
   });
 
-  it('comes oldest first, all of it or one type', async () => {
+  it('are returned oldest first, optionally filtered by type', async () => {
     const id = randomUUID();
     await rollBackAfter(app.module, async (manager) => {
       await app.outbox.emit([step(id, 1), noted(id), step(id, 2)]);
@@ -110,7 +110,7 @@ describe('what was emitted, for tests of applications', () => {
     });
   });
 
-  it('is asserted by a part of its payload and by its number; a failure lists what was emitted instead', async () => {
+  it('can be asserted by partial payload and by count, and a failure lists the actual events', async () => {
     const id = randomUUID();
     await rollBackAfter(app.module, async (manager) => {
       await app.outbox.emit([step(id, 1), step(id, 2), noted(id, 7)]);
@@ -133,7 +133,7 @@ describe('what was emitted, for tests of applications', () => {
     expect(nothing.message).toBe('expected at least 1 order.step, found 0. Nothing was emitted.');
   });
 
-  it('may be nothing, or nothing of a type; a failure lists what there was', async () => {
+  it('can be asserted to be absent, altogether or for one type, and a failure lists the actual events', async () => {
     await rollBackAfter(app.module, async (manager) => {
       await app.outbox.emit(noted(randomUUID(), 7));
       await expectNothingEmitted(manager, OrderStep);
@@ -143,12 +143,12 @@ describe('what was emitted, for tests of applications', () => {
     });
   });
 
-  it('is not asked for with a class that is no event', async () => {
+  it('cannot be queried with a class that is not an event', async () => {
     await expect(expectEmitted(app.dataSource, Order)).rejects.toThrow('Order is not an outbox event');
     await expect(expectNothingEmitted(app.dataSource, Order)).rejects.toThrow('Order is not an outbox event');
   });
 
-  it('is found in other tables of another schema, and in the outbox of a named DataSource', async () => {
+  it('are found with custom table and schema names, and in the outbox of a named DataSource', async () => {
     const harness = new ModuleHarness();
     try {
       const database = await harness.database();

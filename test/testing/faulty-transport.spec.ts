@@ -7,7 +7,7 @@ import { sampleEvent, sampleSteps } from '../../libs/outbox/src/testing/transpor
 const idsOf = (memory: MemoryTransport): string[] => memory.received.map(({ envelope }) => envelope.id);
 const idOf = (event: { envelope: { id: string } }): string => event.envelope.id;
 
-describe('a destination that misbehaves as told', () => {
+describe('FaultyTransport', () => {
   let faulty: FaultyTransport<MemoryTransport>;
   const calm = new AbortController().signal;
   const publish = async (...events: ReturnType<typeof sampleEvent>[]) => faulty.publish(events, calm);
@@ -22,16 +22,19 @@ describe('a destination that misbehaves as told', () => {
     { kind: 'defer', reason: 'later', delayMs: 5 },
     { kind: 'dead', error: 'never' },
     { kind: 'unreachable', error: 'refused' },
-  ] as const)('answers the next events with $kind without taking them, and then takes them', async (outcome) => {
-    const [first, second, third] = [sampleEvent(), sampleEvent(), sampleEvent()];
-    faulty.answerNext(2, outcome);
-    expect(await publish(first, second, third)).toEqual([outcome, outcome, { kind: 'delivered' }]);
-    expect(idsOf(faulty.inner)).toEqual([idOf(third)]);
-    expect(faulty.faultsLeft).toBe(0);
-    expect(await kinds(first)).toEqual(['delivered']);
-  });
+  ] as const)(
+    'returns $kind for the next events without forwarding them, and forwards them afterwards',
+    async (outcome) => {
+      const [first, second, third] = [sampleEvent(), sampleEvent(), sampleEvent()];
+      faulty.answerNext(2, outcome);
+      expect(await publish(first, second, third)).toEqual([outcome, outcome, { kind: 'delivered' }]);
+      expect(idsOf(faulty.inner)).toEqual([idOf(third)]);
+      expect(faulty.faultsLeft).toBe(0);
+      expect(await kinds(first)).toEqual(['delivered']);
+    },
+  );
 
-  it('holds the later events of an aggregate behind one that was not taken, and those meet no fault', async () => {
+  it('holds back the events of an aggregate behind a failed one, without using up faults on them', async () => {
     const [one, two, three] = sampleSteps(3);
     const other = sampleEvent();
     if (one === undefined || two === undefined || three === undefined) throw new Error('three steps');
@@ -41,7 +44,7 @@ describe('a destination that misbehaves as told', () => {
     expect(idsOf(faulty.inner)).toEqual([idOf(other)]);
   });
 
-  it('takes an event whose acknowledgement is lost, so that it comes twice', async () => {
+  it('forwards an event and loses its acknowledgement, so that it arrives twice', async () => {
     const event = sampleEvent();
     faulty.loseAcknowledgements(1);
     expect(await kinds(event)).toEqual(['retry']);
@@ -49,13 +52,13 @@ describe('a destination that misbehaves as told', () => {
     expect(idsOf(faulty.inner)).toEqual([idOf(event), idOf(event)]);
   });
 
-  it('says what really happened to an event that was not taken when its acknowledgement was to be lost', async () => {
+  it('loseAcknowledgements() does not hide a failure of the wrapped transport', async () => {
     const refusing = new FaultyTransport(new MemoryTransport({ respond: () => ({ kind: 'dead', error: 'never' }) }));
     refusing.loseAcknowledgements(1);
     expect(await refusing.publish([sampleEvent()], calm)).toEqual([{ kind: 'dead', error: 'never' }]);
   });
 
-  it('breaks as many calls as told, of which nothing arrives', async () => {
+  it('fails the configured number of calls, and forwards none of their events', async () => {
     const broken = new Error('socket hang up');
     faulty.throwNext(2, broken);
     await expect(publish(sampleEvent(), sampleEvent())).rejects.toBe(broken);
@@ -64,7 +67,7 @@ describe('a destination that misbehaves as told', () => {
     expect(await kinds(sampleEvent())).toEqual(['delivered']);
   });
 
-  it('hangs until it is released, says when a call has come, and takes it then', async () => {
+  it('signals that a call hangs, and forwards it once it is released', async () => {
     const event = sampleEvent();
     const hang = faulty.hangNext();
     const publishing = publish(event);
@@ -77,7 +80,7 @@ describe('a destination that misbehaves as told', () => {
     expect(await kinds(event)).toEqual(['delivered']);
   });
 
-  it('hangs no longer than its call: aborted, it answers retry for all of it, and nothing has arrived', async () => {
+  it('returns "retry" for every event of a hanging call that is aborted, and forwards nothing', async () => {
     const over = new AbortController();
     const hang = faulty.hangNext();
     const publishing = faulty.publish([sampleEvent(), sampleEvent()], over.signal);
@@ -88,7 +91,7 @@ describe('a destination that misbehaves as told', () => {
     expect(idsOf(faulty.inner)).toEqual([]);
   });
 
-  it('does what it was told in that order, call by call', async () => {
+  it('applies faults in the configured order, call by call', async () => {
     faulty.answerNext(1, { kind: 'retry', error: 'no' });
     faulty.throwNext(1, new Error('broken'));
     faulty.answerNext(1, { kind: 'dead', error: 'never' });
@@ -97,7 +100,7 @@ describe('a destination that misbehaves as told', () => {
     expect(await kinds(sampleEvent())).toEqual(['dead']);
   });
 
-  it('forgets what it was told', async () => {
+  it('can clear its configured faults', async () => {
     faulty.throwNext(1, new Error('broken'));
     faulty.answerNext(3, { kind: 'retry', error: 'no' });
     expect(faulty.faultsLeft).toBe(4);
@@ -105,12 +108,12 @@ describe('a destination that misbehaves as told', () => {
     expect(await kinds(sampleEvent())).toEqual(['delivered']);
   });
 
-  it('refuses a number of faults that is none', () => {
+  it('rejects an invalid number of faults', () => {
     expect(() => faulty.answerNext(0, { kind: 'retry', error: 'no' })).toThrow('the number of faults is 0');
     expect(() => faulty.throwNext(1.5, new Error('broken'))).toThrow('the number of faults is 1.5');
   });
 
-  it('is otherwise the transport that it stands before: capabilities, attach, connect, close', async () => {
+  it('delegates capabilities, attach(), connect() and close() to the wrapped transport', async () => {
     const told: string[] = [];
     const inner: Transport = {
       capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: true },

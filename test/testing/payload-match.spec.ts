@@ -15,10 +15,10 @@ const PAYLOAD = {
 
 describe('a payload', () => {
   it.each([
-    ['nothing in particular', {}],
-    ['a part of its properties', { id: 'a', count: 0 }],
-    ['a part of what is nested', { to: { city: 'Bern' } }],
-    ['every item of a list, each by a part', { lines: [{ sku: 'x' }, { quantity: 2 }] }],
+    ['an empty pattern', {}],
+    ['a subset of its properties', { id: 'a', count: 0 }],
+    ['a subset of a nested object', { to: { city: 'Bern' } }],
+    ['a subset of each item of a list', { lines: [{ sku: 'x' }, { quantity: 2 }] }],
     ['the text of a date', { at: new Date('2026-01-02T03:04:05Z') }],
     ['null', { note: null }],
     ['the absence of a property', { missing: undefined }],
@@ -29,10 +29,10 @@ describe('a payload', () => {
   it.each([
     ['another value', { id: 'b' }],
     ['a value of another type', { count: '0' }],
-    ['null where something is', { id: null }],
-    ['the absence of what is there', { id: undefined }],
+    ['null for a property that has a value', { id: null }],
+    ['undefined for a property that is present', { id: undefined }],
     ['a property that is missing', { missing: 1 }],
-    ['one that every object inherits', { toString: {} }],
+    ['a property that every object inherits', { toString: {} }],
     ['a list that is shorter', { lines: [{ sku: 'x' }] }],
     ['a list in another order', { lines: [{ sku: 'y' }, { sku: 'x' }] }],
     ['an object for a list', { lines: { 0: { sku: 'x' } } }],

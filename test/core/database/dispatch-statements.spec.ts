@@ -70,7 +70,7 @@ describe('the statements of the store', () => {
   });
   afterAll(() => database.drop());
 
-  it('fit the migrated schema, each of them, whatever schema and tables are called', async () => {
+  it('are all valid for the migrated schema, whatever the schema and table names', async () => {
     const statements = await allStatements();
     expect(statements.length).toBeGreaterThanOrEqual(108);
     const refused: string[] = [];
@@ -83,7 +83,7 @@ describe('the statements of the store', () => {
     expect(refused).toEqual([]);
   });
 
-  it('answer a claim with the columns that are read from it, in their order', async () => {
+  it('return the columns of a claim in the order in which they are read', async () => {
     const [row] = await database.query(claimDeliveriesSql(names), claimValues(claimRequest(), { isAlone: true }));
     const inWords = Object.keys(CLAIM_COLUMNS).map((name) =>
       name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),

@@ -18,9 +18,9 @@ const insert = (value: number): Step => ({
 const count: Step = { statement: { name: 'count', text: 'select count(*) from one' }, values: [] };
 
 describe.each([
-  ['sends statements at once', true],
-  ['waits for each answer, as node-postgres before 8.23', false],
-])('steps on a connection that %s', (_, pipeline) => {
+  ['pipelines statements', true],
+  ['waits for each response, as node-postgres does before 8.23', false],
+])('the statements of a step on a connection that %s', (_, pipeline) => {
   let database: TestDatabase;
   let client: pg.Client;
   beforeAll(async () => {
@@ -34,7 +34,7 @@ describe.each([
     await database.drop();
   });
 
-  it('see what the ones before them did, and answer each as text', async () => {
+  it('see the changes of earlier statements, and return their values as text', async () => {
     const [inserted, counted] = await runSteps(client, [insert(1), count], { isPrepared: true });
     expect([inserted, counted]).toEqual([
       { rows: [['1']], count: 1 },
@@ -42,7 +42,7 @@ describe.each([
     ]);
   });
 
-  it('are done all or not at all', async () => {
+  it('are atomic', async () => {
     const failing = runSteps(client, [insert(2), insert(1), insert(3)], { isPrepared: true });
     await expect(failing).rejects.toMatchObject({ code: '23505' });
     await client.query('rollback');
@@ -82,7 +82,7 @@ describe('the connections of a dispatcher', () => {
     expect(await preparedOn(false)).toEqual([]);
   });
 
-  it('plan for index lookups, once, and read what is committed, whatever the application prefers', async () => {
+  it('use generic index plans and READ COMMITTED, whatever the settings of the application', async () => {
     const pool = new DispatcherPool(dataSource, { size: 1, preparesStatements: true, onIdleError: () => undefined });
     const { rows } = await pool.query(
       `select current_setting('plan_cache_mode') as plans, current_setting('enable_seqscan') as scans,
@@ -95,7 +95,7 @@ describe('the connections of a dispatcher', () => {
 });
 
 describe('the rows of a claim', () => {
-  it('are read in whatever order the plan of the day makes them come', async () => {
+  it('are read correctly in any order that the query plan returns', async () => {
     const queue = await startOutboxQueue();
     try {
       const [first, ...others] = await queue.emitOrdered('o', 3);
@@ -122,7 +122,7 @@ describe('the rows of a claim', () => {
   });
 });
 
-describe('a loop that would poll once an hour', () => {
+describe('a dispatcher with a poll interval of one hour', () => {
   it.each([
     ['unordered', (): object => noted(randomUUID())],
     ['ordered', (): object => step('retried', 1)],
@@ -150,7 +150,7 @@ describe('a loop that would poll once an hour', () => {
     }
   });
 
-  it('tries two events that were deferred for different times, each at its own', async () => {
+  it('retries two events with different deferrals, each when it is due', async () => {
     const delays = [100, 400];
     const deferred = new Set<string>();
     const memory = new MemoryTransport({

@@ -62,7 +62,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     ['PostgreSQL itself', undefined, false],
     ['PgBouncer in transaction mode', 'pool_mode = transaction', true],
     ['PgBouncer in session mode', 'pool_mode = session', true],
-  ])('a connection to %s is told from others', async (_, settings, isPooled) => {
+  ])('detectPooler() classifies a connection to %s', async (_, settings, isPooled) => {
     await pool(settings);
     const url = settings === undefined ? database.url : bouncer.through(database.url);
     const client = new pg.Client(url);
@@ -75,7 +75,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     await client.end();
   });
 
-  it('in transaction mode, set up as documented, a dispatcher says once that no wake-ups come, and polls every second', async () => {
+  it('in transaction mode with the documented setup, a dispatcher logs once that no wake-ups arrive, and polls every second', async () => {
     await pool(DOCUMENTED);
     const emitter = await start({ dispatcher: { enabled: false } });
     const dispatching = await start({ dispatcher: { schedule: 'loop' } });
@@ -89,7 +89,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     expect(said).toHaveLength(1);
   });
 
-  it('in transaction mode, set up as documented, everything is delivered, in order where it has one, and nothing is complained of', async () => {
+  it('in transaction mode with the documented setup, all events are delivered without warnings, ordered ones in order', async () => {
     await pool(DOCUMENTED);
     const app = await start({ dispatcher: { schedule: 'loop', wakeUp: false } });
     const aggregates = Array.from({ length: 20 }, () => randomUUID());
@@ -108,7 +108,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     expect(said).toEqual([]);
   });
 
-  it('in transaction mode the log is moved to partitions, and the upkeep is that of one process at a time', async () => {
+  it('in transaction mode, the event log can be partitioned, and one process at a time runs maintenance', async () => {
     await pool(DOCUMENTED);
     const replicas = [await start({}), await start({}), await start({})];
     await emitIn(replicas[0] as OutboxApp);
@@ -125,7 +125,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     expect(locks).toEqual([]);
   });
 
-  it('in session mode wake-ups come, and nothing is said', async () => {
+  it('in session mode, wake-ups arrive and no warning is logged', async () => {
     await pool(`pool_mode = session\n${DOCUMENTED?.replace(/^pool_mode.*$/m, '')}`);
     const emitter = await start({ dispatcher: { enabled: false } });
     const dispatching = await start({ dispatcher: { schedule: 'loop', pollIntervalMs: HOUR_MS } });
@@ -135,7 +135,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     expect(said).toEqual([]);
   });
 
-  it('in transaction mode a listener that heard nothing takes its LISTEN back, and goes on trying without a word', async () => {
+  it('in transaction mode, a WakeUpListener that receives nothing runs UNLISTEN and retries silently', async () => {
     await pool('pool_mode = transaction\ndefault_pool_size = 1');
     const dataSource = new DataSource({ type: 'postgres', url: bouncer.through(database.url) });
     await dataSource.initialize();

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { startOutboxApp } from '../../support/outbox-app.js';
 
-it('a step runs without JIT compilation behind a pooler, and leaves the session as it was', async () => {
+it('a dispatcher statement runs without JIT compilation behind a pooler, and leaves the session unchanged', async () => {
   const app = await startOutboxApp();
   const pool = new DispatcherPool(app.dataSource, { size: 1, preparesStatements: false, onIdleError: () => undefined });
   onTestFinished(() => pool.close().then(app.close));

@@ -8,7 +8,7 @@ import { WalStream } from '../../../libs/outbox/src/wal/reader/wal-stream.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { type SessionEndingProxy, startSessionEndingProxy } from '../../support/session-ending-proxy.js';
 
-describe('a session that ends before its new owner can listen for errors', () => {
+describe('a connection that is terminated at checkout, before an error listener is attached,', () => {
   let database: TestDatabase;
   let proxy: SessionEndingProxy;
   let dataSource: DataSource;
@@ -48,7 +48,7 @@ describe('a session that ends before its new owner can listen for errors', () =>
     expect(rows).toEqual([{ one: 1 }]);
   });
 
-  it('is a ConnectionError if it was the pool’s first connection', async () => {
+  it('causes a ConnectionError if it was the pool’s first connection', async () => {
     const pool = new ApplicationPool(dataSource);
     await expect(pool.query('select pg_terminate_backend(pg_backend_pid())', [])).rejects.toThrow(/terminating/);
     await expect.poll(() => Reflect.get(dataSource.driver, 'master').totalCount).toBe(0);
@@ -57,7 +57,7 @@ describe('a session that ends before its new owner can listen for errors', () =>
     expect(uncaught).toEqual([]);
   });
 
-  it('is replaced for the waiting step of the dispatcher’s pool', async () => {
+  it('is replaced for a statement that waits for the dispatcher’s pool', async () => {
     const pool = new DispatcherPool(dataSource, { size: 1, preparesStatements: true, onIdleError: () => undefined });
 
     const step = { statement: { name: 'one', text: 'select 1' }, values: [] };

@@ -10,8 +10,8 @@ import { type RecordingServer, startRecordingServer } from '../../support/record
 
 const LATE: readonly [string, PublishOutcome][] = [
   ['a success', delivered],
-  ['a failure for good', { kind: 'dead', error: 'late' }],
-  ['a failure for the moment', { kind: 'retry', error: 'late' }],
+  ['a permanent failure', { kind: 'dead', error: 'late' }],
+  ['a retryable failure', { kind: 'retry', error: 'late' }],
   ['a deferral', { kind: 'defer', reason: 'late', delayMs: 1 }],
 ];
 
@@ -39,7 +39,7 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
   };
 
   it.each(LATE)(
-    'reports %s too late: it changes nothing, is said to be lost, and the rest is not sent',
+    'changes nothing by finalizing %s, reports the lost lease, and does not send the rest of the batch',
     async (_, late) => {
       await queue.emitUnordered(2);
       await queue.emitOrdered('o', 2);

@@ -27,7 +27,7 @@ async function dispatchBroken(url: string, publish: (id: string) => Promise<void
   }
 }
 
-describe('while dispatcher A is publishing, dispatcher B looks at the same queue', () => {
+describe('dispatcher B polls the queue while dispatcher A is publishing', () => {
   let queue: OutboxQueue;
   let aIsPublishing: Gate;
   let bIsDone: Gate;
@@ -37,7 +37,7 @@ describe('while dispatcher A is publishing, dispatcher B looks at the same queue
   });
   afterEach(() => queue.close());
 
-  it('select for update skip locked, commit, publish, mark: every message goes out twice', async () => {
+  it('a naive SELECT FOR UPDATE SKIP LOCKED that commits before publishing sends every message twice', async () => {
     await queue.database.query('create table message (id uuid primary key, is_done boolean not null default false)');
     const ids = [randomUUID(), randomUUID(), randomUUID()].toSorted();
     await queue.database.query('insert into message (id) select unnest($1::uuid[])', [ids]);
@@ -56,7 +56,7 @@ describe('while dispatcher A is publishing, dispatcher B looks at the same queue
     expect(published).toEqual([...ids, ...ids]);
   });
 
-  it('claim, commit, publish, finalize under the token: every event goes out once', async () => {
+  it('a claim with a lease and a fencing token sends every event once', async () => {
     const emitted = await queue.emitUnordered(3);
     const slow = new MemoryTransport({
       respond: async () => {

@@ -29,7 +29,7 @@ class MisbehavingTransport implements Transport {
 
 const never = (): Promise<never> => new Promise(() => undefined);
 
-describe('a transport that', () => {
+describe('a broken transport', () => {
   let queue: OutboxQueue;
   beforeEach(async () => {
     queue = await startOutboxQueue();
@@ -39,7 +39,7 @@ describe('a transport that', () => {
   it.each([
     ['never settles', never, `no response within ${6 * TIMEOUT_MS} ms`],
     [
-      'answers only when it is told to stop, and then too much',
+      'resolves only when it is aborted, with too many outcomes',
       (signal: AbortSignal) =>
         new Promise<PublishOutcome[]>((resolve) => signal.addEventListener('abort', () => resolve([]))),
       'the transport returned 0 outcomes for 1 events',
@@ -52,8 +52,8 @@ describe('a transport that', () => {
       'Error: at once',
     ],
     ['rejects', () => Promise.reject(new Error('later')), 'Error: later'],
-    ['answers too few outcomes', () => Promise.resolve([]), 'the transport returned 0 outcomes for 1 events'],
-  ])('%s costs its event an attempt, and the other events nothing', async (_what, misbehave, error) => {
+    ['returns too few outcomes', () => Promise.resolve([]), 'the transport returned 0 outcomes for 1 events'],
+  ])('spends an attempt only of the affected event if publish() %s', async (_what, misbehave, error) => {
     const bad = randomUUID();
     const healthy = Array.from({ length: 50 }, () => noted(randomUUID()));
     const [badId, ...healthyIds] = await queue.emit(noted(bad), ...healthy);
@@ -76,12 +76,12 @@ describe('a transport that', () => {
   it.each([
     ['undefined', undefined],
     ['null', null],
-    ['a text', 'delivered'],
-    ['an outcome of no known kind', { kind: 'acknowledged' }],
-    ['a retry without a text', { kind: 'retry' }],
-    ['a dead without a text', { kind: 'dead', error: 42 }],
-    ['a defer without a reason', { kind: 'defer', delayMs: 1000 }],
-  ])('answers %s costs that event an attempt, and no other event of the batch', async (_what, nonsense) => {
+    ['a string', 'delivered'],
+    ['of an unknown kind', { kind: 'acknowledged' }],
+    ['"retry" without an error', { kind: 'retry' }],
+    ['"dead" without an error', { kind: 'dead', error: 42 }],
+    ['"defer" without a reason', { kind: 'defer', delayMs: 1000 }],
+  ])('spends an attempt only of the affected event if its outcome is %s', async (_what, nonsense) => {
     const [bad, ...healthy] = await queue.emitUnordered(5);
     const transport: Transport = {
       capabilities: IN_BATCHES,
@@ -94,7 +94,7 @@ describe('a transport that', () => {
     expect(await queue.deliveries()).toMatchObject([{ eventId: bad, status: 0, attempts: 1, hasLease: false }]);
   });
 
-  it('never settles for an ordered event: its followers are not sent, and have spent no attempt', async () => {
+  it('does not receive the followers of an ordered event whose publish() never settles, and they spend no attempt', async () => {
     const stuck = randomUUID();
     await queue.emit(step(stuck, 1), step(stuck, 2));
     const transport = new MisbehavingTransport(stuck, never);

@@ -19,7 +19,7 @@ class ConnectingTransport extends MemoryTransport {
   }
 }
 
-describe('a transport that connects', () => {
+describe('connect() of a transport', () => {
   let queue: OutboxQueue;
   beforeEach(async () => {
     queue = await startOutboxQueue();
@@ -37,7 +37,7 @@ describe('a transport that connects', () => {
       batchSize: 1,
     });
 
-  it('is connected once, before anything is claimed, although several ask at the same time', async () => {
+  it('is called once before the first claim, even with concurrent dispatches', async () => {
     const connected = gate();
     const transport = new ConnectingTransport(() => connected.opened);
     const dispatcher = dispatcherOver(transport);
@@ -49,7 +49,7 @@ describe('a transport that connects', () => {
     expect(transport.connects).toBe(1);
   });
 
-  it('and fails is connected again after a pause, and no attempt is spent', async () => {
+  it('is called again after a pause if it fails, and no attempt is spent', async () => {
     const transport = new ConnectingTransport(async (nth) => {
       if (nth < 3) throw new Error('refused');
     });
@@ -61,7 +61,7 @@ describe('a transport that connects', () => {
     expect(transport.received[0]?.attempt).toBe(1);
   });
 
-  it('and hangs counts as unreachable, is not called a second time meanwhile, and may still succeed', async () => {
+  it('counts as unreachable while it hangs, is not called again meanwhile, and may still succeed', async () => {
     const connected = gate();
     const transport = new ConnectingTransport(() => connected.opened);
     const dispatcher = dispatcherOver(transport, 100);

@@ -8,7 +8,7 @@ class ConnectionLost extends Error {
   readonly code = 'ECONNREFUSED';
 }
 
-describe('a dispatcher whose database does not answer', () => {
+describe('a dispatcher whose database is unavailable', () => {
   let queue: OutboxQueue;
   let failures: number;
   let store: QueueStore;
@@ -48,7 +48,7 @@ describe('a dispatcher whose database does not answer', () => {
   const said = (dispatcher: BareDispatcher, phrase: string): number =>
     dispatcher.logger.lines.filter((line) => line.includes(phrase)).length;
 
-  it('says so once, however often it asks, and once more when it answers again', async () => {
+  it('logs the outage once, however many queries fail, and logs the recovery once', async () => {
     const dispatcher = new BareDispatcher({ store, transport });
     failures = 50;
     while (failures > 0) expect(await dispatcher.dispatchOnce()).toBeUndefined();
@@ -62,7 +62,7 @@ describe('a dispatcher whose database does not answer', () => {
     expect(said(dispatcher, 'outbox database unavailable')).toBe(2);
   });
 
-  it('is not asked at once again and again when it went away just as a retry was due', async () => {
+  it('does not poll in a busy loop if the outage begins when a retry is due', async () => {
     const later = new MemoryTransport({ respond: () => ({ kind: 'defer', reason: 'later', delayMs: 20 }) });
     const dispatcher = new BareDispatcher({ store, transport: later });
     await dispatcher.drain();
@@ -72,7 +72,7 @@ describe('a dispatcher whose database does not answer', () => {
     expect(dispatcher.dueInMs()).toBeUndefined();
   });
 
-  it('writes its outcomes when it answers again, and publishes nothing twice', async () => {
+  it('writes its outcomes after the database recovers, and publishes nothing twice', async () => {
     const dispatcher = new BareDispatcher({ store, transport });
     await dispatcher.dispatchOnce();
     await queue.emitUnordered(2);
@@ -88,7 +88,7 @@ describe('a dispatcher whose database does not answer', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('gives up its outcomes with its lease, and the events are delivered again', async () => {
+  it('drops its outcomes when its lease expires, and the events are delivered again', async () => {
     const dispatcher = new BareDispatcher({ store, transport, leaseMs: 1000, publishTimeoutMs: 900 });
     await dispatcher.dispatchOnce();
     await queue.emitUnordered(1);

@@ -21,7 +21,7 @@ describe('a dispatcher that crashed after its claim', () => {
   });
   afterEach(() => queue.close());
 
-  it('is succeeded when its lease ends, under a higher token, and its late outcome changes nothing', async () => {
+  it('loses its delivery to a claim with a higher token when its lease expires, and its late outcome changes nothing', async () => {
     await queue.emitUnordered(1);
     const stale = await mustClaim(crashed, { leaseMs: 1000 });
     expect(await tryClaim(successor)).toBeUndefined();
@@ -45,7 +45,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('is succeeded in its aggregate too, and its late outcomes move nothing of it', async () => {
+  it('loses its ordered aggregate to another dispatcher, and its late outcomes do not advance the aggregate', async () => {
     await queue.emitOrdered(randomUUID(), 3);
     const stale = await mustClaim(crashed);
     expect(await tryClaim(successor)).toBeUndefined();
@@ -67,7 +67,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await queue.database.query('select * from outbox_lane order by lane')).toEqual(lanes);
   });
 
-  it('may still finalize after its lease when nobody took over', async () => {
+  it('can still finalize after its lease has expired if no other dispatcher took over', async () => {
     await queue.emitUnordered(1);
     await queue.emitOrdered(randomUUID(), 1);
     const claim = await mustClaim(crashed);
@@ -76,7 +76,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('three times leaves a dead letter after three attempts, which is never claimed again', async () => {
+  it('leaves a dead letter after three crashes with three attempts, which is never claimed again', async () => {
     await queue.emitUnordered(1);
     for (let attempt = 1; attempt <= 3; attempt += 1) {
       expect((await mustClaim(crashed)).deliveries).toMatchObject([{ attempts: attempt }]);
@@ -89,7 +89,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await tryClaim(successor)).toBeUndefined();
   });
 
-  it('and was reaped may still report its success, under its own token only', async () => {
+  it('can still report success for a reaped delivery, but only with its own token', async () => {
     await queue.emitUnordered(1);
     const first = await mustClaim(crashed, { maxAttempts: 2 });
     await queue.expireLeases();
@@ -105,7 +105,7 @@ describe('a dispatcher that crashed after its claim', () => {
   });
 });
 
-describe('a finalize or a renewal that comes once more', () => {
+describe('a repeated finalize or renewal', () => {
   let queue: OutboxQueue;
   let store: QueueStore;
   beforeEach(async () => {
@@ -114,7 +114,7 @@ describe('a finalize or a renewal that comes once more', () => {
   });
   afterEach(() => queue.close());
 
-  it('refunds an attempt once, although the answer to the first finalize was lost', async () => {
+  it('refunds an attempt only once if the response to the first finalize was lost', async () => {
     await queue.emitUnordered(1);
     await queue.emitOrdered(randomUUID(), 1);
     const claim = await mustClaim(store);
@@ -126,7 +126,7 @@ describe('a finalize or a renewal that comes once more', () => {
     expect(await queue.deliveries()).toMatchObject([{ attempts: 0 }, { attempts: 0 }]);
   });
 
-  it('does not take back a lane that was given back', async () => {
+  it('does not reacquire a lane that was released', async () => {
     await queue.emitOrdered(randomUUID(), 2);
     const claim = await mustClaim(store, { batchSize: 1 });
     await store.finalize(claim, finalization({ delivered: idsOf(claim) }));
@@ -134,7 +134,7 @@ describe('a finalize or a renewal that comes once more', () => {
     expect((await mustClaim(store)).deliveries).toHaveLength(1);
   });
 
-  it('keeps the lease that the claim has while it is held', async () => {
+  it('renews an expired lease that no other claim has taken', async () => {
     await queue.emitUnordered(1);
     await queue.emitOrdered(randomUUID(), 1);
     const claim = await mustClaim(store);

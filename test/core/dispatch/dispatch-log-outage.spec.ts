@@ -8,7 +8,7 @@ interface Question {
   fail(): void;
 }
 
-describe('a database whose sessions end and begin one after the other', () => {
+describe('the outage log, when queries finish out of order,', () => {
   let logger: RecordingLogger;
   let log: DispatchLog;
   beforeEach(() => {
@@ -36,7 +36,7 @@ describe('a database whose sessions end and begin one after the other', () => {
   };
   const said = (): string[] => logger.lines.map((line) => /database (un)?available( again)?/.exec(line)?.[0] ?? line);
 
-  it('is not said to be away because of a question that is older than its newest answer', async () => {
+  it('reports no outage for a failed query that started before the latest successful one', async () => {
     const older = ask();
     await answered(ask());
     await failed(older);
@@ -45,7 +45,7 @@ describe('a database whose sessions end and begin one after the other', () => {
     expect(said()).toEqual(['database unavailable']);
   });
 
-  it('is not said to be back because of a question that is older than its newest failure', async () => {
+  it('reports no recovery for a successful query that started before the latest failed one', async () => {
     const older = ask();
     await failed(ask());
     await answered(older);

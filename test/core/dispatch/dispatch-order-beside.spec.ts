@@ -38,7 +38,7 @@ function besideLaneOf(orderId: string): string {
   }
 }
 
-describe('three dispatchers, the first event of X not going through, Y beside it', () => {
+describe('three dispatchers with the ordered aggregates X and Y', () => {
   let queue: OutboxQueue;
   let x: string;
   let y: string;
@@ -87,9 +87,9 @@ describe('three dispatchers, the first event of X not going through, Y beside it
       .map(({ envelope }) => envelope.sequence);
 
   it.each<[string, PublishOutcome]>([
-    ['is refused for the moment', { kind: 'retry', error: 'busy' }],
+    ['fails with a retryable error', { kind: 'retry', error: 'busy' }],
     ['is deferred', { kind: 'defer', reason: 'not yet', delayMs: HOUR_MS }],
-  ])('when it %s twice: X arrives in order and never overlaps, Y is not kept waiting', async (_, answer) => {
+  ])('deliver X in order without overlap, and do not delay Y, if the first event of X %s twice', async (_, answer) => {
     answers = [answer, answer];
     for (const round of [1, 2]) {
       await drainAll();
@@ -106,7 +106,7 @@ describe('three dispatchers, the first event of X not going through, Y beside it
     expect(overlaps.most).toBe(1);
   });
 
-  it('when its dispatcher dies with it: Y is not kept waiting, and X goes on when the lease ends', async () => {
+  it('do not delay Y if the dispatcher of X crashes, and continue X when the lease expires', async () => {
     const doomed = queue.openStore();
     const claim = await doomed.claim({
       destination: 'memory',

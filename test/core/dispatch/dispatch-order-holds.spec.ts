@@ -41,7 +41,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     }
   };
 
-  it('wait for a person with onDead "block", while other aggregates go on', async () => {
+  it('wait for an operator with onDead "block", while other aggregates continue', async () => {
     answer = firstIsRefused;
     await queue.emitOrdered(aggregate, 3);
     await drain('block');
@@ -58,7 +58,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect(received()).toEqual([1n, 1n, 2n]);
   });
 
-  it('pass with onDead "skip"', async () => {
+  it('are delivered with onDead "skip"', async () => {
     answer = firstIsRefused;
     await queue.emitOrdered(aggregate, 3);
     await drain('skip');
@@ -66,7 +66,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect(await queue.deliveries()).toMatchObject([{ status: 1, holdsKey: false }]);
   });
 
-  it('wait with "block" also when it was reaped, the ones emitted after its last attempt included', async () => {
+  it('wait with onDead "block" if that event was reaped, even those emitted after its last attempt', async () => {
     await queue.emitOrdered(aggregate, 1);
     await crashTwice();
     await queue.emitOrdered(aggregate, 2);
@@ -79,7 +79,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     ]);
   });
 
-  it('pass with "skip" also when it was reaped', async () => {
+  it('are delivered with onDead "skip" if that event was reaped', async () => {
     await queue.emitOrdered(aggregate, 1);
     await crashTwice();
     await queue.emitOrdered(aggregate, 2);
@@ -88,7 +88,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect(await queue.deliveries()).toMatchObject([{ status: 1, holdsKey: false }]);
   });
 
-  it('are no dead letters themselves when they were in the same claim each time', async () => {
+  it('do not become dead letters although they shared every claim with that event', async () => {
     await queue.emitOrdered(aggregate, 3);
     for (let attempt = 1; attempt <= 2; attempt += 1) {
       await mustClaim(store, { maxAttempts: 2 });
@@ -102,7 +102,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect((await queue.deliveries()).map(({ status }) => status)).toEqual([1, 0, 0]);
   });
 
-  it('wait when it cannot be read from the log', async () => {
+  it('wait if that event cannot be read from the event log', async () => {
     const [first] = await queue.emitOrdered(aggregate, 3);
     await queue.database.query('delete from outbox_event where id = $1', [first]);
     await drain('block');
@@ -114,7 +114,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     ]);
   });
 
-  it('are released, not held forever, when a transport tried them although the one before had failed', async () => {
+  it('return to pending if a transport tried them although an earlier event had failed', async () => {
     await queue.emitOrdered(aggregate, 3);
     const careless: Transport = {
       capabilities: { batch: true, keepsOrderPerKey: true, deduplicates: false },

@@ -18,7 +18,7 @@ import {
 const stepsOf = (claim: Claim): string[] =>
   claim.deliveries.map(({ envelope }) => `${envelope?.aggregateId} ${envelope?.sequence}`);
 
-describe('ordered events of X (3) and Y (2)', () => {
+describe('three ordered events of aggregate X and two of aggregate Y', () => {
   let queue: OutboxQueue;
   let one: QueueStore;
   let other: QueueStore;
@@ -33,7 +33,7 @@ describe('ordered events of X (3) and Y (2)', () => {
   });
   afterEach(() => queue.close());
 
-  it('are in one hand per aggregate: while X is claimed, another dispatcher gets Y at most', async () => {
+  it('have one dispatcher per aggregate: while X is claimed, another dispatcher can claim only Y', async () => {
     const first = await mustClaim(one, { batchSize: 1 });
     const [holder] = stepsOf(first);
     const second = await tryClaim(other, { batchSize: 100 });
@@ -42,7 +42,7 @@ describe('ordered events of X (3) and Y (2)', () => {
     expect(await tryClaim(one)).toBeUndefined();
   });
 
-  it('come in order, whole runs at once, and the next one only after the one before', async () => {
+  it('are claimed in sequence order within each aggregate', async () => {
     const taken: string[] = [];
     for (let claim = await tryClaim(one, { batchSize: 1 }); claim; claim = await tryClaim(one, { batchSize: 1 })) {
       taken.push(...stepsOf(claim));
@@ -52,7 +52,7 @@ describe('ordered events of X (3) and Y (2)', () => {
     expect(taken.filter((step) => step.startsWith(y))).toEqual([`${y} 1`, `${y} 2`]);
   });
 
-  it('wait behind one that failed: nothing of X while its first waits for a retry, Y goes on', async () => {
+  it('only X is blocked while its first event waits for a retry', async () => {
     const transport = new MemoryTransport({
       respond: ({ envelope }, attempt) =>
         envelope.aggregateId === x && envelope.sequence === 1n && attempt === 1

@@ -7,7 +7,7 @@ import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.j
 
 const DAY_MS = 86_400_000;
 
-describe('an event that is', () => {
+describe('the outcome of a publish', () => {
   let queue: OutboxQueue;
   let answer: PublishOutcome;
   let transport: MemoryTransport;
@@ -21,19 +21,19 @@ describe('an event that is', () => {
   const dispatcher = (options: Partial<BareDispatcherOptions> = {}): BareDispatcher =>
     new BareDispatcher({ store: queue.openStore(), transport, ...options });
 
-  it('delivered is gone from the queue', async () => {
+  it('a delivered event is removed from the queue', async () => {
     answer = delivered;
     expect(await dispatcher().drain()).toMatchObject({ delivered: 1, retried: 0, dead: 0, leaseLost: 0 });
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('already there counts as delivered', async () => {
+  it('a duplicate counts as delivered', async () => {
     answer = { kind: 'delivered', duplicate: true };
     expect(await dispatcher().drain()).toMatchObject({ delivered: 1 });
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('refused for the moment three times with three attempts ends as a dead letter with three attempts', async () => {
+  it('three retryable failures with maxAttempts 3 produce a dead letter with three attempts', async () => {
     answer = { kind: 'retry', error: 'busy' };
     const dispatching = dispatcher({ maxAttempts: 3, retryBaseMs: DAY_MS, retryCapMs: DAY_MS });
     for (const attempts of [1, 2]) {
@@ -51,7 +51,7 @@ describe('an event that is', () => {
     expect(transport.received.map(({ attempt }) => attempt)).toEqual([1, 2, 3]);
   });
 
-  it('deferred has spent no attempt and comes back after the time asked for', async () => {
+  it('a deferred event spends no attempt and is due after the requested delay', async () => {
     answer = { kind: 'defer', reason: 'no account yet', delayMs: 90_000 };
     expect(await dispatcher().drain()).toMatchObject({ deferred: 1, retried: 0 });
     const [waiting] = await queue.deliveries();
@@ -65,7 +65,7 @@ describe('an event that is', () => {
     expect(transport.received.map(({ attempt }) => attempt)).toEqual([1, 1]);
   });
 
-  it('deferred beyond its age becomes a dead letter, by the age in the database', async () => {
+  it('an event that is deferred beyond maxDeferAgeMs, by the database clock, becomes a dead letter', async () => {
     answer = { kind: 'defer', reason: 'no account yet', delayMs: 1 };
     const dispatching = dispatcher({ maxDeferAgeMs: DAY_MS });
     await queue.database.query(`update outbox_delivery set created_at = now() - interval '23 hours'`);
@@ -80,12 +80,12 @@ describe('an event that is', () => {
   });
 
   it.each([
-    ['is no number', Number.NaN],
-    ['has no end', Number.POSITIVE_INFINITY],
+    ['is NaN', Number.NaN],
+    ['is infinite', Number.POSITIVE_INFINITY],
     ['is longer than PostgreSQL can add', 1e300],
-    ['is nothing', 0],
-    ['lies in the past', -5],
-  ])('deferred by a time that %s still comes back, and does not go round at once', async (_what, delayMs) => {
+    ['is zero', 0],
+    ['is negative', -5],
+  ])('a deferred event becomes due again, but not immediately, if the delay %s', async (_what, delayMs) => {
     answer = { kind: 'defer', reason: 'nonsense', delayMs };
     await dispatcher({ maxDeferAgeMs: DAY_MS, retryBaseMs: 5000, retryCapMs: 5000 }).dispatchOnce();
     const [waiting] = await queue.deliveries();
@@ -94,14 +94,14 @@ describe('an event that is', () => {
     expect(waiting?.dueInMs).toBeGreaterThan(3000);
   });
 
-  it('refused for good is a dead letter at once', async () => {
+  it('a permanent failure produces a dead letter immediately', async () => {
     answer = { kind: 'dead', error: 'no such customer' };
     expect(await dispatcher().drain()).toMatchObject({ dead: 1 });
     expect(await queue.deliveries()).toMatchObject([{ status: 1, attempts: 1, error: 'no such customer' }]);
     expect(transport.received).toHaveLength(1);
   });
 
-  it('not tried has spent no attempt and is there at once', async () => {
+  it('an event that was not tried spends no attempt and is due immediately', async () => {
     answer = { kind: 'held' };
     expect(await dispatcher().dispatchOnce()).toMatchObject({ released: 1 });
     const [waiting] = await queue.deliveries();

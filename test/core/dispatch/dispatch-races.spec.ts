@@ -69,7 +69,7 @@ create function watch() returns trigger language plpgsql as $$ begin
 end $$;
 create trigger watch after update on outbox_delivery for each row execute function watch()`;
 
-describe.each(SEEDS)('dispatchers with leases that end all the time, seed %i', (seed) => {
+describe.each(SEEDS)('dispatchers whose leases keep expiring, seed %i', (seed) => {
   let queue: OutboxQueue;
   let record: RaceRecord;
   beforeEach(async () => {

@@ -25,7 +25,7 @@ describe('while a publish runs,', () => {
   });
   afterEach(() => queue.close());
 
-  it('its lease is renewed: a batch that takes five leases is sent once, although another dispatcher looks on', async () => {
+  it('its lease is renewed, so a batch that lasts five leases is sent once although another dispatcher polls', async () => {
     await queue.emitOrdered(randomUUID(), 16);
     const renewed = new EventEmitter();
     const counting = replacing(store, {
@@ -64,7 +64,7 @@ describe('while a publish runs,', () => {
     expect(memory.received).toHaveLength(16);
   });
 
-  it('the finalize waits for a renewal that is on its way, so that they never lock against each other', async () => {
+  it('the finalize waits for a renewal in progress, so that the two never deadlock', async () => {
     await queue.emitUnordered(3);
     let renewing = 0;
     const events = new EventEmitter();
@@ -95,7 +95,7 @@ describe('while a publish runs,', () => {
     expect(renewingAtFinalize).toEqual([0]);
   });
 
-  it('a renewal that hangs keeps the outcomes no longer than the lease', async () => {
+  it('a renewal that hangs delays the outcomes no longer than the lease', async () => {
     await queue.emitUnordered(1);
     const events = new EventEmitter();
     const isRenewing = once(events, 'renewing');
@@ -116,7 +116,7 @@ describe('while a publish runs,', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('a lease that was taken over interrupts it, and nothing more of the batch is started', async () => {
+  it('losing the lease aborts it, and the rest of the batch is not started', async () => {
     await queue.emitUnordered(3);
     const successor = queue.openStore();
     await successor.prepare(DESTINATION); // connected, so that it comes before the next renewal

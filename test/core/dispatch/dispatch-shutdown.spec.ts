@@ -55,7 +55,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     await eventually(() => expect(transport.started).toHaveLength(2));
   };
 
-  it('finishes and records what it is publishing, and leaves the rest claimable at once, no attempt spent', async () => {
+  it('finalizes the events in flight, and releases the rest without spending an attempt', async () => {
     const emitted = await queue.emitUnordered(10);
     await start(60_000, { concurrency: 1, batchesInFlight: 2 });
     const { ended } = await beginToClose();
@@ -72,7 +72,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     expect((await mustClaim(queue.openStore())).deliveries).toHaveLength(9);
   });
 
-  it('gives the lane back too, with the order kept', async () => {
+  it('releases the rest of an ordered aggregate, which is then claimed in order', async () => {
     const emitted = await queue.emitOrdered('o', 5);
     const unordered = await queue.emitUnordered(1);
     await start(60_000);
@@ -86,7 +86,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     );
   });
 
-  it('with a grace shorter than a publish ends in time; only what was being published is uncertain', async () => {
+  it('stops waiting for a publish after shutdownGraceMs, and releases the events that it had not started', async () => {
     await queue.emitUnordered(10);
     await start(50);
     await stopping.module.close();
@@ -108,7 +108,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     expect((await queue.deliveries()).map(({ status }) => status)).toEqual([0, 0]);
   });
 
-  it('does not wait for PostgreSQL beyond the grace', async () => {
+  it('stops waiting for PostgreSQL when shutdownGraceMs has passed', async () => {
     await queue.emitUnordered(2);
     await start(200, { leaseMs: 3_600_000 });
     await shutOut(queue.database);
@@ -118,8 +118,8 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
   }, 15_000);
 });
 
-describe('a dispatcher is shut down', () => {
-  it('although its transport never finishes connecting', async () => {
+describe('the shutdown of a dispatcher', () => {
+  it('completes although its transport never finishes connecting', async () => {
     const connecting = new EventEmitter();
     const called = once(connecting, 'called');
     const app = await startOutboxApp({
@@ -143,7 +143,7 @@ describe('a dispatcher is shut down', () => {
     await app.close();
   }, 15_000);
 
-  it('although its transport never finishes closing', async () => {
+  it('completes although its transport never finishes closing', async () => {
     const app = await startOutboxApp({
       outbox: {
         destinations: {

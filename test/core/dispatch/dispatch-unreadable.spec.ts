@@ -10,7 +10,7 @@ describe('an event that cannot be read', () => {
   });
   afterEach(() => queue.close());
 
-  it('because its row in the log is gone becomes a dead letter alone, and its batch is delivered', async () => {
+  it('becomes a dead letter if its row in the event log is missing, and the rest of its batch is delivered', async () => {
     const [gone, ...others] = await queue.emitUnordered(5);
     await queue.database.query('delete from outbox_event where id = $1', [gone]);
     const transport = new MemoryTransport();
@@ -23,7 +23,7 @@ describe('an event that cannot be read', () => {
     expect(dispatcher.logger.lines.filter((line) => line.startsWith('error dead letter'))).toHaveLength(1);
   });
 
-  it('does not stop the claim that makes a dead letter of it after its last attempt', async () => {
+  it('does not fail the claim that dead-letters it after its last attempt', async () => {
     const [gone] = await queue.emitUnordered(1);
     await queue.database.query('update outbox_delivery set attempts = 12, is_isolated = true, lease_until = now()');
     await queue.database.query('delete from outbox_event where id = $1', [gone]);

@@ -61,7 +61,7 @@ it('hooks get a DeliveryError if the transport reports only a text', async () =>
   expect(reported).toMatchObject({ code: 'OUTBOX_DELIVERY', message: 'unknown account' });
 });
 
-it('hooks get one opening and one closing per outage, and the delivery', async () => {
+it('hooks are called once when the circuit breaker opens, once when it closes, and for the delivery', async () => {
   const hooks = spies();
   const gone = await startRecordingServer();
   await gone.close();
@@ -83,7 +83,7 @@ it('hooks get one opening and one closing per outage, and the delivery', async (
   expect(hooks.onCircuitClosed.mock.calls).toEqual([[{ destination: 'memory' }]]);
 });
 
-it('a provider gets the dead letters of a poison event and of an unreadable one', async () => {
+it('a hooks provider receives the dead letters of a poison event and of an unreadable one', async () => {
   const hooks = new (class Reporter {
     readonly ids: string[] = [];
     onDeadLettered({ eventId }: { eventId: string }) {

@@ -8,7 +8,7 @@ import { automatic, recordingListener } from '../listeners/recording-listener.js
 const { start } = useApplications();
 const MIB = 1_048_576;
 
-it('the listeners of a process share one limit for claimed payloads, and none of them is stopped by it', async () => {
+it('the listeners of a process share one memory limit for claimed payloads, and none of them starves', async () => {
   const listeners = Array.from({ length: 4 }, (_, index) => recordingListener(`copy-${index}`, { transaction: false }));
   const releases = listeners.map((listener) => listener.block());
   const outbox = automatic({ batchBytes: 4 * MIB, publishTimeoutMs: 25_000 });

@@ -99,7 +99,7 @@ describe('three events of each of 300 orders', () => {
     expect(outOfOrder(arrivals())).toBeGreaterThan(0);
   });
 
-  it('wait for the first one of their order when it fails, while other orders go on', async () => {
+  it('wait if the first event of their order fails, while other orders continue', async () => {
     const app = await start(2);
     const [failing, other] = [randomUUID(), randomUUID()];
     await app.outbox.transaction(() =>

@@ -6,7 +6,7 @@ import { gate } from '../../support/gate.js';
 import { step } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 
-describe('the window of a dispatcher', () => {
+describe('the sliding window of a dispatcher', () => {
   let queue: OutboxQueue;
   let slow: ReturnType<typeof gate>;
   let started: OutgoingEvent[];
@@ -64,7 +64,7 @@ describe('the window of a dispatcher', () => {
     expect(await drain(() => false)).toMatchObject({ delivered: 68 });
   });
 
-  it('gives back what it claimed ahead when the receiver stalls', async () => {
+  it('releases the deliveries that it claimed in advance when the receiver stalls', async () => {
     await queue.emitUnordered(600);
     void drain(() => started.length > 200);
     await eventually(() => expect(started).toHaveLength(232));
@@ -80,7 +80,7 @@ describe('the window of a dispatcher', () => {
     expect(spies.reduce((sum, spy) => sum + spy.mock.calls.length, 0)).toBeLessThan(250);
   });
 
-  it('prints no warning about listeners with 16 batches in flight', async () => {
+  it('causes no MaxListenersExceededWarning with 16 batches in flight', async () => {
     await queue.emitUnordered(300);
     const warn = vi.spyOn(process, 'emitWarning');
     void drain(() => true, { batchesInFlight: 16 });

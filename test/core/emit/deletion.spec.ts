@@ -28,7 +28,7 @@ class Deletions {
   }
 }
 
-it('a deletion emits with the id that it kept, and is rolled back with the key that TypeORM cleared', async () => {
+it('a deletion emits with a saved copy of the id, and is rolled back if it uses the key that TypeORM cleared', async () => {
   const app = await startOutboxApp({ events: [OrderDeleted], providers: [Deletions] });
   onTestFinished(() => app.close());
   const id = randomUUID();

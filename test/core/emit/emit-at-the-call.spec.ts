@@ -32,7 +32,7 @@ describe('an emit', () => {
 
   const stored = (column: string) => app.database.query(`select ${column} from outbox_event order by sequence`);
 
-  it('keeps its place while its validation is slow', async () => {
+  it('keeps its position in the event order while its validation is slow', async () => {
     const { outbox } = app;
     await outbox.transaction(() => Promise.all([new SlowlyValidated(), step('one', 2)].map((one) => outbox.emit(one))));
     expect(await stored('type')).toEqual([{ type: 'order.slow' }, { type: 'order.step' }]);
@@ -47,7 +47,7 @@ describe('an emit', () => {
     expect(await stored('type')).toEqual([{ type: 'order.slow' }, { type: 'order.step' }]);
   });
 
-  it('keeps its place and its content around an erasure', async () => {
+  it('keeps its order relative to an erasure, and its content', async () => {
     const { outbox } = app;
     const event = new SlowlyValidated();
     await outbox.transaction(() => {
@@ -75,7 +75,7 @@ describe('an emit', () => {
     ]);
   });
 
-  it('does not wait for ever for an earlier one', async () => {
+  it('rejects if an earlier emit of its transaction never finishes', async () => {
     const second = gate();
     validation = () => second.opened.then(() => true);
     const { outbox } = app;
@@ -85,7 +85,7 @@ describe('an emit', () => {
     await expect(emitted).rejects.toThrow('an earlier emit of this transaction did not finish');
   });
 
-  it('keeps its place in a unit test', async () => {
+  it('keeps its position in the event order in a unit test', async () => {
     const recording = new RecordingOutbox();
     await Promise.all([new SlowlyValidated(), step('one', 2)].map((one) => recording.emit(one)));
     expect(recording.events.map(({ type }) => type)).toEqual(['order.slow', 'order.step']);

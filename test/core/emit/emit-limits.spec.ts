@@ -65,7 +65,7 @@ const ofBytes = (bytes: number): TextWritten => written('x'.repeat(bytes - '{"id
 /** Random, because equal characters compress and fit into an index that they would not fit into otherwise. */
 const random = (characters: number): string => randomBytes(characters).toString('base64').slice(0, characters);
 
-describe('what emit refuses before any SQL', () => {
+describe('the validation of emit(), before any SQL,', () => {
   let app: OutboxApp;
   beforeAll(async () => {
     app = await startOutboxApp({
@@ -105,7 +105,7 @@ describe('what emit refuses before any SQL', () => {
     ['an aggregate type of 256 characters', new LongAggregate(), 'aggregateType has 256 characters'],
     ['a payload one byte above the limit', ofBytes(LIMIT_BYTES + 1), `payload has ${LIMIT_BYTES + 1} bytes`],
     ['emoji above the limit', written('😀'.repeat(LIMIT_BYTES / 4)), `payload has ${LIMIT_BYTES + 21} bytes`],
-  ])('%s: the error names the field, its size and the limit', async (_what, event, message) => {
+  ])('rejects %s, and names the field, its size and the limit', async (_what, event, message) => {
     const error = await refusal(event);
     expect(error).toBeInstanceOf(LimitExceededError);
     expect(error.message).toContain(message);
@@ -121,26 +121,26 @@ describe('what emit refuses before any SQL', () => {
     ['a fraction', 1.5],
     ['NUL', `a${String.fromCharCode(0)}`],
     ['a lone surrogate', 'a\ud800'],
-  ])('an aggregate id that is %s, with the name of the field', async (_what, id) => {
+  ])('rejects an aggregate id that is %s, and names the field', async (_what, id) => {
     const error = await refusal(about(id));
     expect(error).toBeInstanceOf(InvalidEventError);
     expect(error.message).toContain('TextWritten.id');
   });
 
-  it('an event that breaks its validation rules, with every message, nested ones included', async () => {
+  it('rejects an invalid event with all validation messages, including nested ones', async () => {
     const error = await refusal(new MailSent());
     expect(error).toBeInstanceOf(InvalidEventError);
     expect(error.message).toContain('to must be an email');
     expect(error.message).toMatch(/lines\.\S*quantity must not be greater than 10/);
   });
 
-  it('an event type that no route names', async () => {
+  it('rejects an event type that has no route', async () => {
     const error = await refusal(new NobodyListens());
     expect(error).toBeInstanceOf(UnroutedEventError);
     expect(error.message).toContain('"nobody.listens" (NobodyListens)');
   });
 
-  it('headers that are no text, hold NUL, or are too large, with their name', async () => {
+  it('rejects a header that is not a string, contains NUL or is too large, and names it', async () => {
     const numeric = { attempt: 1 } as unknown as Record<string, string>;
     expect((await refusal(noted(randomUUID()), numeric)).message).toContain('header "attempt" is not a string');
     const error = await refusal(noted(randomUUID()), { tenant: `a${String.fromCharCode(0)}` });
@@ -158,7 +158,7 @@ describe('what emit refuses before any SQL', () => {
     ['an aggregate id of 255 random characters', about(random(255))],
     ['an aggregate id of 200 emoji', about('😀'.repeat(200))],
     ['an ordered aggregate id of 255 emoji', step('😀'.repeat(255), 1)],
-  ])('but not %s, which is delivered whole', async (_what, event) => {
+  ])('accepts %s, which is delivered intact', async (_what, event) => {
     await app.outbox.transaction(() => app.outbox.emit(event));
     await app.dispatcher.drain();
     expect(app.memory.accepted.map(({ envelope }) => envelope.payload)).toEqual([{ ...event }]);
@@ -167,13 +167,13 @@ describe('what emit refuses before any SQL', () => {
   it.each([
     ['a safe integer', 42, '42'],
     ['a bigint beyond the safe integers', 2n ** 60n, '1152921504606846976'],
-  ])('nor an aggregate id that is %s, which is stored as text', async (_what, id, expected) => {
+  ])('accepts an aggregate id that is %s, which is stored as text', async (_what, id, expected) => {
     const hidden = Object.assign(about(id), { toJSON: () => ({}) });
     await app.outbox.transaction(() => app.outbox.emit(hidden));
     expect(await app.database.query('select aggregateid from outbox_event')).toEqual([{ aggregateid: expected }]);
   });
 
-  it('nor headers with special characters, which survive to the transport', async () => {
+  it('accepts headers with special characters, which reach the transport unchanged', async () => {
     const headers = { 'x-é😀': 'ü "quoted"\n\\ 日本語', traceparent: '00-abc', ...JSON.parse('{"__proto__":"kept"}') };
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID()), { headers }));
     await app.dispatcher.drain();

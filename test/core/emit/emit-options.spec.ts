@@ -48,13 +48,13 @@ describe.each([
   const events = () => emittedEvents(outbox() === recording ? recording : app.dataSource);
   const stored = async () => (await events()).map(({ id }) => id);
 
-  it('concurrent emits with one key store one event and return its id', async () => {
+  it('concurrent emits with one dedupe key store one event and return its id', async () => {
     const ids = await Promise.all([1, 2, 3, 4, 5, 6].map(() => emitOnce(outbox(), noted(randomUUID()), 'k')));
     expect(ids).toEqual(Array(6).fill(await stored()));
     expect(await stored()).toHaveLength(1);
   });
 
-  it("the guide's key stores one event for each tenant that has the same invoice id", async () => {
+  it("the guide's dedupe key stores one event for each tenant that has the same invoice id", async () => {
     const north = await remindOnce(outbox(), noted(randomUUID()), 'north', '1');
     const south = await remindOnce(outbox(), noted(randomUUID()), 'south', '1');
     expect(await remindOnce(outbox(), noted(randomUUID()), 'north', '1')).toEqual(north);
@@ -70,7 +70,7 @@ describe.each([
     expect((await events()).map(({ sequence }) => sequence)).toEqual([1n, 2n, 3n]);
   });
 
-  it('a key is free for another type, and after its window', async () => {
+  it('a dedupe key can be reused for another event type, and after its window', async () => {
     await emit(step('a', 1), { dedupeKey: 'k' });
     const first = await emit(noted(randomUUID()), { dedupeKey: 'k', dedupeWindowMs: 1 });
     await eventually(async () => expect(await emitOnce(outbox(), noted(randomUUID()), 'k')).not.toEqual(first));
@@ -78,7 +78,7 @@ describe.each([
     expect(await stored()).toHaveLength(3);
   });
 
-  it('a rollback frees a key and restores a canceled event', async () => {
+  it('a rollback frees a dedupe key and restores a canceled event', async () => {
     const [id = ''] = await emit(step('a', 1), { delayMs: 60_000 });
     const failing = outbox().transaction(async () => {
       await emitOnce(outbox(), step('b', 1), 'k');
@@ -101,7 +101,7 @@ describe.each([
     expect(await events()).toMatchObject([{ id, deliverAt: options.deliverAt, sequence: undefined }]);
   });
 
-  it('bad input is rejected by name and leaves the transaction usable', async () => {
+  it('an invalid option is rejected with its name, and the transaction stays usable', async () => {
     const keys = ['', 'k'.repeat(256), '\u0000', '\ud800', 7, null];
     const bad = {
       delayMs: [-1, Number.NaN, Number.POSITIVE_INFINITY, 1e16, '5', 5n, null],

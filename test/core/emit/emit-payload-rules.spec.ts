@@ -68,13 +68,13 @@ const refused: readonly (readonly [string, unknown, string])[] = [
 const kept: readonly (readonly [string, unknown, unknown])[] = [
   ['the text of an escaped NUL', { a: String.raw`x\u0000y` }, { a: String.raw`x\u0000y` }],
   ['a Date, as ISO text', { at: new Date(0) }, { at: '1970-01-01T00:00:00.000Z' }],
-  ['what toJSON answers', { price: new Money(700) }, { price: { amount: 700 } }],
+  ['the result of toJSON()', { price: new Money(700) }, { price: { amount: 700 } }],
   ['an optional field that is undefined, as absent', { a: 1, note: undefined }, { a: 1 }],
   ['a key named __proto__', JSON.parse('{"__proto__":{"admin":true}}'), JSON.parse('{"__proto__":{"admin":true}}')],
   ['keys named constructor and toString', { constructor: 1, toString: 2 }, { constructor: 1, toString: 2 }],
   ['null', { a: null, list: [null] }, { a: null, list: [null] }],
   ['empty text, objects and arrays', { '': '', a: {}, b: [] }, { '': '', a: {}, b: [] }],
-  ['numbers at the edges', [0, -1, 1e-7, 1.5e300, 2 ** 53, 5e-324], [0, -1, 1e-7, 1.5e300, 2 ** 53, 5e-324]],
+  ['extreme numbers', [0, -1, 1e-7, 1.5e300, 2 ** 53, 5e-324], [0, -1, 1e-7, 1.5e300, 2 ** 53, 5e-324]],
   ['one object in two places', [shared, { again: shared }], [{ a: 1 }, { again: { a: 1 } }]],
   ['text of every kind', 'é😀\u2028"\\/\b\f\n\r\t</script>', 'é😀\u2028"\\/\b\f\n\r\t</script>'],
   ['an object without a prototype', Object.assign(Object.create(null), { a: 1 }), { a: 1 }],
@@ -109,7 +109,7 @@ describe('the payload of an event', () => {
     expect(app.memory.accepted.map(({ envelope }) => envelope.payload)).toEqual([{ id: 'it', data: expected }]);
   });
 
-  it('one bad event in a list stores none of it', async () => {
+  it('no event of a list is stored if one is invalid', async () => {
     await app.outbox.transaction(async () => {
       const emitted = app.outbox.emit([new AnythingSaid(1), new AnythingSaid(1n), new AnythingSaid(2)]);
       await expect(emitted).rejects.toThrow('payload.data: BigInt');
@@ -117,7 +117,7 @@ describe('the payload of an event', () => {
     expect(await app.database.query('select id from outbox_event')).toEqual([]);
   });
 
-  it('nesting that would exhaust the stack is refused like any other value', async () => {
+  it('nesting that would exhaust the stack is rejected like any other invalid value', async () => {
     let deep: unknown = 'bottom';
     for (let level = 0; level < 100_000; level += 1) deep = [deep];
     const readable = JSON.parse(`${'['.repeat(400)}${']'.repeat(400)}`);
@@ -129,7 +129,7 @@ describe('the payload of an event', () => {
     expect(app.memory.accepted.map(({ envelope }) => envelope.payload)).toEqual([{ id: 'it', data: readable }]);
   });
 
-  it('a member that toJSON of its parent hides is not looked at', async () => {
+  it('a property that toJSON() of its parent omits is not validated', async () => {
     const hiding = { secret: 1n, toJSON: () => ({ shown: true }) };
     await app.outbox.transaction(() => app.outbox.emit(new AnythingSaid(hiding)));
     expect(await app.database.query(`select payload -> 'data' as data from outbox_event`)).toEqual([

@@ -33,7 +33,7 @@ describe('an entity that is expected to change with an event', () => {
     expect(warned()).toHaveLength(3);
   });
 
-  it('is not reported when the transaction emitted, whatever came first', async () => {
+  it('is not reported if the transaction emitted before or after the change', async () => {
     await app.service.place(order());
     await app.dataSource.transaction(async (manager) => {
       const one = order();
@@ -44,7 +44,7 @@ describe('an entity that is expected to change with an event', () => {
     expect(warned()).toEqual([]);
   });
 
-  it('is not reported when the transaction rolled back, nor is the next one on that connection blamed', async () => {
+  it('is not reported after a rollback, not even in the next transaction on that connection', async () => {
     await expect(
       app.dataSource.transaction(async (manager) => {
         await manager.save(order());

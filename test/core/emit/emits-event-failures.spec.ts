@@ -76,7 +76,7 @@ describe('a method with @EmitsEvent that fails', () => {
     ['text', 'no stock'],
     ['undefined', undefined],
     ['an object without a prototype', Object.create(null)],
-  ])('%s that the method rejects with reaches the caller itself, and nothing is stored', async (_what, error) => {
+  ])('a rejection with %s reaches the caller unchanged, and nothing is stored', async (_what, error) => {
     expect(await thrownBy(service.place({ finish: () => Promise.reject(error) }))).toBe(error);
     expect(await stored()).toEqual(nothing);
   });
@@ -91,7 +91,7 @@ describe('a method with @EmitsEvent that fails', () => {
     expect(await stored()).toEqual(nothing);
   });
 
-  it('an error of the mapping reaches the caller itself, and the business change is rolled back too', async () => {
+  it('an error of the mapping reaches the caller unchanged, and the business change is rolled back', async () => {
     const error = new Error('in the mapping');
     expect(await thrownBy(service.place({ finish: () => 'done', map: throwing(error) }))).toBe(error);
     expect(await stored()).toEqual(nothing);
@@ -121,7 +121,7 @@ describe('a method with @EmitsEvent that fails', () => {
     }
   });
 
-  it('a result without a promise is awaited like any other: the event is stored and the call gives a promise', async () => {
+  it('a method that returns synchronously stores its event, and the call returns a promise', async () => {
     const call = service.synchronous(() => 'plain');
     expect(call).toBeInstanceOf(Promise);
     expect(await call).toBe('plain');

@@ -48,7 +48,7 @@ class Mapping {
   }
 }
 
-describe('what the mapping of @EmitsEvent makes of a call', () => {
+describe('the mapping function of @EmitsEvent', () => {
   let app: OutboxApp;
   let service: Mapping;
   beforeAll(async () => {
@@ -93,7 +93,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
     ['undefined', undefined],
     ['null', null],
     ['an empty list', []],
-  ])('%s states no fact: the call succeeds and no statement is sent', async (_what, nothing) => {
+  ])('returning %s emits nothing: the call succeeds and no statement is sent', async (_what, nothing) => {
     answer = () => nothing;
     expect(await service.mapped('result')).toBe('result');
     expect(await delivered()).toEqual([]);
@@ -102,16 +102,20 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
 
   it.each([
     ['an instance', () => noted(ONE, 5), [5]],
-    ['the fields', () => ({ orderId: ONE, amountCents: 6 }), [6]],
-    ['a list of both', () => [noted(ONE, 7), { orderId: ONE, amountCents: 8 }, noted(ONE, 9)], [7, 8, 9]],
-  ])('%s becomes the events in that order, by one statement', async (_what, give, amounts) => {
+    ['plain fields', () => ({ orderId: ONE, amountCents: 6 }), [6]],
+    [
+      'a list of instances and plain fields',
+      () => [noted(ONE, 7), { orderId: ONE, amountCents: 8 }, noted(ONE, 9)],
+      [7, 8, 9],
+    ],
+  ])('returning %s emits the events in order, in one statement', async (_what, give, amounts) => {
     answer = give;
     await service.mapped('result');
     expect(await delivered()).toEqual(amounts.map((amountCents) => ['order.noted', { orderId: ONE, amountCents }]));
     expect(await statements()).toBe(1);
   });
 
-  it('fields must pass the rules of the event class as an instance must', async () => {
+  it('plain fields are validated like an instance of the event class', async () => {
     answer = () => ({ orderId: 'no uuid', amountCents: 0 });
     await expect(service.mapped('result')).rejects.toThrow(InvalidEventError);
     await expect(service.mapped('result')).rejects.toThrow(
@@ -125,7 +129,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
     ['true', true, 'boolean'],
     ['a number in a list', [noted(ONE), 7], 'number'],
     ['null in a list', [noted(ONE), null], 'null'],
-  ])('%s is no event, and the error names the method', async (_what, value, kind) => {
+  ])('%s is rejected as an event, and the error names the method', async (_what, value, kind) => {
     answer = () => value;
     await expect(service.mapped('result')).rejects.toThrow(InvalidEventError);
     await expect(service.mapped('result')).rejects.toThrow(
@@ -134,7 +138,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
     expect(await delivered()).toEqual([]);
   });
 
-  it("a promise is no event, and its rejection is nobody else's problem", async () => {
+  it('a returned promise is rejected as an event, and causes no unhandled rejection', async () => {
     for (const settle of [() => Promise.resolve(noted(ONE)), () => Promise.reject(new Error('later'))]) {
       answer = settle;
       await expect(service.mapped('result')).rejects.toThrow('on Mapping.mapped: the mapping returned a promise.');
@@ -145,7 +149,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
   it.each([
     ['an own property "constructor"', '{ "constructor": "x" }'],
     ['an own property "__proto__"', '{ "__proto__": { "constructor": "x" } }'],
-  ])('fields from outside with %s cannot become something else than the event', async (_what, json) => {
+  ])('untrusted fields with %s cannot change the class of the event', async (_what, json) => {
     answer = () => ({ ...noted(ONE), ...JSON.parse(json) });
     await expect(service.mapped('result')).rejects.toThrow(InvalidEventError);
     expect(await statements()).toBe(0);
@@ -182,7 +186,7 @@ describe('what the mapping of @EmitsEvent makes of a call', () => {
     ]);
   });
 
-  it('when one of several decorators has nothing to say, the others still do', async () => {
+  it('if the mapping of one decorator returns no event, the other decorators still emit', async () => {
     await service.second(ONE);
     expect(await delivered()).toEqual([['order.noted', { orderId: ONE, amountCents: 100 }]]);
   });

@@ -160,12 +160,12 @@ describe('@EmitsEvent among the decorators of other libraries', () => {
       expect(await payloads()).toEqual(Array.from({ length: events }, () => ({ orderId: ONE, amountCents: 7 })));
     });
 
-    it('the guard runs before it, and what the guard refuses states no event', async () => {
+    it('the guard runs first, and a request that it rejects emits no event', async () => {
       expect((await post(route, 'stranger')).status).toBe(403);
       expect(await payloads()).toEqual([]);
     });
 
-    it('name, length and everything that others wrote on the method stay', () => {
+    it('the method keeps its name, its length and the metadata of other decorators', () => {
       const method = Placing.prototype[route];
       expect([method.name, method.length]).toEqual([route, 3]);
       expect(Reflect.getMetadata('documentation', method)).toEqual({ summary: 'places', above: true, below: true });
@@ -175,8 +175,11 @@ describe('@EmitsEvent among the decorators of other libraries', () => {
     });
   });
 
-  it.each(['above', 'below'])('a scheduled job with @Cron %s it is found and emits when it is due', async (name) => {
-    await app.get(SchedulerRegistry).getCronJob(name).fireOnTick();
-    await eventually(async () => expect(await payloads()).toEqual([{ orderId: ONE, amountCents: 3 }]));
-  });
+  it.each(['above', 'below'])(
+    'a job with @Cron %s @EmitsEvent is discovered, and emits when it is due',
+    async (name) => {
+      await app.get(SchedulerRegistry).getCronJob(name).fireOnTick();
+      await eventually(async () => expect(await payloads()).toEqual([{ orderId: ONE, amountCents: 3 }]));
+    },
+  );
 });

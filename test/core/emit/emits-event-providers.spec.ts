@@ -124,19 +124,19 @@ describe('providers with @EmitsEvent', () => {
     expect(await stored(app)).toEqual([theEvent(1)]);
   });
 
-  it('an override with a decorator of its own that calls super states both events, the inner one first', async () => {
+  it('a decorated override that calls super emits both events, the inner one first', async () => {
     expect(await app.module.get(CallingSuper).place(2)).toBe('super of calling super 2');
     expect(await stored(app)).toEqual([theEvent(2), ['order.step', { orderId: ONE, step: 2 }]]);
   });
 
-  it('an override without a decorator states nothing, and the method of the parent still does', async () => {
+  it('an override without a decorator emits nothing, and the method of the parent still emits', async () => {
     expect(await app.module.get(Replacing).place()).toBe('replaced');
     expect(await stored(app)).toEqual([]);
     await app.module.get(Base).place(3);
     expect(await stored(app)).toEqual([theEvent(3)]);
   });
 
-  it('a method that a mixin brings emits', async () => {
+  it('a method from a mixin emits', async () => {
     expect(await app.module.get(WithMixin).place(4)).toBe('mixed into a shop 4');
     expect(await stored(app)).toEqual([theEvent(4)]);
   });
@@ -157,7 +157,7 @@ describe('providers with @EmitsEvent', () => {
     expect(await stored(app)).toEqual([theEvent(7), theEvent(8)]);
   });
 
-  it('the constructor and the members of the class stay its own', async () => {
+  it('the class keeps its constructor and its members', async () => {
     const service = app.module.get(WithOutbox);
     expect(service.outbox).toBe(app.outbox);
     expect(Object.keys(service).toSorted()).toEqual(['outbox', 'shop']);
@@ -184,11 +184,8 @@ describe('providers with @EmitsEvent', () => {
   it.each<readonly [string, () => Promise<string>]>([
     ['that a test or a factory made with new', () => new Inheriting().place(1)],
     ['that a provider made with new inside useFactory', () => app.module.get<Base>('by factory').place(1)],
-    [
-      'that is missing, because the method was taken from it',
-      () => Reflect.apply(Base.prototype.place, undefined, [1]),
-    ],
-  ])('an instance %s is refused at the call, with class and member', async (_what, call) => {
+    ['that is undefined because the method was detached', () => Reflect.apply(Base.prototype.place, undefined, [1])],
+  ])('a call on an instance %s is rejected with the class and method names', async (_what, call) => {
     const refused = call();
     await expect(refused).rejects.toThrow(ConfigurationError);
     await expect(refused).rejects.toThrow('Base.place() has @EmitsEvent, but its instance was not created by Nest');

@@ -65,8 +65,8 @@ class Making {
   }
 }
 
-describe('what @EmitsEvent refuses while the class is defined', () => {
-  it('takes a method, in a class compiled as these are', () => {
+describe('@EmitsEvent, when the class is defined,', () => {
+  it('accepts an instance method', () => {
     expect(define('class Orders { @EmitsEvent(Event) async place() {} }')).toBeTypeOf('function');
   });
 
@@ -78,13 +78,13 @@ describe('what @EmitsEvent refuses while the class is defined', () => {
     ['a property that is only declared', '@EmitsEvent(Event) place;', 'a property is not a method'],
     ['a generator', '@EmitsEvent(Event) *place() {}', 'a generator has no single result'],
     ['an async generator', '@EmitsEvent(Event) async *place() {}', 'a generator has no single result'],
-  ])('%s, with class and member', (_what, member, problem) => {
+  ])('throws for %s, and names the class and the member', (_what, member, problem) => {
     const { message } = refusal(`class Orders { ${member} }`);
     expect(message).toContain(`@EmitsEvent on Orders.place: ${problem}`);
     expect(message).toContain('Use it on an instance method that returns a promise.');
   });
 
-  it('a static method is refused although it bears the name of an instance method', () => {
+  it('throws for a static method that has the name of an instance method', () => {
     const source = 'class Orders { async place() {} @EmitsEvent(Event) static async place() {} }';
     expect(refusal(source).message).toContain('a static method has no provider');
   });
@@ -93,11 +93,14 @@ describe('what @EmitsEvent refuses while the class is defined', () => {
     '@EmitsEvent(Event) async place() {}',
     '@EmitsEvent(Event) static async place() {}',
     '@EmitsEvent(Event) place = 1;',
-  ])('a call as a standard decorator, with the member and the option that is missing: %s', (member) => {
-    const { message } = refusal(`class Orders { ${member} }`, { isStandard: true });
-    expect(message).toContain('@EmitsEvent on place: called as a standard decorator');
-    expect(message).toContain('"experimentalDecorators": true');
-  });
+  ])(
+    'throws if it is used as a standard decorator, and names the member and the missing compiler option: %s',
+    (member) => {
+      const { message } = refusal(`class Orders { ${member} }`, { isStandard: true });
+      expect(message).toContain('@EmitsEvent on place: called as a standard decorator');
+      expect(message).toContain('"experimentalDecorators": true');
+    },
+  );
 
   it.each<readonly [string, () => unknown, string]>([
     ['a class without @OutboxEvent', () => class Plain {}, 'Plain is not an outbox event'],
@@ -107,15 +110,15 @@ describe('what @EmitsEvent refuses while the class is defined', () => {
       'Later is not an outbox event',
     ],
     ['a class without @AggregateId()', () => NoAggregate, 'NoAggregate has no aggregate id'],
-    ['undefined, as circular imports leave it', () => undefined, 'the event class is undefined'],
-  ])('an event that is %s', (_what, give, message) => {
+    ['undefined, as after a circular import', () => undefined, 'the event class is undefined'],
+  ])('throws if the event class is %s', (_what, give, message) => {
     const source = 'class Orders { @EmitsEvent(Event) async place() {} }';
     expect(refusal(source, { event: [give()] }).message).toContain(message);
   });
 });
 
 describe('an event class whose constructor needs arguments', () => {
-  it('is emitted as an instance; fields alone are refused, with event, class and member', async () => {
+  it('is emitted as an instance, and plain fields are rejected with the event, class and method names', async () => {
     const app = await startOutboxApp({ events: [NeedsArguments], providers: [Making] });
     try {
       const making = app.module.get(Making);

@@ -48,14 +48,14 @@ describe('the transaction of a method with @EmitsEvent', () => {
   };
   const both = (...ids: string[]): unknown => ({ orders: ids.toSorted(), events: ids.toSorted() });
 
-  it('is one of its own where none is open, and it is committed when the call resolves', async () => {
+  it('is a new transaction if none is open, and is committed when the call resolves', async () => {
     const [one, two] = [randomUUID(), randomUUID()];
     const transactions = [await service.place(one), await service.place(two)];
     expect(new Set(transactions).size).toBe(2);
     expect(await stored()).toEqual(both(one, two));
   });
 
-  it('is that of an active EntityManager among the arguments, in which injected repositories take part too', async () => {
+  it('is the transaction of an EntityManager argument, and injected repositories join it', async () => {
     const id = randomUUID();
     await app.dataSource.transaction(async (manager) => {
       expect(await service.place(id, manager)).toBe(await transactionOf(manager));
@@ -64,7 +64,7 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both(id));
   });
 
-  it('a rollback of the joined transaction takes the change and the event with it', async () => {
+  it('a rollback of the joined transaction undoes the change and the event', async () => {
     const rolledBack = app.dataSource.transaction(async (manager) => {
       await service.place(randomUUID(), manager);
       throw new Error('outer failed');
@@ -73,7 +73,7 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both());
   });
 
-  it('is that of outbox.transaction() around it', async () => {
+  it('is the enclosing outbox.transaction()', async () => {
     const [one, two] = [randomUUID(), randomUUID()];
     await app.outbox.transaction(async (manager) => {
       const transactions = [await service.place(one), await service.place(two), await transactionOf(manager)];
@@ -83,26 +83,26 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both(one, two));
   });
 
-  it('is that of the decorated method that calls it, and each states its own event', async () => {
+  it('is shared with a decorated caller, and each method emits its own event', async () => {
     const ids = [randomUUID(), randomUUID()];
     expect(new Set(await service.placeAll(ids)).size).toBe(1);
     expect(await stored()).toEqual({ orders: ids.toSorted(), events: [...ids, ids[0]].toSorted() });
   });
 
-  it('an EntityManager without a transaction is ignored: a transaction of its own, committed at the end', async () => {
+  it('is a new transaction if the EntityManager argument has none', async () => {
     const id = randomUUID();
     await service.place(id, app.dataSource.manager);
     expect(await stored()).toEqual(both(id));
   });
 
-  it('an EntityManager whose transaction is over is ignored likewise', async () => {
+  it('is a new transaction if the transaction of the EntityManager argument has ended', async () => {
     const id = randomUUID();
     const over = await app.dataSource.transaction(async (manager) => manager);
     await service.place(id, over);
     expect(await stored()).toEqual(both(id));
   });
 
-  it('the active one is found behind managers that are not: inactive, or of another DataSource', async () => {
+  it('is taken from the active manager, even if earlier arguments are inactive or belong to another DataSource', async () => {
     const id = randomUUID();
     const database = await createTestDatabase();
     const other = await new DataSource({ type: 'postgres', url: database.url, poolSize: 1 }).initialize();
@@ -121,7 +121,7 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both(id));
   });
 
-  it('an active EntityManager among the arguments is more to the point than the transaction around the call', async () => {
+  it('an active EntityManager argument takes precedence over the ambient transaction', async () => {
     const [kept, undone] = [randomUUID(), randomUUID()];
     const around = app.outbox.transaction(async (outer) => {
       await service.place(undone);
@@ -138,7 +138,7 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both(kept));
   });
 
-  it('calls at the same time have a transaction each, and one that fails does not touch the others', async () => {
+  it('concurrent calls have separate transactions, and a failure of one does not affect the others', async () => {
     const ids = Array.from({ length: 8 }, () => randomUUID());
     const [failing = '', ...fine] = ids;
     await app.orders.insert({ id: failing, amountCents: 1 });

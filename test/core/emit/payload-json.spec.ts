@@ -18,7 +18,7 @@ function refusal(value: unknown): UnserializablePayloadError {
   throw new Error('it was not refused');
 }
 
-describe('the path in a refusal is exactly that of the value', () => {
+describe('the error for an invalid payload value', () => {
   it.each<readonly [string, unknown]>([
     ['payload', undefined],
     ['payload', () => 1],
@@ -33,18 +33,18 @@ describe('the path in a refusal is exactly that of the value', () => {
     ['payload["\\ud800"]', { '\ud800': 1 }],
     ['payload[1]', Object.assign([1, 2, 3], { 1: undefined })],
     ['payload.price.cents', { price: { toJSON: () => ({ cents: 1n }) } }],
-  ])('%s', (path, value) => {
+  ])('names the exact path: %s', (path, value) => {
     const error = refusal(value);
     expect(error.path).toBe(path);
     expect(error.message.startsWith(`${path}: `)).toBe(true);
   });
 
-  it('a payload that is called something else is called that in the path', () => {
+  it('starts the path with the name that was given for the payload', () => {
     expect(() => toPayloadJson({ a: 1n }, MEGABYTE, 'headers')).toThrow(/^headers\.a: BigInt/);
   });
 });
 
-describe('whatever throws while a payload is read', () => {
+describe('an exception while a payload is serialized', () => {
   const cause = new Error('not loaded');
   const fail = (): never => {
     throw cause;
@@ -59,10 +59,14 @@ describe('whatever throws while a payload is read', () => {
     ['a getter of an item', 'payload.list[0]', { list: Object.defineProperty([1], 0, { get: fail }) }],
     ['toJSON', 'payload.price', { price: { toJSON: fail } }],
     ['a getter of toJSON', 'payload.price', { price: Object.defineProperty({}, 'toJSON', { get: fail }) }],
-    ['a getter of the tag', 'payload.tag', { tag: Object.defineProperty({}, Symbol.toStringTag, { get: fail }) }],
-    ['a proxy that is asked for its keys', 'payload.row', { row: new Proxy({}, { ownKeys: fail }) }],
-    ['a proxy that is asked for its class', 'payload.row', { row: new Proxy({}, { getPrototypeOf: fail }) }],
-  ])('%s is refused with its path and the error as cause', (_what, path, value) => {
+    [
+      'a getter of Symbol.toStringTag',
+      'payload.tag',
+      { tag: Object.defineProperty({}, Symbol.toStringTag, { get: fail }) },
+    ],
+    ['the ownKeys trap of a proxy', 'payload.row', { row: new Proxy({}, { ownKeys: fail }) }],
+    ['the getPrototypeOf trap of a proxy', 'payload.row', { row: new Proxy({}, { getPrototypeOf: fail }) }],
+  ])('an error thrown by %s is reported with its path, as the cause', (_what, path, value) => {
     expect(refusal(value)).toMatchObject({ path, cause });
   });
 
@@ -73,7 +77,7 @@ describe('whatever throws while a payload is read', () => {
   });
 });
 
-describe('toJSON is followed as JSON.stringify follows it', () => {
+describe('toJSON() in a payload', () => {
   class Copying {
     constructor(readonly cents: number) {}
     toJSON(): Copying {
@@ -88,28 +92,25 @@ describe('toJSON is followed as JSON.stringify follows it', () => {
     ['the object itself', [self]],
     ['text', { toJSON: () => 'text' }],
     ['null', [{ toJSON: () => null }]],
-    [
-      'the key that it is asked with',
-      [[{ toJSON: (key: unknown) => [key] }], { name: { toJSON: (key: unknown) => key } }],
-    ],
-    ['a Date in what it gives', { toJSON: () => ({ at: new Date(0) }) }],
+    ['its key argument', [[{ toJSON: (key: unknown) => [key] }], { name: { toJSON: (key: unknown) => key } }]],
+    ['a Date inside its result', { toJSON: () => ({ at: new Date(0) }) }],
     ['bytes of a Buffer', { raw: Buffer.from([1, 2, 255]) }],
     ['a URL', { at: new URL('https://example.org/a?b') }],
     ['an Error with toJSON', { error: Object.assign(new Error('x'), { toJSON: () => 'known' }) }],
-  ])('%s', (_what, value) => {
+  ])('is handled as in JSON.stringify(): %s', (_what, value) => {
     expect(json(value)).toBe(JSON.stringify(value));
   });
 
   it.each<readonly [string, unknown]>([
     ['undefined, which JSON would drop', { price: { toJSON: () => undefined } }],
-    ['a Date, which JSON would not ask again and write as {}', { price: { toJSON: () => new Date(0) } }],
+    ['a Date, which JSON.stringify() would write as {}', { price: { toJSON: () => new Date(0) } }],
     ['an invalid Date', { price: { toJSON: () => new Date(Number.NaN) } }],
     ['a Map', { price: { toJSON: () => new Map() } }],
-  ])('but %s is refused', (_what, value) => {
+  ])('is rejected if it returns %s', (_what, value) => {
     expect(refusal(value).path).toBe('payload.price');
   });
 
-  it('a reference to an object above, even in what toJSON gives, is a circular one', () => {
+  it('is rejected as circular if its result refers to an enclosing object', () => {
     const parent: Record<string, unknown> = {};
     parent.child = { toJSON: () => parent };
     expect(refusal(parent)).toMatchObject({ path: 'payload.child', message: expect.stringContaining('circular') });
@@ -118,7 +119,7 @@ describe('toJSON is followed as JSON.stringify follows it', () => {
   });
 });
 
-describe('values at the edges', () => {
+describe('unusual payload values', () => {
   it.each<readonly [string, unknown]>([
     ['numbers', [1e21, 0.1, 5e-324, Number.MAX_VALUE, Number.MIN_SAFE_INTEGER, 1e-7, -0]],
     ['text', ['é😀', '\u2028', '"\\/\b\f\n\r\t', String.raw`\u0000`, '\u0001\u001f\u007f\uffff']],
@@ -128,12 +129,12 @@ describe('values at the edges', () => {
       { ['__proto__']: { a: 1 }, constructor: 'x', toString: null, hasOwnProperty: 1 },
     ],
     [
-      'what is inherited or hidden, and is left out',
+      'inherited and hidden properties, which are omitted',
       [Object.create({ a: 1 }), Object.defineProperty({}, 'a', { value: 1 })],
     ],
     ['an object without a prototype', Object.assign(Object.create(null), { a: [] })],
     ['top-level values', null],
-  ])('%s are written as JSON.stringify does', (_what, value) => {
+  ])('are serialized as by JSON.stringify(): %s', (_what, value) => {
     expect(json(value)).toBe(JSON.stringify(value));
   });
 
@@ -141,13 +142,13 @@ describe('values at the edges', () => {
     ['arrays', (inner) => [inner]],
     ['objects', (inner) => ({ inner })],
     ['objects with toJSON', (inner) => ({ toJSON: () => ({ inner }) })],
-  ])('%s nested too deep are refused by the error of the library, not by that of the stack', (_what, wrap) => {
+  ])('%s that are nested too deeply cause an error of the library instead of a stack overflow', (_what, wrap) => {
     let value: unknown = 'bottom';
     for (let level = 0; level < 100_000; level += 1) value = wrap(value);
     expect(refusal(value).message).toContain('nested deeper than');
   });
 
-  it('the size is that of the UTF-8 bytes, and the limit itself is allowed', () => {
+  it('the size is measured in UTF-8 bytes, and the limit is inclusive', () => {
     const text = 'é😀'.repeat(10);
     const bytes = Buffer.byteLength(JSON.stringify(text));
     expect(toPayloadJson(text, bytes)).toEqual({ text: JSON.stringify(text), bytes: 62 });

@@ -24,7 +24,7 @@ function watchWire(): () => number {
   return () => spies.reduce((sum, spy) => sum + spy.mock.calls.length, 0);
 }
 
-describe('an event that is refused', () => {
+describe('a rejected event', () => {
   let app: OutboxApp;
   beforeAll(async () => {
     app = await startOutboxApp({ events: [AnythingNoted], outbox: { maxPayloadBytes: LIMIT_BYTES } });
@@ -39,8 +39,8 @@ describe('an event that is refused', () => {
     ['for a lone surrogate in a key', new AnythingNoted({ '\udc00': 1 }), UnserializablePayloadError],
     ['for one byte too many', new AnythingNoted('x'.repeat(LIMIT_BYTES)), LimitExceededError],
     ['for an aggregate id of 256 characters', about('x'.repeat(256)), LimitExceededError],
-    ['together with one that is fine', [noted(randomUUID()), new AnythingNoted(1n)], UnserializablePayloadError],
-  ])('%s sends no statement to PostgreSQL, and the transaction stays usable', async (_what, events, kind) => {
+    ['together with a valid event', [noted(randomUUID()), new AnythingNoted(1n)], UnserializablePayloadError],
+  ])('sends no statement and leaves the transaction usable if it is rejected %s', async (_what, events, kind) => {
     const id = randomUUID();
     await app.outbox.transaction(async () => {
       await app.orders.insert({ id, amountCents: 1 });

@@ -91,7 +91,7 @@ describe('a due event of an aggregate that always has a writer', () => {
 });
 
 describe('a dispatcher that waits for an aggregate', () => {
-  it('takes its turn before a later writer, and delivers in the same drain()', async () => {
+  it('gets the lock before a later writer, and delivers in the same drain()', async () => {
     const app = await start();
     const [id] = await schedule(app, ['busy']);
     const holder = await hold(app, 'busy');

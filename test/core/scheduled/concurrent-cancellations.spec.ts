@@ -57,7 +57,7 @@ describe('concurrent transactions that cancel with one key', () => {
     expect(await scheduledIds()).toEqual([]);
   });
 
-  it('tell an operator that the event is gone, and keep its replacement', async () => {
+  it('report to an operator that the event is gone, and keep its replacement', async () => {
     const [id = ''] = await schedule();
     const first = await beginTransaction(app);
     const replacement = await reschedule(first.manager);

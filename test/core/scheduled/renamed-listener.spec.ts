@@ -82,7 +82,7 @@ it('a listener that is restored without new events receives the scheduled ones, 
   expect([app.get(Mail).seen, app.get(Reminder).seen]).toEqual([['sofa'], ['lamp']]);
 });
 
-it('a dispatcher that cannot record its destinations says so once, and still delivers', async () => {
+it('a dispatcher that cannot record its destinations logs that once, and still delivers', async () => {
   const app = await start({ outbox: automatic(), providers: [Mail] });
   await app.get(OutboxDispatcher).drain();
   await app.get(DataSource).query(`update outbox_destination set unconfigured_at = '2020-01-01';

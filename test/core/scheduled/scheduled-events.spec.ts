@@ -42,7 +42,7 @@ describe('scheduled events', () => {
     });
   });
 
-  it('leave by dispatchOnce() if their time is in the past', async () => {
+  it('are delivered by dispatchOnce() if their time is in the past', async () => {
     await emit(noted(randomUUID()), { deliverAt: new Date(0) });
     expect(await app.dispatcher.dispatchOnce()).toMatchObject({ delivered: 1 });
   });
@@ -57,17 +57,20 @@ describe('scheduled events', () => {
     expect(await delivered()).toEqual(ids);
   });
 
-  it.each(['new', 'known'])('pass a %s aggregate that a transaction holds, which can still cancel', async (id) => {
-    await emit(step('known', 0));
-    await emit(step(id, 2), { delayMs: 0, cancelKey: 'held' });
-    const [free] = await emit(step('free', 1), { delayMs: 0 });
-    await app.outbox.transaction(async () => {
-      await app.outbox.emit(step(id, 1));
-      expect(await delivered()).toContain(free);
-      expect(await app.outbox.cancel({ key: 'held' })).toBe(true);
-    });
-    expect(await delivered()).toHaveLength(3);
-  });
+  it.each(['new', 'known'])(
+    'are not delayed by a %s aggregate that is locked by a transaction, which can still cancel',
+    async (id) => {
+      await emit(step('known', 0));
+      await emit(step(id, 2), { delayMs: 0, cancelKey: 'held' });
+      const [free] = await emit(step('free', 1), { delayMs: 0 });
+      await app.outbox.transaction(async () => {
+        await app.outbox.emit(step(id, 1));
+        expect(await delivered()).toContain(free);
+        expect(await app.outbox.cancel({ key: 'held' })).toBe(true);
+      });
+      expect(await delivered()).toHaveLength(3);
+    },
+  );
 
   it('are not overtaken while a cancellation is open that then rolls back', async () => {
     const ids = await emit([step('a', 1), step('a', 2)], { delayMs: 0 });

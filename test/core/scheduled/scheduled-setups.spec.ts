@@ -18,23 +18,26 @@ async function start(options?: OutboxAppOptions): Promise<OutboxApp> {
 const emit = ({ outbox }: OutboxApp, number: number, options?: EmitOptions) =>
   outbox.transaction(() => outbox.emit(step('a', number), options));
 
-describe('a scheduled event becomes due', () => {
-  it.each(['loop', '* * * * * *'])('under the schedule %s, from any process, and never early', async (schedule) => {
-    const app = await start({ outbox: { dispatcher: { schedule, pollIntervalMs: HOUR_MS } } });
-    const api = await start({ database: app.database, outbox: { dispatcher: { enabled: false } } });
-    await emit(app, 9, { delayMs: 1000 * HOUR_MS });
-    for (const [index, emitter] of [app, api].entries()) {
-      const deliverAt = new Date(Date.now() + 200);
-      await emit(emitter, index, { deliverAt });
-      await app.memory.waitForCount(index + 1, 12_000);
-      expect(app.memory.accepted[index]?.envelope.createdAt.getTime()).toBeGreaterThanOrEqual(deliverAt.getTime());
-    }
-  });
+describe('a scheduled event', () => {
+  it.each(['loop', '* * * * * *'])(
+    'becomes due under the schedule %s, from any process, and never early',
+    async (schedule) => {
+      const app = await start({ outbox: { dispatcher: { schedule, pollIntervalMs: HOUR_MS } } });
+      const api = await start({ database: app.database, outbox: { dispatcher: { enabled: false } } });
+      await emit(app, 9, { delayMs: 1000 * HOUR_MS });
+      for (const [index, emitter] of [app, api].entries()) {
+        const deliverAt = new Date(Date.now() + 200);
+        await emit(emitter, index, { deliverAt });
+        await app.memory.waitForCount(index + 1, 12_000);
+        expect(app.memory.accepted[index]?.envelope.createdAt.getTime()).toBeGreaterThanOrEqual(deliverAt.getTime());
+      }
+    },
+  );
 
   it.each([
     ['wal', 2],
     ['wal-only', 3],
-  ] as const)('with the relay %s, which also deduplicates', { timeout: 90_000 }, async (relay, mode) => {
+  ] as const)('becomes due and is deduplicated with the relay %s', { timeout: 90_000 }, async (relay, mode) => {
     const app = await startWalApp({ outbox: { relay } });
     onTestFinished(() => closeWalApp(app));
     await eventually(async () => expect(await relayRow(app)).toMatchObject({ mode }));
@@ -52,7 +55,7 @@ describe('a scheduled event becomes due', () => {
     ]);
   });
 
-  it('without destinations, as for Debezium', async () => {
+  it('becomes due in an outbox without destinations, as used with Debezium', async () => {
     const app = await start({
       outbox: {
         destinations: {},
@@ -64,7 +67,7 @@ describe('a scheduled event becomes due', () => {
     await eventually(async () => expect(await app.database.query('select id from outbox_event')).toEqual([{ id }]));
   });
 
-  it('once the role has its grant, which it does not need before', async () => {
+  it('becomes due once the role has the grant that only scheduled events need', async () => {
     const owner = await start();
     const { database } = owner;
     const role = `role_${randomUUID().replaceAll('-', '')}`;

@@ -50,7 +50,7 @@ it.each([
   [`create type own as enum ('a')`, `select from pg_type where typname = 'own'`],
   [`create function own() returns int as 'select 1' language sql`, `select from pg_proc where proname = 'own'`],
   ['create sequence own', `select from pg_class where relname = 'own'`],
-])('a step does not commit "%s" of a migration that calls it', async (change, find) => {
+])('a library migration does not commit "%s" of the migration that calls it', async (change, find) => {
   const wrapper = ownMigration(AFTER_OURS, async (runner) => {
     await callUp(runner, outboxMigrations());
     await runner.query(change);
@@ -60,7 +60,7 @@ it.each([
   expect(await database.query(find)).toEqual([]);
 });
 
-it("a step keeps the caller's advisory lock", async () => {
+it("a library migration keeps the caller's advisory lock", async () => {
   let others: unknown;
   const wrapper = ownMigration(AFTER_OURS, async (runner) => {
     await runner.query('select pg_advisory_xact_lock(7)');
@@ -71,7 +71,7 @@ it("a step keeps the caller's advisory lock", async () => {
   expect(others).toEqual([{ locked: false }]);
 });
 
-it("the caller's local role and settings apply to a step and to what follows it", async () => {
+it("the caller's local role and settings apply during and after a library migration", async () => {
   const role = `owner_${randomUUID().slice(0, 8)}`;
   await database.query(`create role ${role} superuser`);
   onTestFinished(async () => void (await database.query(`drop owned by ${role} cascade; drop role ${role}`)));
@@ -87,7 +87,7 @@ it("the caller's local role and settings apply to a step and to what follows it"
   expect(owners).toEqual([{ tableowner: role }]);
 });
 
-it("a step gives up when the caller's changes block the session that it waits for", async () => {
+it("a library migration fails if the caller's changes block the session that it waits for", async () => {
   const writer = await openTransaction(database.url, FILL_QUEUE);
   const altered = gate();
   const alter = ownMigration(BEFORE_OURS, async (runner) => {
@@ -102,7 +102,7 @@ it("a step gives up when the caller's changes block the session that it waits fo
   expect(await versionsIn(database)).toEqual({ outbox: 3, inbox: 1 });
 });
 
-it('a step on existing tables warns if new tables keep it in the transaction', async () => {
+it('a migration of existing tables warns if newly created tables force it to stay in the transaction', async () => {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
   const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
@@ -111,14 +111,14 @@ it('a step on existing tables warns if new tables keep it in the transaction', a
   expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7']);
 });
 
-it('a step is refused if an earlier one was only faked', async () => {
+it('a migration is refused if an earlier one was only faked', async () => {
   await database.query(FILL_QUEUE);
   await (await connect(database.url, outboxMigrations().slice(0, 5))).runMigrations({ fake: true });
   await expect((await connect(database.url, CURRENT)).runMigrations()).rejects.toThrow(/outbox 6 requires migration 5/);
   expect(await versionsIn(database)).toEqual({ outbox: 3, inbox: 1 });
 });
 
-it('reverting a step does not drop the rows of a later step that the history lacks', async () => {
+it('reverting a migration does not drop the rows of a later migration that the history lacks', async () => {
   await database.query(`delete from migrations where name like 'Inbox%'`);
   await outboxHere(['migrate', '--yes', '--url', database.url]);
   await database.query(`insert into outbox_event_scheduled
@@ -131,7 +131,7 @@ it('reverting a step does not drop the rows of a later step that the history lac
   expect(await versionsIn(database)).toMatchObject({ outbox: 2 });
 });
 
-it('a revert lets writers pass while it waits for a reader', async () => {
+it('a revert does not block writers while it waits for a reader', async () => {
   const source = await connect(database.url, outboxMigrations());
   await source.runMigrations();
   const reader = await openTransaction(database.url, 'select from outbox_delivery');

@@ -72,14 +72,17 @@ it.for([
   ['TypeORM', withTypeOrm],
   ['the CLI', withCli],
   ['psql', withPsql],
-] as const)('%s waits for readers longer than statement_timeout, and writers pass', async ([name, upgrade], test) => {
-  if (name === 'psql' && PSQL === undefined && !process.env.CI) test.skip('psql is not installed');
-  const url = new URL(database.url);
-  url.search = `options=${encodeURIComponent('-c statement_timeout=1200')}`;
-  await upgradeBehindReaders(() => upgrade(url.href), 1300);
-});
+] as const)(
+  '%s waits for readers longer than statement_timeout, without blocking writers',
+  async ([name, upgrade], test) => {
+    if (name === 'psql' && PSQL === undefined && !process.env.CI) test.skip('psql is not installed');
+    const url = new URL(database.url);
+    url.search = `options=${encodeURIComponent('-c statement_timeout=1200')}`;
+    await upgradeBehindReaders(() => upgrade(url.href), 1300);
+  },
+);
 
-it('an outbox with a partitioned log upgrades behind readers', async () => {
+it('an outbox with a partitioned log upgrades while readers hold locks', async () => {
   await createPartitionService(await connect(database.url, []), tableNames).partition();
   expect(await database.query("select relkind from pg_class where relname = 'outbox_event'")).toEqual([
     { relkind: 'p' },
@@ -96,7 +99,7 @@ it.skipIf(mayLackPgBouncer)('an upgrade through PgBouncer leaves no setting on i
   expect(await (await connect(url, [])).query(changed)).toEqual([]);
 });
 
-it("an owner that cannot see other sessions' activity upgrades behind readers", async () => {
+it("an owner that cannot see other sessions' activity upgrades while readers hold locks", async () => {
   const role = `owner_${randomUUID().slice(0, 8)}`;
   await database.query(`drop schema public cascade; create role ${role}; create schema public authorization ${role}`);
   onTestFinished(async () => {

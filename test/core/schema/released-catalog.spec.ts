@@ -45,7 +45,7 @@ async function openReader(): Promise<pg.Client> {
 }
 
 it.each(['all', 'each', 'none'] as const)(
-  'mode %s lets writers pass a reader and keeps the catalog',
+  'a migration in mode %s does not block writers while it waits for a reader, and produces the same catalog',
   async (transaction) => {
     await (await connect(released(3))).runMigrations();
     await database.query(FILL);
@@ -59,7 +59,7 @@ it.each(['all', 'each', 'none'] as const)(
   },
 );
 
-it('creates what 2825882 created, up to outbox schema 6 and inbox schema 3', async () => {
+it('the migrations up to outbox schema 6 and inbox schema 3 create the same catalog as commit 2825882', async () => {
   await database.query(script('outbox', '2825882') + script('inbox', '2825882'));
   const expected = await database.query(CATALOG);
   await database.query('drop schema public cascade; create schema public');
@@ -67,7 +67,7 @@ it('creates what 2825882 created, up to outbox schema 6 and inbox schema 3', asy
   expect(await database.query(CATALOG)).toEqual(expected);
 });
 
-it('gives up on a reader that stays, and names it', async () => {
+it('a migration stops waiting for a reader that never finishes, and names its session', async () => {
   await (await connect(released(3))).runMigrations();
   const reader = await openReader();
   const source = await connect(released(5));
@@ -85,14 +85,20 @@ it('two processes replace the invalid index of an interrupted build', async () =
   expect(await database.query(CATALOG)).toEqual(expected);
 });
 
-it.each([{}, { tables: { delivery: 'Queue' } }])('the tables return after TypeORM dropped them (%j)', async (names) => {
-  const source = await connect([...outboxMigrations(names), ...inboxMigrations()]);
-  const mode = `"${names.tables?.delivery ?? 'outbox_delivery'}_relay_mode"`;
-  await source.runMigrations();
-  for (const create of [() => source.runMigrations(), () => source.query(outboxSchemaSql(names) + inboxSchemaSql())]) {
-    await source.query(`select setval('${mode}', 3)`);
-    await source.synchronize(true);
-    await create();
-    expect(await source.query(`select last_value::int as mode from ${mode}`)).toEqual([{ mode: 1 }]);
-  }
-});
+it.each([{}, { tables: { delivery: 'Queue' } }])(
+  'the tables are created again after TypeORM dropped them (%j)',
+  async (names) => {
+    const source = await connect([...outboxMigrations(names), ...inboxMigrations()]);
+    const mode = `"${names.tables?.delivery ?? 'outbox_delivery'}_relay_mode"`;
+    await source.runMigrations();
+    for (const create of [
+      () => source.runMigrations(),
+      () => source.query(outboxSchemaSql(names) + inboxSchemaSql()),
+    ]) {
+      await source.query(`select setval('${mode}', 3)`);
+      await source.synchronize(true);
+      await create();
+      expect(await source.query(`select last_value::int as mode from ${mode}`)).toEqual([{ mode: 1 }]);
+    }
+  },
+);

@@ -36,7 +36,7 @@ it('a role that may dispatch but not emit still completes deliveries after outbo
   });
 });
 
-it('a dispatcher that could not record a delivery sends nothing, and keeps the attempts', async () => {
+it('a dispatcher that would be unable to record a delivery sends nothing, and spends no attempt', async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   await migrate(database.url, 7);

@@ -58,13 +58,13 @@ describe('the tables of the outbox', () => {
     }
   });
 
-  it('come from the exported SQL as it is, in schema and under names that need quotes, and fit the library', async () => {
+  it('are created by the unmodified exported SQL, and work with schema and table names that need quotes', async () => {
     const names = { schema: 'with"quote $$', tables: { event: 'Order', delivery: 'user' } };
     await database.query(outboxSchemaSql(names));
     await (await startOutboxApp({ database, outbox: { ...names, migrate: 'verify' } })).close();
   });
 
-  it('of two schemas can be migrated by one DataSource, and by two that share a history', async () => {
+  it('can be migrated in two schemas by one DataSource, and by two that share a migration history', async () => {
     const [billing, shipping] = [outboxMigrations({ schema: 'billing' }), outboxMigrations({ schema: 'shipping' })];
     await (await connect({ migrations: [...billing, ...outboxMigrations()] })).runMigrations();
     await (await connect({ migrations: shipping })).runMigrations();
@@ -73,7 +73,7 @@ describe('the tables of the outbox', () => {
     }
   });
 
-  it('go down one set at a time: the other sets, and their versions, stay', async () => {
+  it('are reverted one set at a time, and the other sets keep their tables and versions', async () => {
     const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
     await (await connect({ migrations: outboxMigrations() })).runMigrations();
     const source = await connect({ migrations: outboxMigrations(named) });
@@ -83,7 +83,7 @@ describe('the tables of the outbox', () => {
     expect(await database.query(`select to_regclass('e') as e`)).toEqual([{ e: null }]);
   });
 
-  it('are neither made, changed nor dropped by synchronize, nor by what the schema builder would do', async () => {
+  it('are not created, changed or dropped by synchronize or the schema builder', async () => {
     const first = await connect({ entities: [Order, Customer], synchronize: true });
     expect(await database.query(OBJECTS)).toEqual([]);
     await first.runMigrations();

@@ -66,7 +66,7 @@ const CHECK_DECOYS = `select (select count(*)::int from outbox_event) + (select 
 const LISTENERS = `select pid from pg_stat_activity
   where datname = current_database() and application_name like '%:outbox-listen' and query like 'listen%'`;
 
-describe.each(NAMES)('with %s, and tables of the default names in public that are not ours', (_what, names) => {
+describe.each(NAMES)('with %s, and unrelated tables with the default names in public', (_what, names) => {
   let database: TestDatabase;
   let dataSource: DataSource;
   let apps: OutboxApp[];
@@ -100,7 +100,7 @@ describe.each(NAMES)('with %s, and tables of the default names in public that ar
   const untouched = async (): Promise<void> =>
     expect(await database.query(CHECK_DECOYS)).toEqual([{ rows: 0, isCalled: false }]);
 
-  it('migrations go up, down and up again, and leave nothing when they are down', async () => {
+  it('migrations run, revert and run again, and a revert leaves nothing behind', async () => {
     await dataSource.runMigrations();
     expect((await database.query(OUR_TABLES)).length).toBeGreaterThan(5);
     for (const _ of dataSource.migrations) await dataSource.undoLastMigration();
@@ -110,7 +110,7 @@ describe.each(NAMES)('with %s, and tables of the default names in public that ar
     await untouched();
   });
 
-  it('events are stored, delivered, given up, redriven, counted and pruned there', async () => {
+  it('events are stored, delivered, dead-lettered, redriven, counted and pruned', async () => {
     await dataSource.runMigrations();
     const healthy = { isHealthy: false };
     const memory = new MemoryTransport({
@@ -135,7 +135,7 @@ describe.each(NAMES)('with %s, and tables of the default names in public that ar
     await untouched();
   });
 
-  it('the log is moved to partitions there, kept up, and goes down with the migrations', async () => {
+  it('the event log is partitioned, maintained, and dropped when the migrations are reverted', async () => {
     await dataSource.runMigrations();
     const app = await start();
     const partitions = app.module.get(PartitionService);

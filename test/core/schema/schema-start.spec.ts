@@ -11,7 +11,7 @@ import type { TestDatabase } from '../../support/database.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 
-describe('the start of an application', () => {
+describe('application startup', () => {
   const harness = new ModuleHarness();
   let database: TestDatabase;
   beforeEach(async () => {
@@ -32,21 +32,21 @@ describe('the start of an application', () => {
 
   const COMMAND = `Add ...outboxMigrations() to the migrations of the DataSource and run \`npx typeorm migration:run -d <your data source file>\`, or set migrate: 'auto' for development.`;
 
-  it('without the tables says so in one message, with the command', async () => {
+  it('reports missing tables in one message, with the command that creates them', async () => {
     const started = startWith('verify');
     await expect(started).rejects.toThrow(SchemaVersionError);
     await expect(started).rejects.toThrow(`the outbox tables in schema "public" are missing. ${COMMAND}`);
     expect(await database.query(`select to_regclass('outbox_event') as event`)).toEqual([{ event: null }]);
   });
 
-  it('on older tables says so in one message, with the command', async () => {
+  it('reports an outdated schema in one message, with the command that migrates it', async () => {
     await startWith('auto');
     await setVersion(0);
     await expect(startWith('verify')).rejects.toThrow(/^the outbox tables in schema "public" .*migration:run -d/);
   });
 
   it.each<MigrateMode>(['verify', 'auto'])(
-    'on newer tables says what to install, and changes nothing (%s)',
+    'reports what to install for a newer schema, and changes nothing (%s)',
     async (mode) => {
       await startWith('auto');
       await setVersion(99);
@@ -60,7 +60,7 @@ describe('the start of an application', () => {
   );
 
   it.each<MigrateMode>(['verify', 'auto'])(
-    'on newer tables that say that this library can work with them goes on, and changes nothing (%s)',
+    'accepts a newer schema that declares itself compatible, and changes nothing (%s)',
     async (mode) => {
       await startWith('auto');
       await setVersion(99, 1);
@@ -69,7 +69,7 @@ describe('the start of an application', () => {
     },
   );
 
-  it('with other table names than those in the schema does not take the one set for the other', async () => {
+  it('does not mistake another set of outbox tables in the schema for the configured one', async () => {
     await startWith('auto');
     const messages = { event: 'messages', delivery: 'queue', lane: 'l', aggregate: 'a', destination: 'd' };
     await expect(startWith('verify', messages)).rejects.toThrow(
@@ -83,12 +83,12 @@ describe('the start of an application', () => {
     ).toEqual([{ count: 0, events: 0 }]);
   });
 
-  it('neither looks nor migrates when told not to', async () => {
+  it('neither checks nor migrates the schema if that is disabled', async () => {
     await startWith('off');
     expect(await database.query(`select to_regclass('outbox_event') as event`)).toEqual([{ event: null }]);
   });
 
-  it('without its database says that it cannot be reached, and starts when it is back', async () => {
+  it('reports an unreachable database, and succeeds once the database is back', async () => {
     await startWith('auto');
     const metadata = async () => ({
       imports: [await harness.typeOrm(database), OutboxModule.forRoot(outboxOptions(undefined, { migrate: 'verify' }))],
@@ -113,7 +113,7 @@ describe('the start of an application', () => {
     await startWith('verify');
   });
 
-  it('of five applications at once makes the tables once', async () => {
+  it('creates the tables once when five applications start concurrently', async () => {
     const sources = await Promise.all(Array.from({ length: 5 }, () => harness.typeOrm(database, { entities: [] })));
     const modules = await Promise.all(
       sources.map((source) => harness.compile({ imports: [source, OutboxModule.forRoot(outboxOptions())] })),

@@ -59,7 +59,7 @@ describe.each<[string, (sql: string) => Promise<unknown>]>([
   ['a call in outsideTransaction()', (sql) => outsideTransaction(() => call(() => dataSource.query(sql)))],
   ['a query runner', (sql) => onOwnRunner((manager) => manager.query(sql))],
 ])('a second connection for %s', (_, query) => {
-  it('is not awaited for ever by calls that hold the whole pool', async () => {
+  it('times out if the waiting calls hold the whole pool', async () => {
     const full = gate();
     let started = 0;
     const calls = Array.from({ length: POOL_SIZE }, () =>
@@ -76,7 +76,7 @@ describe.each<[string, (sql: string) => Promise<unknown>]>([
     await eventually(() => expect(dataSource.driver).toMatchObject({ master: { idleCount: POOL_SIZE } }));
   });
 
-  it('does not wait for ever for a lock of its call', async () => {
+  it('does not wait forever for a lock that the enclosing call holds', async () => {
     const update = 'update account set balance = balance + 1';
     await expect(call(() => dataSource.query(update).then(() => query(update)))).rejects.toThrow(ConfigurationError);
     expect(await database.query('select balance from account for update')).toEqual([{ balance: 0 }]);
@@ -144,7 +144,7 @@ describe('a statement on a second connection', () => {
     expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);
   });
 
-  it('may wait for its call while that makes progress', async () => {
+  it('may wait for the enclosing call while that call makes progress', async () => {
     const { late } = await call(async () => {
       await dataSource.query('update account set balance = 1');
       const late = outsideTransaction(() => dataSource.query('update account set balance = balance + 1'));
@@ -219,7 +219,7 @@ describe('concurrent nested transactions', () => {
       await manager.query('update account set balance = $1', [balance + 10]);
     });
 
-  it('take turns while the first is slow', async () => {
+  it('run one after another while the first is slow', async () => {
     const slow: Work = async () => {
       for (let step = 0; step < 8; step += 1) await dataSource.query('select pg_sleep(0.2)');
     };
@@ -234,7 +234,7 @@ describe('concurrent nested transactions', () => {
     expect(await database.query('select balance from account')).toEqual([{ balance: 0 }]);
   });
 
-  it('name the rule to a read that runs while one of them has failed', async () => {
+  it('reject a read with an explanation if it runs while one of them has failed', async () => {
     const [failed, read] = [gate(), gate()];
     const failing: Work = () =>
       dataSource.query('select 1 / 0').finally(() => Promise.resolve(failed.open()).then(() => read.opened));
@@ -279,7 +279,7 @@ describe('a write whose subscriber throws, and whose error is caught,', () => {
     ['in a nested transaction', 'afterInsert', () => dataSource.transaction(() => app.orders.save(order())), 0],
     ["on a transaction's manager", 'afterInsert', (manager) => manager.save(Order, order()), 1],
     ['with transaction: false', 'afterInsert', () => app.orders.save(order(), { transaction: false }), 1],
-  ])('has the result of TypeORM %s', async (_, hook, write, rows) => {
+  ])('behaves as in plain TypeORM %s', async (_, hook, write, rows) => {
     subscribe({ [hook]: fail });
     await call((manager) => expect(write(manager)).rejects.toBe(failure));
     expect(await app.orders.count()).toBe(rows);
@@ -310,7 +310,7 @@ describe('the query cache', () => {
   it.each<[string, (id: string) => Promise<void> | undefined]>([
     ['remove()', (id) => dataSource.queryResultCache?.remove([id])],
     ['clear()', () => dataSource.queryResultCache?.clear()],
-  ])('forgets what the call has cached before %s', async (_, invalidate) => {
+  ])('drops the entries that the call cached before %s', async (_, invalidate) => {
     const placed = await app.orders.save(order(1));
     const read = () =>
       app.orders.findOneOrFail({ where: { id: placed.id }, cache: { id: placed.id, milliseconds: 60_000 } });
@@ -323,7 +323,7 @@ describe('the query cache', () => {
     expect([inCall.amountCents, (await read()).amountCents]).toEqual([2, 2]);
   });
 
-  it('forgets what another connection has cached between the removal and the commit', async () => {
+  it('drops an entry that another connection cached between the invalidation and the commit', async () => {
     const placed = await app.orders.save(order(1));
     const read = () =>
       app.orders.findOneOrFail({ where: { id: placed.id }, cache: { id: placed.id, milliseconds: 60_000 } });
@@ -361,9 +361,17 @@ describe('two calls that share a limiter which starts each job from the previous
   }
 
   it.each<[string, (limit: Limit, manager: EntityManager) => Promise<unknown>, number]>([
-    ["lose the second's row when the first rolls back", (limit) => limit(() => app.orders.save(order())), 0],
-    ['keep it with AsyncResource.bind()', (limit) => limitInContext(limit, () => app.orders.save(order())), 1],
-    ['keep it with the manager', (limit, manager) => limitWithManager(limit, manager, order()), 1],
+    ["lose the second call's row when the first rolls back", (limit) => limit(() => app.orders.save(order())), 0],
+    [
+      "keep the second call's row with AsyncResource.bind()",
+      (limit) => limitInContext(limit, () => app.orders.save(order())),
+      1,
+    ],
+    [
+      "keep the second call's row with an explicit manager",
+      (limit, manager) => limitWithManager(limit, manager, order()),
+      1,
+    ],
   ])('%s', async (_, save, rows) => {
     const limit = createLimiter();
     const [running, queued, saved] = [gate(), gate(), gate()];

@@ -71,7 +71,7 @@ describe('the examples of the transaction rules', () => {
   const fail = () => Promise.reject(new Error('rolled back'));
   const amounts = async () => (await app.orders.find()).map(({ amountCents }) => amountCents).toSorted();
 
-  it('a branch that outlives a rollback stores nothing', async () => {
+  it('an async branch that outlives a rollback stores nothing', async () => {
     const over = gate();
     let reserved: Promise<unknown> | undefined;
     const reserve = () => {

@@ -41,7 +41,7 @@ describe('after the transaction has ended', () => {
     ['outbox.transaction()', () => app.outbox.transaction(() => app.authors.save(author(2)))],
   ];
 
-  it.each(LATE_WRITES)('%s runs on its own after the commit', async (_what, write) => {
+  it.each(LATE_WRITES)('%s runs outside the transaction after the commit', async (_what, write) => {
     await runLate(write);
     expect(await app.authors.count()).toBe(2);
   });
@@ -86,7 +86,7 @@ describe('after the transaction has ended', () => {
     expect(await app.authors.count()).toBe(1);
   });
 
-  it('a query builder that late work has made before the commit runs on its own', async () => {
+  it('a query builder that unawaited work created before the commit runs outside the transaction', async () => {
     const over = gate();
     const { late } = await app.outbox.transaction(async () => {
       const insert = app.authors.createQueryBuilder().insert().values(author(2)).useTransaction(true);
@@ -112,7 +112,7 @@ describe('after the transaction has ended', () => {
     await expect(app.outbox.emit(manager, noted(randomUUID()))).rejects.toThrow(NoActiveTransactionError);
   });
 
-  it('a repository that was first obtained inside works', async () => {
+  it('a repository that was first obtained inside the transaction still works', async () => {
     await app.outbox.transaction(async () => {
       await app.dataSource.getRepository(Topic).count();
       await app.dataSource.getTreeRepository(Topic).findRoots();
@@ -123,7 +123,7 @@ describe('after the transaction has ended', () => {
     expect(await app.authorsOnOwnManager.books().createQueryBuilder('b').getCount()).toBe(1);
   });
 
-  it('a query builder that was made inside is refused in a later transaction', async () => {
+  it('a query builder that was created inside the transaction is rejected in a later one', async () => {
     const made = await app.outbox.transaction(async () => app.authors.createQueryBuilder().insert().values(author(2)));
     await expect(app.outbox.transaction(() => made.execute())).rejects.toThrow('Query runner already released');
     expect(await app.authors.count()).toBe(1);
@@ -132,7 +132,7 @@ describe('after the transaction has ended', () => {
   it.each([
     ['root manager', () => app.dataSource.manager],
     ['manager of a repository class', () => app.authorsOnOwnManager.manager],
-  ])('releasing the %s inside does not release the transaction', async (_what, managerOf) => {
+  ])('releasing the %s inside a transaction does not release its connection', async (_what, managerOf) => {
     await app.outbox.transaction(async () => {
       await expect(async () => managerOf().release()).rejects.toThrow('cannot be released');
       await app.authors.save(author(2));
@@ -140,7 +140,7 @@ describe('after the transaction has ended', () => {
     expect(await app.authors.count()).toBe(2);
   });
 
-  it('a manager keeps the keys that TypeORM gave it', async () => {
+  it('a manager keeps the property keys that TypeORM gave it', async () => {
     const untouched = new DataSource({ type: 'postgres', url: app.database.url });
     const inside = await app.outbox.transaction(async () => Object.keys(app.dataSource.manager));
     expect(inside).toEqual(Object.keys(untouched.manager));
@@ -155,7 +155,7 @@ describe('outsideTransaction', () => {
   afterAll(() => app.close());
   beforeEach(() => app.reset());
 
-  it('what runs in it keeps its writes when the transaction around it rolls back', async () => {
+  it('keeps the writes of its callback when the enclosing transaction rolls back', async () => {
     await expect(
       app.outbox.transaction(async () => {
         await app.authors.save(author(2));
@@ -169,7 +169,7 @@ describe('outsideTransaction', () => {
     ]);
   });
 
-  it('emit is refused in it, and a transaction in it is a new one', async () => {
+  it('emit() is rejected in its callback, and a transaction there is a new one', async () => {
     await expect(
       app.outbox.transaction(async () => {
         await outsideTransaction(async () => {

@@ -76,7 +76,7 @@ describe('two copies of the library in one process', () => {
   it.each([
     ['first', 'second'],
     ['second', 'first'],
-  ] as const)('a transaction of the %s copy is joined by one that the %s copy would begin', async (outer, inner) => {
+  ] as const)('a transaction of the %s copy is joined by a nested call of the %s copy', async (outer, inner) => {
     await rollBack(outer, () => transactions[inner].transaction(() => first.orders.save(order())));
     expect(await rows()).toEqual({ orders: 0, events: 0 });
   });

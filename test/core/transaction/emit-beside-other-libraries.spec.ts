@@ -32,7 +32,7 @@ async function stored(app: OutboxApp): Promise<{ orders: number; events: number 
   return row ?? { orders: -1, events: -1 };
 }
 
-describe('beside typeorm-transactional', () => {
+describe('with typeorm-transactional', () => {
   @Injectable()
   class Shop {
     constructor(
@@ -81,7 +81,7 @@ describe('beside typeorm-transactional', () => {
     await app.close();
   });
 
-  it('a decorated method joins its transaction', async () => {
+  it('a decorated method joins a transaction of that library', async () => {
     const shop = await start();
     await shop.place(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
@@ -89,14 +89,14 @@ describe('beside typeorm-transactional', () => {
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
   });
 
-  it('emit(event) joins its transaction, and is refused outside', async () => {
+  it('emit(event) joins a transaction of that library, and is rejected outside one', async () => {
     const shop = await start();
     await shop.placeByHand(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
     await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('outside a transaction');
   });
 
-  it('its transaction inside a decorated method is part of ours', async () => {
+  it('a transaction of that library joins the enclosing decorated method', async () => {
     const shop = await start();
     await shop.placeAround(order(), false);
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
@@ -105,7 +105,7 @@ describe('beside typeorm-transactional', () => {
   });
 });
 
-describe('beside nestjs-cls', () => {
+describe('with nestjs-cls', () => {
   type Host = TransactionHost<TransactionalAdapterTypeOrm>;
 
   @Injectable()
@@ -167,7 +167,7 @@ describe('beside nestjs-cls', () => {
   };
   afterEach(() => app.close());
 
-  it('a decorated method joins its transaction', async () => {
+  it('a decorated method joins a transaction of that library', async () => {
     const shop = await start();
     await shop.place(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
@@ -175,14 +175,14 @@ describe('beside nestjs-cls', () => {
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
   });
 
-  it('emit(event) joins its transaction, and is refused outside', async () => {
+  it('emit(event) joins a transaction of that library, and is rejected outside one', async () => {
     const shop = await start();
     await shop.placeByHand(order());
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });
     await expect(app.outbox.emit(noted(randomUUID()))).rejects.toThrow('outside a transaction');
   });
 
-  it('its transaction inside a decorated method is part of ours', async () => {
+  it('a transaction of that library joins the enclosing decorated method', async () => {
     const shop = await start();
     await shop.placeAround(order(), false);
     expect(await stored(app)).toEqual({ orders: 1, events: 1 });

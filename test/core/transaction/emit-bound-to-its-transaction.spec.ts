@@ -38,7 +38,7 @@ interface Client {
 const clients: readonly (readonly [string, Record<string, unknown>, (client: Client) => void])[] = [
   ['the current client', {}, () => undefined],
   [
-    'a client that does not tell its transaction status',
+    'a client that does not report its transaction status',
     {},
     (client) => {
       client.getTransactionStatus = undefined;
@@ -170,7 +170,7 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
     },
   );
 
-  it("an event that is ready only in a stranger's transaction on the same connection is refused", async () => {
+  it("a delayed emit is rejected if its connection is already in another caller's transaction", async () => {
     let late: Promise<unknown> | undefined;
     const first = app.dataSource.transaction(async (manager) => {
       late = app.outbox.emit(manager, new SlowlyValidated());
@@ -186,7 +186,7 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
     expect(await stored()).toEqual([{ type: 'order.noted' }, { type: 'order.noted' }]);
   });
 
-  it('emit after a statement that failed is refused, and says that the transaction cannot commit', async () => {
+  it('emit() after a failed statement rejects because the transaction cannot commit', async () => {
     const transaction = app.dataSource.transaction(async (manager) => {
       await manager.query('select 1 / 0').catch(() => undefined);
       await app.outbox.emit(manager, noted(randomUUID()));

@@ -65,7 +65,7 @@ const reads: readonly (readonly [string, Work, unknown])[] = [
   ['the ActiveRecord static find', () => Author.find({ order: { id: 'ASC' } }), [{ id: 1 }, { id: 2 }]],
 ];
 
-describe('the DataSource and what hangs on it', () => {
+describe('the DataSource in an ambient transaction', () => {
   let app: LibraryApp;
   beforeAll(async () => {
     app = await startLibraryApp();
@@ -73,7 +73,7 @@ describe('the DataSource and what hangs on it', () => {
   afterAll(() => app.close());
   beforeEach(() => app.reset());
 
-  it.each(writes)('a rolled-back transaction takes back %s', async (_what, write) => {
+  it.each(writes)('a rollback undoes %s', async (_what, write) => {
     const before = await app.rows();
     let inside: unknown;
     await expect(

@@ -24,15 +24,21 @@ const writes: readonly (readonly [string, Work])[] = [
     ({ authors }) => authors.createQueryBuilder().update().set({ name: 'renamed' }).where({ id: 1 }).execute(),
   ],
   ['a cascade', ({ authors }) => authors.save(Object.assign(author(2), { books: [book(2), book(3)] }))],
-  ['a repository extended before the outbox was there', ({ authors }) => extended(authors).add(2)],
+  ['a repository that was extended before the outbox started', ({ authors }) => extended(authors).add(2)],
   ['a repository class on a manager of its own', ({ authorsOnOwnManager }) => authorsOnOwnManager.save(author(2))],
-  ['a query builder of such a class', ({ authorsOnOwnManager }) => authorsOnOwnManager.rename(1, 'renamed')],
   [
-    'the neighbours of such a class',
+    'a query builder of a repository class with its own manager',
+    ({ authorsOnOwnManager }) => authorsOnOwnManager.rename(1, 'renamed'),
+  ],
+  [
+    'another repository obtained from a repository class with its own manager',
     ({ authorsOnOwnManager }) => authorsOnOwnManager.books().update(1, { title: 'x' }),
   ],
   ['a repository class on the root manager', ({ authorsOnRootManager }) => authorsOnRootManager.save(author(2))],
-  ['a query builder of that class', ({ authorsOnRootManager }) => authorsOnRootManager.rename(1, 'renamed')],
+  [
+    'a query builder of a repository class on the root manager',
+    ({ authorsOnRootManager }) => authorsOnRootManager.rename(1, 'renamed'),
+  ],
   ['TreeRepository.save', ({ dataSource }) => dataSource.getTreeRepository(Topic).save(topic(1))],
 ];
 
@@ -70,7 +76,7 @@ describe('injected repositories', () => {
   afterAll(() => app.close());
   beforeEach(() => app.reset());
 
-  it.each(writes)('a rolled-back transaction takes %s back', async (_what, write) => {
+  it.each(writes)('a rollback undoes %s', async (_what, write) => {
     const before = await app.rows();
     let inside: unknown;
     await expect(
@@ -95,7 +101,7 @@ describe('injected repositories', () => {
     else expect(seen).toBe(expected);
   });
 
-  it('a committed transaction keeps all of it', async () => {
+  it('a commit keeps the writes of injected repositories', async () => {
     await app.outbox.transaction(async () => {
       await app.authors.save(author(2));
       await app.authorsOnOwnManager.save(author(3));

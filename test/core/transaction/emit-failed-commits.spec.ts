@@ -83,7 +83,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('it rejects as well when the event was stored before the error', async () => {
+  it('rejects even if the event was stored before the swallowed error', async () => {
     const placed = app.module.get(SwallowingService).emitAndSwallow(randomUUID());
     await expect(placed).rejects.toThrow(TransactionNotCommittedError);
     await expectNothingLeft();
@@ -98,7 +98,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('a statement that nobody awaited and that fails makes the transaction reject', async () => {
+  it('a failed statement that was not awaited makes the transaction reject', async () => {
     let late: Promise<unknown> | undefined;
     const transaction = app.outbox.transaction(async () => {
       await app.orders.insert(order());
@@ -109,7 +109,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('an error that was caught around a nested transaction takes nothing else with it', async () => {
+  it('catching the error of a nested transaction preserves the rest of the outer transaction', async () => {
     await app.outbox.transaction(async () => {
       await app.outbox.emit(noted(randomUUID()));
       await app.dataSource.transaction((manager) => manager.query('select 1 / 0')).catch(() => undefined);
@@ -136,7 +136,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('an emit that nobody awaited and that fails makes the transaction reject', async () => {
+  it('a failed emit that was not awaited makes the transaction reject', async () => {
     const transaction = app.outbox.transaction(async () => {
       await app.orders.insert(order());
       app.outbox.emit(noted('not a UUID')).catch(() => undefined);
@@ -145,7 +145,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('a backend that is lost inside rejects the transaction, and the pool goes on', async () => {
+  it('losing the backend during the transaction rejects it, and the pool stays usable', async () => {
     const transaction = app.outbox.transaction(async (manager) => {
       await app.orders.insert(order());
       await app.outbox.emit(noted(randomUUID()));

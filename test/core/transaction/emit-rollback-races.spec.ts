@@ -40,7 +40,7 @@ class CarelessService {
   }
 }
 
-describe(`${RACES} transactions that roll back while work goes on which nobody awaits`, () => {
+describe(`${RACES} transactions that roll back while unawaited work continues`, () => {
   let app: OutboxApp;
   let careless: CarelessService;
   beforeAll(async () => {
@@ -111,7 +111,7 @@ describe(`${RACES} transactions that roll back while work goes on which nobody a
     await expectNothingStored();
   });
 
-  it('a decorated method that joined leaves nothing behind the transaction around it', async () => {
+  it('a decorated method that joined the enclosing transaction stores nothing', async () => {
     await race(() =>
       app.outbox.transaction(async () => {
         await careless.placeAndGoOn(randomUUID());
@@ -133,7 +133,7 @@ describe(`${RACES} transactions that roll back while work goes on which nobody a
     await expectNothingStored();
   });
 
-  it('a statement of a stranger on the same connection is not joined', async () => {
+  it('a late emit does not join the next transaction on the same connection', async () => {
     const only = await startOutboxApp({ database: app.database, poolSize: 1 });
     try {
       const late: Promise<unknown>[] = [];

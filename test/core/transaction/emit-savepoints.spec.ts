@@ -53,7 +53,7 @@ describe('events in nested transactions', () => {
     expect(await app.database.query('select aggregateid from outbox_aggregate')).toEqual([]);
   });
 
-  it('the same holds inside outbox.transaction without a manager', async () => {
+  it('a nested rollback inside outbox.transaction() removes only its own event if emit() has no manager', async () => {
     await app.outbox.transaction(async () => {
       await app.outbox.emit(noted(one));
       const nested = app.dataSource.transaction(async () => {
@@ -80,25 +80,28 @@ describe('events in nested transactions', () => {
   it.each([
     ['dataSource.transaction', () => app.dataSource],
     ['outbox.transaction', () => app.outbox],
-  ])('nobody is woken when a nested transaction of %s ends, only when the outer one commits', async (_how, opener) => {
-    let inside = 0;
-    const before = watch.claims;
-    await opener().transaction(async (manager) => {
-      await manager.transaction((inner) => app.outbox.emit(inner, noted(one)));
-      // A wake-up would have been sent before this is answered.
-      await manager.query('select 1');
-      inside = watch.claims;
-    });
-    expect(inside).toBe(before);
-    await watch.moreThan(before);
-    await app.memory.waitForCount(1, 10_000);
-  });
+  ])(
+    'the dispatcher is woken by the outer commit, and not when a nested transaction of %s ends',
+    async (_how, opener) => {
+      let inside = 0;
+      const before = watch.claims;
+      await opener().transaction(async (manager) => {
+        await manager.transaction((inner) => app.outbox.emit(inner, noted(one)));
+        // A wake-up would have been sent before this is answered.
+        await manager.query('select 1');
+        inside = watch.claims;
+      });
+      expect(inside).toBe(before);
+      await watch.moreThan(before);
+      await app.memory.waitForCount(1, 10_000);
+    },
+  );
 
   it.each([
     ['a rollback', () => Promise.reject(new Error('rolled back'))],
     ['a constraint that fails at COMMIT', () => app.dataSource.query(`insert into label values ('twice'), ('twice')`)],
     ['a swallowed database error', () => app.dataSource.query('select 1 / 0').catch(() => undefined)],
-  ])('nobody is woken after %s', async (_what, spoil) => {
+  ])('the dispatcher is not woken after %s', async (_what, spoil) => {
     const before = watch.claims;
     const spoilt = app.outbox.transaction(async () => {
       await app.outbox.emit(noted(one));

@@ -31,7 +31,7 @@ describe('outbox.transaction', () => {
     },
   );
 
-  it('inside another transaction refuses an isolation level, which PostgreSQL could not give it any more', async () => {
+  it('rejects an isolation level inside another transaction, because PostgreSQL can no longer set it', async () => {
     const nested = app.outbox.transaction(async () => {
       await app.outbox.emit(noted(randomUUID()));
       await app.outbox.transaction(isolationOf, { isolation: 'SERIALIZABLE' });
@@ -41,7 +41,7 @@ describe('outbox.transaction', () => {
     expect(await app.database.query('select id from outbox_event')).toEqual([]);
   });
 
-  it('gives back what its work gives, and the very error that its work throws', async () => {
+  it('returns the result of its callback, and rethrows its error unchanged', async () => {
     const [result, failure] = [{ a: 1 }, new Error('no')];
     expect(await app.outbox.transaction(async () => result)).toBe(result);
     const thrown = await app.outbox
@@ -52,7 +52,7 @@ describe('outbox.transaction', () => {
     expect(thrown).toBe(failure);
   });
 
-  it('is not what a dispatch runs in that is asked for inside it', async () => {
+  it('does not roll back the work of a drain() that was called inside it', async () => {
     const id = randomUUID();
     await app.outbox.transaction(() => app.outbox.emit(noted(id)));
     const transaction = app.outbox.transaction(async () => {
@@ -65,7 +65,7 @@ describe('outbox.transaction', () => {
   });
 
   it.each(['beforeTransactionCommit', 'afterTransactionCommit'] as const)(
-    "an application's own subscriber that throws in %s is heard, and its event is stored or not as PostgreSQL decided",
+    'rejects if a subscriber throws in %s, and stores the event only if PostgreSQL committed',
     async (hook) => {
       const subscriber: EntitySubscriberInterface = {
         [hook]: () => {
@@ -84,7 +84,7 @@ describe('outbox.transaction', () => {
     },
   );
 
-  it('goes on after the DataSource was ended and begun again', async () => {
+  it('works after the DataSource was destroyed and initialized again', async () => {
     await app.dataSource.destroy();
     await app.dataSource.initialize();
     await expect(

@@ -10,7 +10,7 @@ const undefinedManager = undefined as unknown as EntityManager;
 const nullManager = null as unknown as EntityManager;
 const numberManager = 42 as unknown as EntityManager;
 
-describe('emit where it has no transaction', () => {
+describe('emit() without a transaction', () => {
   let app: OutboxApp;
   let other: TestDatabase;
   let foreign: DataSource;
@@ -45,7 +45,7 @@ describe('emit where it has no transaction', () => {
       'outside a transaction of the default DataSource',
     ],
     ['with an empty list', () => app.outbox.emit([]), 'outside a transaction of the default DataSource'],
-  ])('%s is refused, and the error says what to do', async (_how, emit, message) => {
+  ])('rejects a call %s, and the error names the fix', async (_how, emit, message) => {
     await expect(emit()).rejects.toThrow(NoActiveTransactionError);
     await expect(emit()).rejects.toThrow(message);
     await expect(emit()).rejects.toMatchObject({ code: 'OUTBOX_NO_ACTIVE_TRANSACTION', retryable: false });
@@ -92,7 +92,7 @@ describe('emit where it has no transaction', () => {
     expect(await stored()).toEqual([]);
   });
 
-  it('so it is inside an open transaction of the right one', async () => {
+  it('a manager of another DataSource is rejected even inside a transaction of the outbox DataSource', async () => {
     const transaction = app.outbox.transaction(() =>
       foreign.transaction((manager) => app.outbox.emit(manager, noted(randomUUID()))),
     );
@@ -107,7 +107,7 @@ describe('emit where it has no transaction', () => {
     ['text', 'order.noted'],
     ['null', null],
     ['an object whose constructor is not a function', { constructor: 5 }],
-  ])('%s is no event: it is refused and the transaction stays usable', async (_what, thing) => {
+  ])('%s is rejected as an event, and the transaction stays usable', async (_what, thing) => {
     await app.dataSource.transaction(async (manager) => {
       const event = thing as object;
       await expect(app.outbox.emit(manager, event)).rejects.toThrow(InvalidEventError);
@@ -116,7 +116,7 @@ describe('emit where it has no transaction', () => {
     expect(await stored()).toEqual([]);
   });
 
-  it('every refusal is a rejection, never an exception at the call', () => {
+  it('always rejects its promise, and never throws synchronously', () => {
     const call = app.outbox.emit(nullManager, noted(randomUUID()));
     expect(call).toBeInstanceOf(Promise);
     return expect(call).rejects.toThrow(NoActiveTransactionError);

@@ -146,13 +146,16 @@ describe.each([
       expect(await separate).toBe('serializable');
     });
 
-    it.each(['REQUIRED', 'MANDATORY', 'SUPPORTS'] as const)('%s shares the outcome', async (mode) => {
-      await call(() => transactional(mode, () => write('committed')));
-      await expect(call(() => transactional(mode, () => write('undone')).then(fail))).rejects.toBe(failure);
-      expect(await effects()).toEqual(['committed']);
-    });
+    it.each(['REQUIRED', 'MANDATORY', 'SUPPORTS'] as const)(
+      '%s commits or rolls back with the enclosing transaction',
+      async (mode) => {
+        await call(() => transactional(mode, () => write('committed')));
+        await expect(call(() => transactional(mode, () => write('undone')).then(fail))).rejects.toBe(failure);
+        expect(await effects()).toEqual(['committed']);
+      },
+    );
 
-    it('NESTED does what it does inside a transaction of its own library', async () => {
+    it('NESTED behaves as it does inside a transaction of its own library', async () => {
       await expect(call(() => transactional('NESTED', () => write('nested')).then(fail))).rejects.toBe(failure);
       expect(await effects()).toEqual(name === 'nestjs-cls' ? [] : ['nested']);
     });
@@ -236,7 +239,7 @@ describe.each([
     }
   });
 
-  it('background work does not see the values in its storage', async () => {
+  it("background work does not see the other library's async context", async () => {
     const tenant = () => storage.get('tenant');
     const seen = await transactional('REQUIRED', async () => {
       storage.set('tenant', 'north');
@@ -247,7 +250,7 @@ describe.each([
     expect(seen).toEqual({ inCaller: 'north', inBackground: 'none' });
   });
 
-  it('a dispatch that starts inside its transaction does not see that transaction', async () => {
+  it("a dispatch that starts inside the other library's transaction does not join it", async () => {
     await decorated(async () => undefined);
     const drainAndFail = () => app.dispatcher.drain().then(fail);
     onPublish = () => write('published');

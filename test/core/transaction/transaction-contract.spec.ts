@@ -246,7 +246,7 @@ describe('an @EmitsEvent method', () => {
 });
 
 describe('the inbox', () => {
-  it('is unavailable when the connection is lost during the handler, whatever the handler throws', async () => {
+  it('reports an outage if the connection is lost during the handler, whatever the handler throws', async () => {
     const cutOff = receive(async () => {
       proxy.refuse(ANY);
       await write('own').catch(() => Promise.reject(failure));
@@ -254,18 +254,22 @@ describe('the inbox', () => {
     await expect(cutOff).rejects.toThrow(InboxUnavailableError);
   });
 
-  it('is unavailable when the server is silent and accepts no new connection', async () => {
+  it('reports an outage if the server does not respond and accepts no new connection', async () => {
     await leaveInPool('select 1');
     proxy.swallow(ANY, 'dead');
     proxy.swallowFrames('R');
     await expect(receive(() => write('own'))).rejects.toThrow(InboxUnavailableError);
   });
 
-  it.each(['25006', '53100', '53300', '57P01', '58030'])('is unavailable after a wrapped SQLSTATE %s', async (code) => {
-    const raise = `do $$ begin raise sqlstate '${code}'; end $$`;
-    const wrapping = () => app.dataSource.query(raise).catch((cause) => Promise.reject(new Error('failed', { cause })));
-    await expect(receive(wrapping)).rejects.toThrow(InboxUnavailableError);
-  });
+  it.each(['25006', '53100', '53300', '57P01', '58030'])(
+    'reports an outage after a wrapped SQLSTATE %s',
+    async (code) => {
+      const raise = `do $$ begin raise sqlstate '${code}'; end $$`;
+      const wrapping = () =>
+        app.dataSource.query(raise).catch((cause) => Promise.reject(new Error('failed', { cause })));
+      await expect(receive(wrapping)).rejects.toThrow(InboxUnavailableError);
+    },
+  );
 
   it("does not report a handler's own faults as an outage", async () => {
     const refused = Object.assign(new Error('another service is down'), { code: 'ECONNREFUSED' });

@@ -100,7 +100,7 @@ describe.each<[string, (work: Work) => Promise<unknown>]>([
       if (nested.status === 'rejected') throw nested.reason;
     },
   ],
-])('a branch that is still running when %s rolls back', (_, open) => {
+])('an async branch that is still running when %s rolls back', (_, open) => {
   it.each<[string, Work]>([
     ['a write', save],
     ['an emit', () => app.outbox.emit(noted(randomUUID()))],
@@ -114,7 +114,7 @@ describe.each<[string, (work: Work) => Promise<unknown>]>([
 });
 
 describe('work that was rolled back', () => {
-  it('has one effect after the redelivery of its message', async () => {
+  it('takes effect once after the redelivery of its message', async () => {
     const id = randomUUID();
     await Promise.allSettled([failBeside((work) => receive(work, id), save)]);
     await receive(save, id);
@@ -230,8 +230,8 @@ describe('a transaction', () => {
   });
 
   it.each<[string, Work, Work, number]>([
-    ['a read beside a failed write', () => app.orders.count(), save, 0],
-    ['a write beside a failed read', save, () => app.orders.findBy({ amountCents: 1 }), 1],
+    ['a read that runs concurrently with a failed write', () => app.orders.count(), save, 0],
+    ['a write that runs concurrently with a failed read', save, () => app.orders.findBy({ amountCents: 1 }), 1],
   ])('commits %s', async (_, beside, inside, orders) => {
     const [started, done] = [gate(), gate()];
     await decorated(() =>
@@ -265,7 +265,7 @@ describe('a transaction', () => {
     },
   );
 
-  it('lets a call roll back to a savepoint that it set in a longer text', async () => {
+  it('lets a call roll back to a savepoint that it set in a multi-statement query', async () => {
     await app.outbox.transaction(() =>
       decorated(async () => {
         await app.dataSource.query('select 1; savepoint mine');
@@ -374,7 +374,7 @@ describe('a subscriber', () => {
     await expectStored(1, 1);
   });
 
-  it('is told of a nested transaction, as in plain TypeORM', async () => {
+  it('is notified of a nested transaction, as in plain TypeORM', async () => {
     const events: string[] = [];
     const hooks = ['Start', 'Commit', 'Rollback'].flatMap((step) => [
       `beforeTransaction${step}`,

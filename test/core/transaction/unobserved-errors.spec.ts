@@ -79,7 +79,7 @@ describe('refused work that is not awaited', () => {
   });
 });
 
-it('a call that rejects with the error of its emit is left to Node if nothing handles it', async () => {
+it('a call that rejects with the error of its emit causes an unhandled rejection if nothing catches it', async () => {
   void app.outbox.transaction(() => app.outbox.emit(noted('not a UUID')));
   await eventually(() => expect(unhandled).toEqual([expect.any(InvalidEventError)]));
 });
@@ -90,19 +90,22 @@ it.each<[string, (work: Work) => Promise<unknown>]>([
     'a transaction around a call',
     (work) => app.dataSource.transaction((manager) => app.outbox.enlist(Object(manager.queryRunner), work)),
   ],
-])('%s that rejects with the error of an awaited statement is left to Node if nothing handles it', async (_, run) => {
-  void run(async () => {
-    await app.dataSource.query('select 1 / 0').catch(() => undefined);
-    await app.orders.count();
-  });
-  await eventually(() => expect(logged.length + unhandled.length).toBeGreaterThan(0));
-  expect({ logged, unhandled }).toEqual({ logged: [], unhandled: [expect.any(TransactionNotCommittedError)] });
-});
+])(
+  '%s that rejects with the error of an awaited statement causes an unhandled rejection if nothing catches it',
+  async (_, run) => {
+    void run(async () => {
+      await app.dataSource.query('select 1 / 0').catch(() => undefined);
+      await app.orders.count();
+    });
+    await eventually(() => expect(logged.length + unhandled.length).toBeGreaterThan(0));
+    expect({ logged, unhandled }).toEqual({ logged: [], unhandled: [expect.any(TransactionNotCommittedError)] });
+  },
+);
 
 describe('a failed emit in a call of RecordingOutbox', () => {
   it.each<[string, object]>([
     ['an invalid event', noted('not a UUID')],
-    ['something that is no event', {}],
+    ['a value that is not an event', {}],
   ])('fails the call if nothing handles its error: %s', async (_, event) => {
     const outbox = new RecordingOutbox();
     const call = outbox.transaction(async () => {
@@ -146,7 +149,7 @@ describe.each(['outbox', 'dataSource'] as const)('a failed emit in %s.transactio
 });
 
 it.each<[string, Work]>([
-  ['an emit of something that is no event', () => app.outbox.emit({})],
+  ['an emit of a value that is not an event', () => app.outbox.emit({})],
   [
     'an emit with a manager that has no transaction',
     () => app.outbox.emit(app.dataSource.createQueryRunner().manager, noted(randomUUID())),

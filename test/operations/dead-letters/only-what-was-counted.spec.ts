@@ -21,12 +21,12 @@ it.each([
   ['dead-letters discard --destination shipping', '2 dead letters discarded'],
   ['dead-letters redrive --all --limit 1', '1 dead letter redriven'],
   ['keys release --all', '2 aggregates released'],
-])('%s leaves an older delivery that dies during the prompt', async (command, result) => {
+])('%s skips an older delivery that becomes a dead letter during the prompt', async (command, result) => {
   expect((await confirm(command, () => changeOldest('status = 1'))).out).toContain(result);
   expect(await oldest()).toEqual([{ status: 1, holds_key: true }]);
 });
 
-it('events discard leaves an older delivery whose attempt ends during the prompt', async () => {
+it('events discard skips an older delivery whose attempt ends during the prompt', async () => {
   await changeOldest("lease_until = now() + interval '1 hour'");
   const { out } = await confirm('events discard --destination shipping', () => changeOldest('lease_until = null'));
   expect(out).toContain('2 pending events discarded');
@@ -34,7 +34,7 @@ it('events discard leaves an older delivery whose attempt ends during the prompt
 });
 
 it.each(['discard', 'redrive'])(
-  'the dashboard does not %s an older delivery that died after the count',
+  'the dashboard does not %s an older delivery that became a dead letter after the count',
   async (verb) => {
     const filter = { destination: 'shipping' };
     const counted = async (): Promise<object> => {

@@ -7,7 +7,7 @@ import { type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.j
 
 const HOUR_MS = 3_600_000;
 
-describe('an aggregate that is held back', () => {
+describe('a blocked aggregate', () => {
   let app: OutboxApp;
   let answers: Map<string, 'dead' | 'retry'>;
   beforeEach(async () => {
@@ -35,7 +35,7 @@ describe('an aggregate that is held back', () => {
       .filter(({ envelope }) => envelope.aggregateId === order)
       .map(({ envelope }) => envelope.sequence);
 
-  it('is listed with what it waits for and how many wait', async () => {
+  it('is listed with the blocking event and the number of waiting events', async () => {
     const [dead, waiting, fine] = [randomUUID(), randomUUID(), randomUUID()];
     answers.set(dead, 'dead').set(waiting, 'retry');
     for (const order of [dead, waiting, fine]) await placed(order);
@@ -53,7 +53,7 @@ describe('an aggregate that is held back', () => {
     expect(accepted(fine)).toEqual([1n, 2n, 3n]);
   });
 
-  it('goes on in order when its dead letter is passed over, which stays a dead letter', async () => {
+  it('continues in order when it is released, and its dead letter remains', async () => {
     const [order, other] = [randomUUID(), randomUUID()];
     answers.set(order, 'dead').set(other, 'dead');
     await placed(order);
@@ -76,7 +76,7 @@ describe('an aggregate that is held back', () => {
     expect(await blocked().list()).toEqual([]);
   });
 
-  it('keeps its place while its first event waits for the next attempt', async () => {
+  it('stays blocked while its first event waits for a retry', async () => {
     const order = randomUUID();
     answers.set(order, 'retry');
     await placed(order);

@@ -56,7 +56,7 @@ describe('a receiver that fails', () => {
     expect(await app.database.query('select count(*)::int as waiting from outbox_delivery')).toEqual([{ waiting: 0 }]);
   });
 
-  it('an event that failed for good is listed with its reason, and put back it is delivered under the same id', async () => {
+  it('a dead letter is listed with its reason, and a redrive delivers it under the same id', async () => {
     failures = 4;
     const [id] = await emit(noted(randomUUID()));
     await drainUntil(4);
@@ -93,7 +93,7 @@ describe('a receiver that fails', () => {
     expect(receiver.requests.slice(4).map(({ headers }) => headers['webhook-id'])).toEqual(ids);
   });
 
-  it('a discarded event is gone for good, stays in the log, and its aggregate goes on', async () => {
+  it('a discarded event is never delivered, stays in the event log, and no longer blocks its aggregate', async () => {
     failures = 4;
     const order = randomUUID();
     const ids = await emit(step(order, 1), step(order, 2));
@@ -104,7 +104,7 @@ describe('a receiver that fails', () => {
     expect(await app.database.query('select count(*)::int as logged from outbox_event')).toEqual([{ logged: 2 }]);
   });
 
-  it('what was tried is shown with its times and reasons, a redrive with who asked for it, and the event itself', async () => {
+  it('a dead letter shows its event, the time and reason of each attempt, and the operator of each redrive', async () => {
     failures = 4;
     const order = randomUUID();
     await emit(step(order, 1), step(order, 2));
@@ -148,7 +148,7 @@ describe('a receiver that fails', () => {
     }
   });
 
-  it('redriven with a rate they become due one after the other, and only so many as asked for', async () => {
+  it('a redrive with a rate staggers the due times, and respects its limit', async () => {
     failures = 100;
     await emit(...Array.from({ length: 4 }, () => noted(randomUUID())));
     await drainUntil(16);
@@ -161,7 +161,7 @@ describe('a receiver that fails', () => {
     expect(due.map(({ seconds }) => seconds)).toEqual([0, 1, 2]);
   });
 
-  it('are selected by type, aggregate and time', async () => {
+  it('dead letters are selected by type, aggregate and time', async () => {
     failures = 100;
     const order = randomUUID();
     await emit(noted(order), step(order, 1), noted(randomUUID()));
@@ -175,7 +175,7 @@ describe('a receiver that fails', () => {
     expect(await deadLetters().count()).toBe(2);
   });
 
-  it('what was decided about them is recorded with who and why, in the same transaction; what reached nothing is not', async () => {
+  it('an action is audited with its operator and reason in the same transaction, unless it changed nothing', async () => {
     failures = 8;
     await emit(noted(randomUUID()), noted(randomUUID()));
     await drainUntil(8);
@@ -198,7 +198,7 @@ describe('a receiver that fails', () => {
     expect(await log.list({ limit: 1 })).toHaveLength(1);
   });
 
-  it('an id that cannot be one, a change without a name, and one without a reason are refused', async () => {
+  it('a malformed id, a missing operator and a missing reason are rejected', async () => {
     await expect(deadLetters().redrive({ ids: ["1'"] }, byHand)).rejects.toThrow('an array of numeric ids');
     await expect(deadLetters().show('x')).rejects.toThrow('not a delivery id');
     const letters = { destination: 'receiver' };

@@ -8,7 +8,7 @@ const FAILED_LONG_AGO = `failed_at = now() - interval '8 days', redriven_at = no
   receiver = 'endpoint acme', endpoint = 'acme', is_postponed = true`;
 const AFRESH = { status: 0, is_new: true, failed_at: null, receiver: null, is_postponed: false, endpoint: 'acme' };
 
-describe('a delivery that is queued again forgets its failures, but keeps its endpoint', () => {
+describe('a delivery that is queued again', () => {
   let app: OutboxApp;
   beforeEach(async () => {
     app = await startOutboxApp({ outbox: { completion: 'keep' } });
@@ -22,13 +22,13 @@ describe('a delivery that is queued again forgets its failures, but keeps its en
       from outbox_delivery`,
     );
 
-  it('after a redrive', async () => {
+  it('has its failures reset and keeps its endpoint after a redrive', async () => {
     await app.database.query(`update outbox_delivery set status = 1, ${FAILED_LONG_AGO}`);
     await app.module.get(DeadLetterService).redrive({ destination: 'memory' }, byHand);
     expect(await deliveries()).toEqual([AFRESH]);
   });
 
-  it('after a replay of a kept delivery', async () => {
+  it('has its failures reset and keeps its endpoint after a replay with completion "keep"', async () => {
     await app.dispatcher.drain();
     await app.database.query(`update outbox_delivery set ${FAILED_LONG_AGO}`);
     await app.module.get(ReplayService).replay({ destination: 'memory' }, byHand);

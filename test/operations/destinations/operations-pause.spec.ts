@@ -6,7 +6,7 @@ import { byHand } from '../../support/by-hand.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, OrderNoted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 
-describe('a destination that somebody pauses', () => {
+describe('a destination that an operator pauses', () => {
   let app: OutboxApp;
   let other: MemoryTransport;
   beforeEach(async () => {
@@ -29,7 +29,7 @@ describe('a destination that somebody pauses', () => {
   const destinations = (): DestinationService => app.module.get(DestinationService);
   const stateOf = async (name: string) => (await destinations().list()).find(({ destination }) => destination === name);
 
-  it('gets nothing, loses nothing and spends no attempt, while the others go on', async () => {
+  it('receives nothing, loses nothing and spends no attempt, while other destinations continue', async () => {
     expect(await destinations().pause('memory', byHand)).toBe(true);
     const ids = await emit(noted(randomUUID()), step(randomUUID(), 1));
     expect(await app.dispatcher.drain()).toMatchObject({ claimed: 1, delivered: 1 });
@@ -41,7 +41,7 @@ describe('a destination that somebody pauses', () => {
     expect((await stateOf('memory'))?.pause).toMatchObject({ by: byHand.by, reason: byHand.reason });
   });
 
-  it('goes on when it is resumed, without a restart, with everything that waited', async () => {
+  it('receives its backlog when it is resumed, without a restart', async () => {
     await destinations().pause('memory', byHand);
     const ids = await emit(noted(randomUUID()), step(randomUUID(), 1));
     await app.dispatcher.drain();
@@ -69,7 +69,7 @@ describe('a destination that somebody pauses', () => {
     ).toEqual([{ failures: 3, isDue: true }]);
   });
 
-  it('is paused and resumed once, and each is recorded with who and why', async () => {
+  it('is paused and resumed only once, and both actions are audited with operator and reason', async () => {
     const why = (reason: string) => ({ by: 'an operator', reason });
     expect(await destinations().pause('memory', why('their deployment'))).toBe(true);
     expect(await destinations().pause('memory', why('again'))).toBe(false);
@@ -82,7 +82,7 @@ describe('a destination that somebody pauses', () => {
     ]);
   });
 
-  it('that nobody knows is refused with the names that are known, and nothing is written', async () => {
+  it('an unknown destination is rejected with the list of known names, and nothing is written', async () => {
     await expect(destinations().pause('memroy', byHand)).rejects.toThrow(
       'pause() received "memroy", which is not a destination. Known destinations: memory, other.',
     );
@@ -91,7 +91,7 @@ describe('a destination that somebody pauses', () => {
 });
 
 describe('a destination that gets events', () => {
-  it('shows how much went through it and when, soon after', async () => {
+  it('reports its delivery count and last delivery time shortly afterwards', async () => {
     const app = await startOutboxApp();
     try {
       await app.outbox.transaction(() => app.outbox.emit([noted(randomUUID()), noted(randomUUID())]));

@@ -124,7 +124,7 @@ it.for(CALLS)('an emit that follows a running erasure is kept $title', async ({ 
   expect(await notesOf(id)).toEqual(['after']);
 });
 
-it('@EmitsEvent keeps its event after an erasure, and an earlier call loses its own', async () => {
+it('the event of an @EmitsEvent method survives an erasure, and the event of an earlier call is erased', async () => {
   const customers = app.module.get(Customers);
   await app.outbox.transaction(() => Promise.all([customers.rename('decorated'), customers.forget('decorated')]));
   expect(await notesOf('decorated')).toEqual(['after']);

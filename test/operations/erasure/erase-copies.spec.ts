@@ -53,12 +53,12 @@ describe('erasing an aggregate whose events caused others', () => {
     return app;
   }
 
-  it('reports the caused events that it leaves', async () => {
+  it('reports the caused events that it does not erase', async () => {
     const app = await startWithCopies();
     expect(await app.outbox.erase(customer('a'))).toMatchObject({ events: 1, scheduled: 0, causedLeft: 1 });
   });
 
-  it('follows them with includeCaused, after a dry run with the same counts', async () => {
+  it('erases the caused events with includeCaused, after a dry run with the same counts', async () => {
     const app = await startWithCopies();
     await emit(app, changed('a', { note: SECRET }));
     const request = { ...customer('a'), includeCaused: true };
@@ -74,7 +74,7 @@ describe('erasing an aggregate whose events caused others', () => {
     expect(await columnsWith(app.database, 'its own')).toEqual(['outbox_event.payload']);
   });
 
-  it('shows the counts on the command line before it asks', async () => {
+  it('prints the counts before the CLI prompts for confirmation', async () => {
     const app = await startWithCopies();
     const args = ['erase', '--url', app.database.url, '--aggregate-type', 'customer', '--aggregate-id', 'a'];
     expect((await outboxHere([...args, '--dry-run'])).out).toMatch(/1 event and 0 scheduled.*--include-caused/s);

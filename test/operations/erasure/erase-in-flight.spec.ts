@@ -13,7 +13,7 @@ it.each([
   ['succeeds', 'archive'],
   ['fails', 'delete'],
 ] as const)(
-  'an event after an erasure runs last if the running call %s, with completion %s',
+  'an event emitted after an erasure waits for the call in flight, which %s, with completion %s',
   async (end, completion) => {
     const finished: (string | undefined)[] = [];
     let duringCall = async (): Promise<void> => undefined;

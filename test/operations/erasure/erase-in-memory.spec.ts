@@ -13,7 +13,7 @@ beforeEach(async () => {
   await outbox.emit([changed('a'), changed('b')]);
 });
 
-it('later events continue the sequence', async () => {
+it('events that are emitted after an erasure continue the sequence', async () => {
   expect(await outbox.erase(customer('a'))).toMatchObject({ events: 1 });
   await outbox.emit(changed('a'));
   expect(recorded()).toEqual(['b #1', 'a #2']);

@@ -42,7 +42,7 @@ const DATABASES: Record<string, () => Promise<DataSourceOptions>> = {
 
 describe('erasing from an inbox', () => {
   it.each(Object.entries(DATABASES))(
-    '%s: parked messages, errors and results go, and later events apply',
+    '%s: parked messages, errors and results are erased, and later events are processed',
     async (_, open) => {
       const app = await Test.createTestingModule({
         imports: [TypeOrmModule.forRoot(await open()), InboxModule.forRoot({ migrate: 'auto' })],

@@ -156,7 +156,7 @@ describe.each(['plain', 'partitioned'])('erasing from a %s log', (layout) => {
   });
 
   it.each(['dead', 'retry', 'unreachable'] as const)(
-    'a late "%s" outcome stores no error and revives nothing',
+    'a late "%s" outcome stores no error and does not restore the erased delivery',
     async (kind) => {
       const secret = `late-${kind}@example.com`;
       await emit(kind, secret);

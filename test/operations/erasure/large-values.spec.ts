@@ -46,11 +46,11 @@ it.each(['returned', 'thrown'])('a long value is masked in an error that is %s',
   expect(letter?.error).toMatch(/rejected \[sensitive\]$/);
 });
 
-it('overlapping values leave no part of either', () => {
+it('overlapping sensitive values are both masked completely', () => {
   expect(maskText('no Anna Maria Lopez here', ['Anna Maria', 'Maria Lopez'])).toBe('no [sensitive] here');
 });
 
-it('the marks of a large dictionary stay small, and mask all of it', async () => {
+it('the sensitive-field markers of a large dictionary stay small, and mask all of it', async () => {
   const contact = Object.assign(new Contact(), { phone: '496 0000', label: 'home' });
   const id = await emit({
     relatives: Object.fromEntries(Array.from({ length: 10_000 }, (_, n) => [`r${n}`, contact])),

@@ -84,7 +84,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it('receivers get the values, and the dashboard, the CLI, logs and stored errors do not', async () => {
+it('receivers get sensitive values, and the dashboard, the CLI, logs and stored errors do not', async () => {
   const logs = [vi.spyOn(Logger.prototype, 'error'), vi.spyOn(Logger.prototype, 'warn')];
   onTestFinished(() => void vi.restoreAllMocks());
   const [id = ''] = await outbox.transaction(() => outbox.emit(changed('a', FIELDS), { headers: { tenant: 't' } }));

@@ -69,7 +69,7 @@ describe('a destination whose failures can be an outage or bad events', () => {
     expect(await health()).toMatchObject({ status: 'up', lastError: 'HTTP 500' });
   });
 
-  it('is failing instead once attempts are spent', async () => {
+  it('is reported as failing once its failures spend attempts', async () => {
     await emitDue(noted(randomUUID()), 'HTTP 500');
     await app.database.query(`update outbox_delivery set attempts = 3,
       history = (select jsonb_agg(jsonb_build_object('at', now(), 'attempt', n, 'error', 'HTTP 500')) from generate_series(1, 3) n)`);
@@ -123,7 +123,7 @@ describe('a call that takes longer than stalledAfterMs', () => {
 describe('a destination that is certainly down', () => {
   it.each([
     ['its circuit breaker is open', [FAILING, OPEN, 'is_down = true']],
-    ['a released dispatcher opened its circuit breaker', [OPEN, `last_error = 'HTTP 500'`]],
+    ['a dispatcher of an earlier release opened its circuit breaker', [OPEN, `last_error = 'HTTP 500'`]],
     ['its circuit breaker stays closed after maxOutageMs', [FAILING, 'is_down = true']],
   ])('is unreachable and down when %s', async (_case, columns) => {
     await destinationHas(...columns);

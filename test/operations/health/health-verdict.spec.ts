@@ -12,7 +12,7 @@ import { noted, step } from '../../support/outbox-app.js';
 const ERROR = 'HTTP 422: unknown sku';
 const HEALTHY = { page: { status: 'healthy' }, code: 0, cli: { state: ['ok'] }, terminus: { status: 'up' } };
 
-describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 }, () => {
+describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () => {
   let app: DashboardApp;
   let outcome: PublishOutcome;
   beforeEach(async () => {
@@ -46,7 +46,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     ['retry', 'unordered', noted, 'failing'],
     ['retry', 'ordered', (id: string) => step(id, 1), 'failing'],
     ['dead', 'unordered', noted, 'dead letters'],
-  ] as const)('on a destination that returns %s for every %s event', async (kind, _, event, state) => {
+  ] as const)('agree on a destination that returns %s for every %s event', async (kind, _, event, state) => {
     await attempt({ kind, error: 'an earlier error' }, 2, event);
     await attempt({ kind, error: ERROR }, 1, event);
     await app.database.query(`update outbox_destination set progressed_at = now() - interval '50 seconds'`);
@@ -59,7 +59,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     expect((await status()).out).toMatch(new RegExp(`^shipping +failing[^]*${ERROR}`, 'm'));
   });
 
-  it('that a long outage is down, although probes keep rescheduling its events', async () => {
+  it('report a long outage as down, although probes keep rescheduling its events', async () => {
     await attempt({ kind: 'unreachable', error: ERROR }, 8);
     await app.database.query("update outbox_delivery set created_at = now() - interval '2 minutes'");
     expect(await verdicts()).toMatchObject({
@@ -69,7 +69,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     });
   });
 
-  it('that one failed attempt is normal, and that a delivery ends a series of failures', async () => {
+  it('treat one failed attempt as normal, and a delivery as the end of a series of failures', async () => {
     await attempt({ kind: 'retry', error: ERROR }, 1);
     expect(await verdicts()).toMatchObject({ ...HEALTHY, cli: { lastError: ERROR } });
     await attempt({ kind: 'retry', error: ERROR }, 2);
@@ -80,7 +80,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     expect(await verdicts()).toMatchObject(HEALTHY);
   });
 
-  it('that dead letters degrade a destination until they are redriven', async () => {
+  it('report a destination as degraded until its dead letters are redriven', async () => {
     await attempt({ kind: 'dead', error: ERROR }, 3);
     await app.database.query('update outbox_destination set progressed_at = now()');
     expect(await verdicts()).toMatchObject({
@@ -93,7 +93,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     expect(await verdicts()).toMatchObject(HEALTHY);
   });
 
-  it('on the age at which a destination lags, also if the oldest event waits for a retry', async () => {
+  it('agree on the age at which a destination lags, even if the oldest event waits for a retry', async () => {
     await waiting(`created_at = now() - interval '2 minutes'`);
     expect(await verdicts()).toMatchObject(HEALTHY);
     await waiting(`created_at = now() - interval '6 minutes', available_at = now() + interval '1 hour'`);
@@ -106,7 +106,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     });
   });
 
-  it('that nothing is dispatched, unless a flag allows the wait', async () => {
+  it('report that nothing is dispatched, unless a flag allows the wait', async () => {
     await waiting(`available_at = now() - interval '2 minutes'`);
     expect(await verdicts()).toMatchObject({
       page: { status: 'stopped' },
@@ -118,7 +118,7 @@ describe('the dashboard, outbox status and Terminus agree', { timeout: 60_000 },
     expect((await status('--max-age', '30d')).code).toBe(0);
   });
 
-  it('on expired leases', async () => {
+  it('agree on expired leases', async () => {
     await waiting(`lease_until = now() - interval '1 second'`);
     expect(await verdicts()).toMatchObject({
       page: { status: 'degraded' },

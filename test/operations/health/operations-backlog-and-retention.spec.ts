@@ -6,7 +6,7 @@ import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbo
 
 const HOUR_MS = 3_600_000;
 
-describe('what whoever is on call can ask', () => {
+describe('the backlog report', () => {
   let app: OutboxApp;
   let answer: 'delivered' | 'retry' | 'dead';
   beforeEach(async () => {
@@ -24,7 +24,7 @@ describe('what whoever is on call can ask', () => {
   const emit = (...events: object[]): Promise<string[]> => app.outbox.transaction(() => app.outbox.emit(events));
   const backlog = async () => (await app.module.get(BacklogService).read())[0];
 
-  it('depth by state, attempts, dead letters and the age of the oldest undelivered event', async () => {
+  it('includes depth by state, attempts, dead letters and the age of the oldest undelivered event', async () => {
     answer = 'dead';
     await emit(noted(randomUUID()));
     await app.dispatcher.drain();
@@ -48,7 +48,7 @@ describe('what whoever is on call can ask', () => {
     expect(figures?.oldestUndeliveredMs).toBeLessThan(HOUR_MS + 60_000);
   });
 
-  it('a lease that is running and one that ended without an outcome are told apart', async () => {
+  it('distinguishes a valid lease from a lease that expired without an outcome', async () => {
     await emit(noted(randomUUID()), noted(randomUUID()));
     await app.database.query(
       `update outbox_delivery set attempts = 1, lease_version = 7,

@@ -6,43 +6,40 @@ import { explain } from '../../support/query-plan.js';
 /** Two indexes' first entries, and two lookups for each of 32 lanes. */
 const FEW_PAGES = 1500;
 
-describe.each([5000, 3])(
-  'the health of an outbox beside 200,000 waiting events of up to %i aggregates',
-  (aggregates) => {
-    let queue: OutboxQueue;
-    beforeAll(async () => {
-      queue = await startOutboxQueue();
-      await queue.database.query(`insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane)
+describe.each([5000, 3])('the health check with 200,000 pending events of up to %i aggregates', (aggregates) => {
+  let queue: OutboxQueue;
+  beforeAll(async () => {
+    queue = await startOutboxQueue();
+    await queue.database.query(`insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane)
       select gen_random_uuid(), 'memory', 20, case when n % 2 = 0 then n % ${aggregates} end, case when n % 2 = 0 then (n % ${aggregates}) & 31 end
       from generate_series(1, 200000) n`);
-      await queue.database.query('vacuum (analyze) outbox_delivery');
-    });
-    afterAll(() => queue.close());
+    await queue.database.query('vacuum (analyze) outbox_delivery');
+  });
+  afterAll(() => queue.close());
 
-    it('is seen at the first entries of indexes, and the queue is not read', async () => {
-      const { reads, buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
-      expect(reads.filter((read) => read.endsWith(' outbox_delivery'))).toEqual([]);
-      expect(reads).toContain('Index Scan outbox_delivery outbox_delivery_unordered');
-      expect(buffers).toBeLessThan(FEW_PAGES);
-    });
+  it('reads only the first entries of indexes, and does not scan the queue', async () => {
+    const { reads, buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
+    expect(reads.filter((read) => read.endsWith(' outbox_delivery'))).toEqual([]);
+    expect(reads).toContain('Index Scan outbox_delivery outbox_delivery_unordered');
+    expect(buffers).toBeLessThan(FEW_PAGES);
+  });
 
-    it('does not read the queue for an open circuit breaker or for failing endpoints', async () => {
-      await queue.database.query(`update outbox_destination set failures = 1, failing_since = now(), failed_count = 3;
+  it('does not read the queue for an open circuit breaker or for failing endpoints', async () => {
+    await queue.database.query(`update outbox_destination set failures = 1, failing_since = now(), failed_count = 3;
         update outbox_delivery set last_error = 'HTTP 500', receiver = '1' where id <= 50000;
         insert into outbox_destination_receiver (destination, receiver, kind, name, failures, failing_since)
         select 'memory', n, 'endpoint', n, 1, now() from generate_series(1, 20) n`);
-      await queue.database.query('vacuum (analyze) outbox_delivery');
-      const { reads, buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
-      expect(reads.filter((read) => read.endsWith(' outbox_delivery'))).toEqual([]);
-      expect(reads.join()).toContain('outbox_delivery_by_receiver');
-      expect(buffers).toBeLessThan(FEW_PAGES);
-    });
+    await queue.database.query('vacuum (analyze) outbox_delivery');
+    const { reads, buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
+    expect(reads.filter((read) => read.endsWith(' outbox_delivery'))).toEqual([]);
+    expect(reads.join()).toContain('outbox_delivery_by_receiver');
+    expect(buffers).toBeLessThan(FEW_PAGES);
+  });
 
-    it('is not compiled by JIT, even if the table of destinations has no statistics', async () => {
-      await queue.database.query(`insert into outbox_destination_receiver (destination, receiver, kind, name, failures)
+  it('is not compiled by JIT, even if the table of destinations has no statistics', async () => {
+    await queue.database.query(`insert into outbox_destination_receiver (destination, receiver, kind, name, failures)
         select 'memory', 'host ' || n, 'host', n, 1 from generate_series(1, 2000) n; analyze outbox_destination_receiver`);
-      const [row] = await queue.database.query(`explain (format json) ${readVitalSignsSql(tableNames)}`, [['memory']]);
-      expect(JSON.stringify(row)).not.toContain('"JIT"');
-    });
-  },
-);
+    const [row] = await queue.database.query(`explain (format json) ${readVitalSignsSql(tableNames)}`, [['memory']]);
+    expect(JSON.stringify(row)).not.toContain('"JIT"');
+  });
+});

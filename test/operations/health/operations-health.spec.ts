@@ -59,7 +59,7 @@ describe('the health of an outbox', () => {
     return { status, reasons: destinations[0]?.reasons ?? [] };
   };
 
-  it('is up where there is nothing to do, however long nothing was delivered', async () => {
+  it('is up if the queue is empty, however old the last delivery is', async () => {
     await start();
     expect(await health()).toEqual({ status: 'up', reasons: [] });
     await emit(noted(randomUUID()));
@@ -72,7 +72,7 @@ describe('the health of an outbox', () => {
     ['unordered', noted],
     ['ordered', (id: string) => step(id, 1)],
   ])(
-    'is down where %s work waits and nothing is delivered, although the process lives, and up again after',
+    'is down while %s events wait and the running process delivers nothing, and is up afterwards',
     async (_kind, event) => {
       await start();
       await emit(event(randomUUID()));
@@ -91,7 +91,7 @@ describe('the health of an outbox', () => {
     },
   );
 
-  it('is down while a destination cannot be reached for long, says why, and is up when it can', async () => {
+  it('is down with the reason during a long outage of a destination, and is up afterwards', async () => {
     await start(() => ({ kind: 'unreachable', error: 'connection refused' }));
     await emit(noted(randomUUID()));
     await app.dispatcher.drain();
@@ -105,7 +105,7 @@ describe('the health of an outbox', () => {
     expect(await health()).toEqual({ status: 'up', reasons: [] });
   });
 
-  it('is no more than degraded while a large backlog moves', async () => {
+  it('is at worst degraded while a large backlog is being delivered', async () => {
     await start();
     await emit(noted(randomUUID()), noted(randomUUID()));
     await letTimePass(10 * MINUTE_MS);
@@ -116,7 +116,7 @@ describe('the health of an outbox', () => {
     expect(await health()).toEqual({ status: 'degraded', reasons: ['the oldest event has waited for 10 min'] });
   });
 
-  it('is degraded by dead letters, and not down by what waits behind one', async () => {
+  it('is degraded by dead letters, and the events that they block do not make it down', async () => {
     await start(() => ({ kind: 'dead', error: 'no' }));
     const order = randomUUID();
     await emit(step(order, 1), step(order, 2));
@@ -129,7 +129,7 @@ describe('the health of an outbox', () => {
     expect(await health()).toEqual({ status: 'up', reasons: [] });
   });
 
-  it('is degraded, and not down, where somebody has paused the destination', async () => {
+  it('is degraded, and not down, while an operator has paused the destination', async () => {
     await start();
     await app.module.get(DestinationService).pause('memory', byHand);
     await emit(noted(randomUUID()));
@@ -137,7 +137,7 @@ describe('the health of an outbox', () => {
     expect(await health()).toEqual({ status: 'degraded', reasons: ['paused by an operator'] });
   });
 
-  it('stands on the health endpoint of the application, with the reasons', async () => {
+  it('is reported with its reasons by the health endpoint of the application', async () => {
     await start();
     const controller = app.module.get(HealthController);
     await expect(controller.check()).resolves.toMatchObject({ status: 'ok', details: { outbox: { status: 'up' } } });
@@ -157,7 +157,7 @@ describe('the health of an outbox', () => {
     });
   });
 
-  it('is down when the database cannot be asked', async () => {
+  it('is down when the database query fails', async () => {
     await start();
     await shutOut(app.database);
     try {
@@ -169,7 +169,7 @@ describe('the health of an outbox', () => {
     }
   });
 
-  it('refuses thresholds that make no sense', async () => {
+  it('rejects invalid thresholds', async () => {
     await start();
     await expect(app.module.get(OutboxHealthService).check({ stalledAfterMs: 1 })).rejects.toThrow(
       'stalledAfterMs is 1',

@@ -13,7 +13,7 @@ import { DAY_MS, logEvents, partitionOf, partitionsOf } from '../../support/part
 
 const CONSTRAINTS = `select conname from pg_constraint where conrelid = 'outbox_event'::regclass and contype = 'c'`;
 
-describe('moving a log to partitions', { timeout: 60_000 }, () => {
+describe('partitioning the event log', { timeout: 60_000 }, () => {
   let app: OutboxApp;
   let partitions: PartitionService;
   beforeEach(async () => {
@@ -27,7 +27,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
   const conversion = (): PostgresLogConversion =>
     new PostgresLogConversion(new DataSourceClient(app.dataSource), tableNames, new Turns(app.dataSource, 'test'));
 
-  it('happens while events are emitted and delivered, none of which fails, is lost or comes twice', async () => {
+  it('runs while events are emitted and delivered, without failures, losses or duplicates', async () => {
     await logEvents(app, { daysAgo: 20, delivered: 20_000, dead: 1 });
     const emits = emitConstantly(app, 4);
     await eventually(() => expect(emits.count).toBeGreaterThan(20));
@@ -55,7 +55,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await partitions.partition()).toBe('already');
   });
 
-  it('waits for a long transaction without keeping others from emitting, and ends when it has', async () => {
+  it('waits for a long transaction without blocking emits, and then completes', async () => {
     let commit = (): void => undefined;
     const long = app.outbox.transaction(async () => {
       await app.outbox.emit(noted(randomUUID()));
@@ -73,7 +73,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await query('select from outbox_event')).toHaveLength(21);
   });
 
-  it('gives up when it does not get its locks, leaves nothing behind, and can be asked again', async () => {
+  it('gives up if it cannot get its locks, leaves nothing behind, and can be retried', async () => {
     const client = new pg.Client(app.database.url);
     await client.connect();
     await client.query('begin; lock table outbox_event in row exclusive mode');
@@ -88,19 +88,19 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await partitions.partition()).toBe('partitioned');
   });
 
-  it('by two at once is done once', async () => {
+  it('happens once if two callers start it concurrently', async () => {
     await emit();
     const outcomes = await Promise.all([partitions.partition(), partitions.partition()]);
     expect(outcomes.toSorted()).toEqual(['already', 'partitioned']);
     expect(await query('select from outbox_event')).toHaveLength(1);
   });
 
-  it('that another process has just moved is not refused for the partitions that it has now', async () => {
+  it('does not fail if another process has just partitioned the log', async () => {
     expect(await partitions.partition()).toBe('partitioned');
     await conversion().requirePossible();
   });
 
-  it('whose process died half way: the next maintenance takes the promise back that would refuse events in a week', async () => {
+  it('maintain() drops the bound constraint of an interrupted run, which would reject events a week later', async () => {
     await emit();
     expect(await conversion().promise(Date.now() + 7 * DAY_MS, 1000)).toEqual({ isOurs: true, result: 'promised' });
     expect(await query(CONSTRAINTS)).toEqual([{ conname: 'outbox_partition_bound' }]);
@@ -108,7 +108,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await query(CONSTRAINTS)).toEqual([]);
   });
 
-  it('does not swap on the promise of another attempt, or on one that was not proven', async () => {
+  it('does not swap the tables if the bound constraint is unvalidated or belongs to another attempt', async () => {
     await emit();
     const until = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 7 * DAY_MS;
     await conversion().promise(until, 1000);
@@ -118,7 +118,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await conversion().swap(until, 1000)).toEqual({ isOurs: true, result: 'partitioned' });
   });
 
-  it('is refused when ids are no UUID version 7, or of a time to come, and nothing is changed', async () => {
+  it('is refused, and changes nothing, if ids are not UUID version 7 or have a future timestamp', async () => {
     const insert = (id: string): Promise<unknown> =>
       query(
         `insert into outbox_event (id, aggregatetype, aggregateid, type, destinations) values ('${id}', 'o', 'o', 't', '{}')`,
@@ -153,7 +153,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     ['rule quiet', 'create rule quiet as on delete to outbox_event do instead nothing'],
     ['inheritance from or by other tables', 'create table more () inherits (outbox_event)'],
     ['publication cdc would publish under partition names', 'create publication cdc for table outbox_event'],
-  ])('is refused, and nothing is changed, for a %s', async (obstacle, statement) => {
+  ])('is refused, and changes nothing, with the reason: %s', async (obstacle, statement) => {
     await query(statement);
     await expect(partitions.partition()).rejects.toMatchObject({
       code: 'OUTBOX_CONFIGURATION',
@@ -165,7 +165,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     expect(await query(CONSTRAINTS)).toEqual([]);
   });
 
-  it('takes what an empty log has no use for away: there is no partition of before', async () => {
+  it('creates no partition for earlier events if the log is empty', async () => {
     expect(await partitions.partition()).toBe('partitioned');
     expect(await partitionsOf(app)).toEqual([
       'outbox_event_default',
@@ -173,7 +173,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('leaves the retention of what was there before to batches, until its partition as a whole is old', async () => {
+  it('leaves earlier events to be pruned in batches until their whole partition has expired', async () => {
     await logEvents(app, { daysAgo: 20, delivered: 30, dead: 1 });
     await partitions.partition();
     const report = await app.module.get(RetentionService).enforce({ deliveredForMs: 10 * DAY_MS, batchSize: 7 });
@@ -182,7 +182,7 @@ describe('moving a log to partitions', { timeout: 60_000 }, () => {
   });
 });
 
-describe('what hangs on the log', () => {
+describe('the dependent objects of the event log', () => {
   let app: OutboxApp;
   const role = `clerk_${randomUUID().replaceAll('-', '')}`;
   beforeEach(async () => {
@@ -196,7 +196,7 @@ describe('what hangs on the log', () => {
     await app.close();
   });
 
-  it('goes along when it is moved: owner, rights, comment, columns, indexes, views, publications', async () => {
+  it('partitioning preserves the owner, privileges, comment, columns, indexes, views and publications', async () => {
     const { query } = app.database;
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     for (const statement of [

@@ -56,7 +56,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await countIn(partitionOf(0))).toBe(1);
   });
 
-  it('takes events past its last partition, and maintenance puts them where they belong', async () => {
+  it('accepts events beyond its last partition, and maintenance moves them to the right partition', async () => {
     for (const name of await partitionsOf(app))
       if (!name.endsWith('_default')) await app.database.query(`drop table ${name}`);
     await app.service.place(app.orders.create({ id: randomUUID(), amountCents: 1 }));
@@ -73,7 +73,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('keeps an old partition with one pending event and one dead letter among 1,000 delivered ones, says so, and drops it when they are done', async () => {
+  it('keeps and reports an old partition with a pending event and a dead letter, and drops it when they are done', async () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 1000, pending: 1, dead: 1 });
     const kept = { name: partitionOf(30), contents: { undelivered: 1, deadLetters: 1, kept: 0, young: 0 } };
@@ -91,7 +91,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await countIn('outbox_event')).toBe(0);
   });
 
-  it('keeps what is young by the clock of the database, although a host whose clock was behind gave it an old id', async () => {
+  it('keeps an event that is recent by the database clock, although a host with a slow clock gave it an old id', async () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 3, writtenDaysAgo: 30 });
     await logEvents(app, { daysAgo: 30, delivered: 1, writtenDaysAgo: 1 });
@@ -110,7 +110,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 delivered and kept' }] });
   });
 
-  it('drops nothing for which somebody writes a delivery while the lock is being waited for', async () => {
+  it('keeps a partition if a delivery is inserted for it while maintenance waits for the lock', async () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 1 });
     const replay = await open(
@@ -127,7 +127,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
   });
 
-  it('three replicas do the work once, while somebody reads the oldest partition for long and emits go on', async () => {
+  it('is maintained once by three replicas, during emits and a long read of the oldest partition', async () => {
     for (const daysAgo of [30, 29, 28]) {
       await makeDay(app, daysAgo);
       await logEvents(app, { daysAgo, delivered: 10 });
@@ -161,7 +161,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await countIn('outbox_event')).toBe(orders.length);
   });
 
-  it('emits go on while a read of the whole log keeps maintenance from its locks, which gives up and says so', async () => {
+  it('accepts emits while a read of the whole log blocks maintenance, which gives up and reports it', async () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 1 });
     await app.database.query(`drop table ${partitionOf(-7)}`);
@@ -185,7 +185,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await emits.stop()).toHaveLength(emits.count);
   });
 
-  it('leaves more events of a day than can be moved in a moment in the default partition', async () => {
+  it('leaves the events of a day in the default partition if they are too many to move quickly', async () => {
     await app.database.query(`drop table ${partitionOf(-7)}`);
     await logEvents(app, { daysAgo: -7, delivered: 10_001 });
     const name = new Date(Date.now() + 7 * DAY_MS).toISOString().slice(0, 10);

@@ -77,33 +77,36 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
     await copySchema();
   }
 
-  describe('by logical replication, which copies no sequences', () => {
-    it.each(['delete', 'archive'] as const)('startup advances them, so the order holds (%s)', async (completion) => {
-      await blue.query(inboxSchemaSql());
-      await blue.query(
-        "insert into processed_events_failed (consumer_name, message_id, last_error) values ('c', 'm', 'e')",
-      );
-      await queueFive({ outbox: { completion } });
-      await createSubscription();
-      expect(await cli(green, 'doctor')).toMatchObject({
-        code: 1,
-        out: expect.stringContaining('sequences are behind'),
-      });
+  describe('with logical replication, which copies no sequences', () => {
+    it.each(['delete', 'archive'] as const)(
+      'startup advances the sequences, so events stay in order (%s)',
+      async (completion) => {
+        await blue.query(inboxSchemaSql());
+        await blue.query(
+          "insert into processed_events_failed (consumer_name, message_id, last_error) values ('c', 'm', 'e')",
+        );
+        await queueFive({ outbox: { completion } });
+        await createSubscription();
+        expect(await cli(green, 'doctor')).toMatchObject({
+          code: 1,
+          out: expect.stringContaining('sequences are behind'),
+        });
 
-      const log = recordLog();
-      const app = await start(green, { outbox: { completion } });
-      await emitSteps(app, 'a', 6, 7, 8, 9, 10);
-      await untilDelivered(app, 10);
-      expect(stepsOf(app)).toEqual(ONE_TO_TEN);
-      expect(log).toContainEqual(expect.stringContaining('have been advanced'));
-      expect(await healthOf(app)).toMatchObject({ status: 'up' });
+        const log = recordLog();
+        const app = await start(green, { outbox: { completion } });
+        await emitSteps(app, 'a', 6, 7, 8, 9, 10);
+        await untilDelivered(app, 10);
+        expect(stepsOf(app)).toEqual(ONE_TO_TEN);
+        expect(log).toContainEqual(expect.stringContaining('have been advanced'));
+        expect(await healthOf(app)).toMatchObject({ status: 'up' });
 
-      const { out } = await cli(green, 'repair', '--yes');
-      expect(out.trim()).toBe('The sequence of "public"."processed_events_failed" was advanced.');
-      expect((await cli(green, 'repair', '--yes')).out.trim()).toBe('Nothing needed repair.');
-    });
+        const { out } = await cli(green, 'repair', '--yes');
+        expect(out.trim()).toBe('The sequence of "public"."processed_events_failed" was advanced.');
+        expect((await cli(green, 'repair', '--yes')).out.trim()).toBe('Nothing needed repair.');
+      },
+    );
 
-    it('an application that was not restarted reports it, and `outbox repair` restores the order', async () => {
+    it('an application that was not restarted reports the outdated sequences, and `outbox repair` restores the order', async () => {
       await queueFive();
       const app = await start(green);
       await createSubscription();
@@ -234,7 +237,7 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
     });
   });
 
-  describe('to a standby that lags', () => {
+  describe('with a lagging standby', () => {
     /** A copy of the old server that receives nothing more. */
     async function startLaggingStandby(): Promise<TestDatabase> {
       const server = await startEmbeddedPostgres({ standbyOf: servers[0].url });
@@ -249,7 +252,7 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
       return standby;
     }
 
-    it('reads never go to it, a dispatcher on it is down, and after a promotion its queue is sent with the same ids', async () => {
+    it('the standby gets no reads, its dispatcher reports down, and after promotion its queue is sent with the same ids', async () => {
       const first = await start(blue);
       await emitSteps(first, 'a', 1, 2);
       await stop(first);

@@ -126,7 +126,7 @@ describe('tables that a test tool resets', () => {
     expect(stepsOf(app)).toEqual([1, 2]);
   });
 
-  it('`outbox repair` frees events whose ids the archive already has', async () => {
+  it('`outbox repair` unblocks deliveries whose ids are already in the archive', async () => {
     const app = await start({ outbox: { completion: 'archive' } });
     await emitSteps(app, 'a', 1, 2);
     await untilDelivered(app, 2);

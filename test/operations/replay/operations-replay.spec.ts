@@ -15,7 +15,7 @@ import { byHand } from '../../support/by-hand.js';
 import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 
 describe.each<Completion>(['delete', 'keep', 'archive'])(
-  'events that were delivered, with completion %s',
+  'a replay of delivered events, with completion %s,',
   (completion) => {
     let app: OutboxApp;
     const start = async (memory = new MemoryTransport()): Promise<void> => {
@@ -37,7 +37,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       return ids;
     };
 
-    it('are sent again under the same ids, each time it is asked for, and differ for a broker that drops duplicates', async () => {
+    it('sends the same ids with a new redrive count each time, so that a broker does not drop them as duplicates', async () => {
       await start();
       const ids = await deliver(noted(randomUUID()), noted(randomUUID()));
       const redrives = new Set<number>();
@@ -55,7 +55,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       ).toEqual([{ state: 'done', total: 2 }]);
     });
 
-    it('of an aggregate come in their order again, one at a time', async () => {
+    it('sends the events of an aggregate in order, one at a time', async () => {
       await start();
       const order = randomUUID();
       const ids = await deliver(step(order, 1), step(order, 2), step(order, 3));
@@ -63,7 +63,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await drained()).toEqual(ids);
     });
 
-    it('are chosen by each condition, and by all of them together', async () => {
+    it('selects events by each condition, and by all conditions together', async () => {
       await start();
       const order = randomUUID();
       const [early] = await deliver(noted(order));
@@ -82,7 +82,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await sent({ destination: 'elsewhere' })).toEqual([]);
     });
 
-    it('are counted first by a dry run, which sends nothing', async () => {
+    it('only counts the events in a dry run', async () => {
       await start();
       await deliver(noted(randomUUID()), noted(randomUUID()));
       expect(await app.module.get(ReplayService).preview({ destination: 'memory' })).toMatchObject([
@@ -91,7 +91,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await drained()).toEqual([]);
     });
 
-    it('are under no token any more, so that who delivered them once cannot finish them twice', async () => {
+    it('resets the fencing token, so that the earlier claim cannot finalize the new delivery', async () => {
       await start();
       await deliver(noted(randomUUID()));
       await replay({ destination: 'memory' });
@@ -100,7 +100,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       ]);
     });
 
-    it('are recorded with who, why and how many', async () => {
+    it('is audited with the operator, the reason and the count', async () => {
       await start();
       await deliver(noted(randomUUID()));
       await replay({ destination: 'memory' });
@@ -109,7 +109,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       ]);
     });
 
-    it('but not those that are on their way or dead', async () => {
+    it('skips events that are still queued or are dead letters', async () => {
       const memory = new MemoryTransport({
         respond: ({ envelope }) =>
           envelope.type === 'order.step' ? { kind: 'dead', error: 'no' } : { kind: 'delivered' },
@@ -132,7 +132,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       return ids;
     };
 
-    it('keep their order when a discarded one is among them', async () => {
+    it('keeps the order if one of the events was discarded', async () => {
       const ids = await discardFirstOfTwo();
       const { code } = await outboxHere([
         'replay',
@@ -147,7 +147,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await drained()).toEqual(ids);
     });
 
-    it('exclude a discarded one for as long as retention keeps it in the log', async () => {
+    it('excludes a discarded event for as long as retention keeps it in the log', async () => {
       await discardFirstOfTwo();
       const prune = () => app.module.get(RetentionService).prune({ olderThanMs: 3_600_000 });
       await app.database.query("update outbox_delivery_archive set done_at = now() - interval '1 day'");
@@ -158,7 +158,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
       expect(await app.database.query('select from outbox_delivery_archive')).toEqual([]);
     });
 
-    it('include discarded ones only on explicit request', async () => {
+    it('includes discarded events only on explicit request', async () => {
       const healthy = { isHealthy: false };
       await start(
         new MemoryTransport({
@@ -186,7 +186,7 @@ describe('a replay', () => {
   let app: OutboxApp;
   afterEach(() => app.close());
 
-  it('of more than was allowed, of everything, or without a name or a reason, is refused and queues nothing', async () => {
+  it('is rejected and queues nothing if it exceeds its limit or lacks a filter, an operator or a reason', async () => {
     app = await startOutboxApp();
     await app.outbox.transaction(() => app.outbox.emit([noted(randomUUID()), noted(randomUUID())]));
     await app.dispatcher.drain();
@@ -201,7 +201,7 @@ describe('a replay', () => {
     expect(await app.database.query('select 1 from outbox_delivery')).toEqual([]);
   });
 
-  it('with a rate queues that many a second, says how far it is, and stops when it is told to', async () => {
+  it('queues events at the given rate, reports its progress, and stops when it is aborted', async () => {
     app = await startOutboxApp();
     await app.outbox.transaction(() => app.outbox.emit(Array.from({ length: 5 }, () => noted(randomUUID()))));
     await app.dispatcher.drain();

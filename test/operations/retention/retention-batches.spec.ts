@@ -42,7 +42,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
   const logged = async (): Promise<number> => (await app.database.query('select from outbox_event')).length;
   const TURN = `select pg_advisory_xact_lock(hashtextextended('retention of "public"."outbox_event"', 0))`;
 
-  it('goes in batches, whichever of three replicas is at it, while events are emitted, and leaves what is pending or dead', async () => {
+  it('deletes in batches on three replicas while events are emitted, and keeps pending events and dead letters', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 2000, pending: 1, dead: 1 });
     await app.database.query('create table batch (replica int, events int)');
     await app.database.query(`create function note() returns trigger language plpgsql as
@@ -66,7 +66,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: orders.length + 1 });
   });
 
-  it('a replica that meets another one at it does nothing, and says so', async () => {
+  it('a replica does nothing while another is pruning, and reports that', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 10 });
     const other = await open(TURN);
     expect(await retention.prune(OLD)).toEqual({ deliveries: 0, events: 0, yielded: true });
@@ -75,7 +75,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     expect(await retention.prune(OLD)).toEqual({ deliveries: 0, events: 10, yielded: false });
   });
 
-  it('waits for a lock no longer than it may, and keeps nobody waiting meanwhile', async () => {
+  it('stops waiting for a lock at its timeout, and blocks no other session meanwhile', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 10 });
     const other = await open('lock table outbox_event in share row exclusive mode');
     await expect(retention.prune({ ...OLD, lockTimeoutMs: 50 })).rejects.toMatchObject({
@@ -85,7 +85,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     expect(await retention.prune({ ...OLD, lockTimeoutMs: 50 })).toMatchObject({ events: 10 });
   });
 
-  it('passes over rows that somebody has locked, and removes them the next time', async () => {
+  it('skips locked rows, and deletes them in the next run', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 10 });
     const other = await open('select from outbox_event order by aggregateid limit 3 for update');
     expect(await retention.prune({ ...OLD, batchSize: 4 })).toMatchObject({ events: 7, yielded: false });
@@ -93,7 +93,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     expect(await retention.prune({ ...OLD, batchSize: 4 })).toMatchObject({ events: 3 });
   });
 
-  it('does not read what is young: not in the log, not before it drops a partition of it, not in the inbox', async () => {
+  it('reads no recent rows when it prunes the log, drops a partition or prunes the inbox', async () => {
     await logEvents(app, { daysAgo: 1, delivered: 20_000 });
     const { query, url } = app.database;
     await query(`insert into processed_events (consumer_name, event_id, event_type, content_digest)
@@ -114,7 +114,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     }
   });
 
-  it('stops behind the running batch when it is told to', async () => {
+  it('stops after the current batch when it is aborted', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 10 });
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     expect(await retention.prune(OLD, AbortSignal.abort())).toEqual({ deliveries: 0, events: 0, yielded: false });

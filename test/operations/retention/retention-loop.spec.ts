@@ -11,7 +11,7 @@ import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../sup
 const WEEK_MS = 7 * DAY_MS;
 const OFTEN = { everyMs: 100 };
 
-describe('retention by itself', () => {
+describe('automatic retention', () => {
   let database: TestDatabase;
   let said: string[];
   const apps: OutboxApp[] = [];
@@ -40,7 +40,7 @@ describe('retention by itself', () => {
   };
   const logged = async (): Promise<number> => (await database.query('select from outbox_event')).length;
 
-  it('removes what is old, again and again, in processes with a dispatcher, until the application ends', async () => {
+  it('deletes old rows periodically in processes with a dispatcher, until shutdown', async () => {
     const emitting = await start({ dispatcher: { enabled: false }, retention: { deliveredForMs: WEEK_MS, ...OFTEN } });
     const idle = vi.spyOn(emitting.module.get(RetentionService), 'enforce');
     const dispatching = await start({ retention: { deliveredForMs: WEEK_MS, ...OFTEN } });
@@ -58,7 +58,7 @@ describe('retention by itself', () => {
     expect(idle).not.toHaveBeenCalled();
   });
 
-  it('makes and drops partitions, and tells of one that has to stay once', async () => {
+  it('creates and drops partitions, and logs once that a partition cannot be dropped', async () => {
     const first = await start({});
     await first.module.get(PartitionService).partition();
     await makeDay(first, 21);
@@ -80,7 +80,7 @@ describe('retention by itself', () => {
     ]);
   });
 
-  it('says once that it fails, however often, and that it works again', async () => {
+  it('logs repeated failures once, and logs the recovery', async () => {
     const app = await start({ retention: { deliveredForMs: WEEK_MS, ...OFTEN } });
     await logEvents(app, { daysAgo: 20, delivered: 5 });
     await eventually(async () => expect(await logged()).toBe(0));
@@ -95,7 +95,7 @@ describe('retention by itself', () => {
     expect(said.filter((line) => line.startsWith('error'))).toHaveLength(1);
   });
 
-  it('prunes the inbox likewise', async () => {
+  it('also prunes the inbox', async () => {
     const inbox = InboxModule.forRoot({
       allowUnsigned: true,
       migrate: 'auto',
@@ -115,7 +115,7 @@ describe('retention by itself', () => {
     );
   });
 
-  it('warns at the start, with the sum, when an event may be on its way for longer than it is kept', async () => {
+  it('warns at startup, with the total, if delivery can take longer than the retention period', async () => {
     const app = await start({ retention: { deliveredForMs: DAY_MS } });
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     expect(said).toEqual([

@@ -48,7 +48,7 @@ describe('a canceled event', () => {
     expect(await cli('show', first, '--payload')).toMatch(/: canceled.*Emitted.*Z {2}Canceled by the application\n/s);
   });
 
-  it('leaves neither its payload nor its key, and no entry among those of operators', async () => {
+  it('leaves neither its payload nor its key, and is not listed as an operator action', async () => {
     await schedule('A');
     await cancel('A');
     expect(await auditText()).toContain('order.step');
@@ -56,7 +56,7 @@ describe('a canceled event', () => {
     expect(await app.module.get(OperationLogService).list()).toEqual([]);
   });
 
-  it('is not recorded when the ids of the audit log run out, so that cancel() and operators can go on', async () => {
+  it('is not recorded when the ids of the audit log run out, so that cancel() and operator actions still work', async () => {
     await schedule('A');
     const other = await schedule('B');
     await app.database.query(`select setval(pg_get_serial_sequence('outbox_delivery_operation', 'id'), 2147483646)`);

@@ -8,7 +8,7 @@ import { OrderStep, step } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
 import { failAtConsumer } from './failed-message.js';
 
-describe('what an inbox in the same database did with an event', () => {
+describe('the outcome of an event in an inbox of the same database', () => {
   const start = async (options: Parameters<typeof startDashboardApp>[0] = {}) => {
     const app = await startDashboardApp(options);
     onTestFinished(() => app.close());
@@ -21,7 +21,7 @@ describe('what an inbox in the same database did with an event', () => {
   const counts = async ({ url }: DashboardApp): Promise<unknown> =>
     Object(await (await fetch(`${url}/api/overview`)).json()).counts;
 
-  it('is shown by consumer, and a parked event does not read as delivered only', async () => {
+  it('is shown for each consumer, so a parked event is not shown as merely delivered', async () => {
     @Injectable()
     class Mail {
       @OnOutboxEvent('mail', OrderStep)
@@ -61,7 +61,7 @@ describe('what an inbox in the same database did with an event', () => {
     expect(await counts(app)).toEqual({ scheduled: 0, retrying: 0, dead: 0 });
   });
 
-  it("is read from another service's tables, or a note says that the role cannot read them", async () => {
+  it("is read from another service's tables, or replaced by a note if the role cannot read them", async () => {
     const { app, id } = await start();
     await app.database.query(inboxSchemaSql({ schema: 'Stock service', table: 'seen' }));
     await failAtConsumer(app.database, { consumer: 'stock', id, isParked: true, table: '"Stock service".seen_failed' });

@@ -16,7 +16,7 @@ describe('discarding a pending event of an ordered aggregate', () => {
   const billed = (): unknown[] =>
     app.billing.accepted.filter(({ envelope }) => envelope.aggregateId === 'A-1042').map(({ envelope }) => envelope.id);
 
-  it('archives it at one destination, records who did it, and lets the later events flow', async () => {
+  it('archives it for one destination, records the operator, and unblocks the later events', async () => {
     const filter = { eventIds: [app.ids.retrying], destination: 'billing' };
     expect(await app.events.discardPending(filter, CHANGE)).toEqual({ discarded: 1, inFlight: 0 });
     app.recover();
@@ -31,7 +31,7 @@ describe('discarding a pending event of an ordered aggregate', () => {
     ]);
   });
 
-  it('lets the rest flow in order when the head and some of its followers go together', async () => {
+  it('keeps the rest in order when the head and some of its followers are discarded together', async () => {
     const [third = '', fourth = '', fifth] = await app.emit(step('A-1042', 3), step('A-1042', 4), step('A-1042', 5));
     await app.dispatcher.drain();
     const eventIds = [app.ids.retrying, app.ids.waiting, fourth];
@@ -41,7 +41,7 @@ describe('discarding a pending event of an ordered aggregate', () => {
     expect(billed()).toEqual([third, fifth]);
   });
 
-  it('does not let later events pass the head when a follower goes', async () => {
+  it('does not let later events overtake the head when a follower is discarded', async () => {
     await app.emit(step('A-1042', 3));
     await app.events.discardPending({ eventIds: [app.ids.waiting] }, CHANGE);
     app.recover();
@@ -164,7 +164,7 @@ describe('discarding pending events', () => {
     expect(await discarded()).toEqual(['acmeRetrying', 'globexRetrying']);
   });
 
-  it('says on the command line what is in flight', async () => {
+  it('reports the events in flight on the command line', async () => {
     await lease(app.ids.acmeRetrying, '1 hour');
     const discard = () => app.cli('events', 'discard', '--endpoint', 'acme', ...CONFIRMED);
     expect((await discard()).out).toContain('1 pending event discarded. Skipped 1 event in flight');

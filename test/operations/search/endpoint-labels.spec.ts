@@ -89,7 +89,7 @@ describe('a postponed delivery', () => {
     ]);
   });
 
-  it('has a timeline that says what it waits for, and not its fallback time', async () => {
+  it('has a timeline that shows what it waits for instead of its fallback time', async () => {
     const timeline = await app.events.timeline(app.ids.acmePostponed);
     expect(timeline?.deliveries).toMatchObject([{ state: 'pending', isPostponed: true }]);
     expect(timeline?.deliveries[0]?.nextAttemptAt).toBeUndefined();

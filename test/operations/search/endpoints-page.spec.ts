@@ -71,7 +71,7 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     expect(app.shipping.accepted.map(({ envelope }) => envelope.id)).toEqual([app.ids.globexRetrying]);
   });
 
-  it("tells failing endpoints, undecided failures and an outage apart in the destination's row", async () => {
+  it("distinguishes failing endpoints, unclassified failures and an outage in the destination's row", async () => {
     await addFailingReceiver(app.database, { name: 'acme', failures: 1, delivery: 'postponed' });
     await open('');
     const shipping = destinationRow(page, 'shipping');

@@ -180,7 +180,7 @@ describe('the event log during an incident', () => {
     },
   );
 
-  it('rejects bad input by name and changes nothing', async () => {
+  it('rejects an invalid argument with its name, and changes nothing', async () => {
     for (const [message, args] of Object.entries({
       'not a state': ['list', '--state', 'failed'],
       'time-budget': ['list', '--time-budget', 'soon'],

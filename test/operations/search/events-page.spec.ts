@@ -59,7 +59,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     expect(await page.locator('#freshness').textContent()).toContain('GMT+5:30');
   });
 
-  it('never turns a linked or typed time into another one', async () => {
+  it('preserves a time from a link or an input field exactly', async () => {
     const berlin = await browser.newPage({ timezoneId: 'Europe/Berlin' });
     try {
       const input = berlin.getByLabel('Emitted from');

@@ -35,7 +35,7 @@ describe('a search that no index serves', () => {
     expect((await app.events.search({ aggregateId: 'B-7' })).events).toMatchObject([{ id: app.ids.dead }]);
   });
 
-  it('says where it stopped, and continues there without gaps or repeats', async () => {
+  it('reports where it stopped, and continues there without gaps or repeats', async () => {
     await age('7 minutes', app.ids.waiting);
     await age('17 minutes', app.ids.retrying);
     await app.database.query("update outbox_event_scheduled set created_at = now() - interval '12 minutes'");
@@ -64,7 +64,7 @@ describe('a search that no index serves', () => {
     });
   });
 
-  it('has no budget with a start time, a queue state or the index', async () => {
+  it('has no time budget if a start time, a queue state or the search index applies', async () => {
     await age('40 days');
     const complete = { events: [{ id: app.ids.dead }], searchedFrom: undefined, notes: [] };
     const search = (filter: object) => app.events.search({ aggregateId: 'B-7', ...filter }, { timeBudgetMs: 1 });

@@ -6,13 +6,17 @@ import { describe, expect, inject, it } from 'vitest';
 const PROGRAM = fileURLToPath(new URL('main.mjs', import.meta.url));
 
 // Concurrent, because much of the time is spent waiting for the registry.
-describe.concurrent("a new Nest 11 application passes its Jest tests and runs the setup guide's files", () => {
+describe.concurrent('a new Nest 11 application', () => {
   it.each([
     ['the tarball', 'nest-11'],
     ['a git URL', 'git-url'],
-  ])('with the library installed from %s', { timeout: 1_800_000 }, async (_source, row) => {
-    const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];
-    const { stdout } = await promisify(execFile)(process.execPath, args);
-    expect(stdout).toContain('1 of 1');
-  });
+  ])(
+    "passes its Jest tests and runs the setup guide's files with the library installed from %s",
+    { timeout: 1_800_000 },
+    async (_source, row) => {
+      const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];
+      const { stdout } = await promisify(execFile)(process.execPath, args);
+      expect(stdout).toContain('1 of 1');
+    },
+  );
 });

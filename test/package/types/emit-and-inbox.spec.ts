@@ -21,7 +21,7 @@ declare const events: readonly OrderPlaced[];
 
 /** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
 const snippets = {
-  'emit takes an event or a list, with or without a manager, and gives the ids': `${IMPORTS}
+  'emit() accepts an event or a list, with or without a manager, and returns the ids': `${IMPORTS}
 const headers = { tenant: 'north' };
 export const calls: Promise<string[]>[] = [
   outbox.emit(event),
@@ -30,7 +30,7 @@ export const calls: Promise<string[]>[] = [
   outbox.emit(manager, event),
   outbox.emit(manager, events, { headers }),
 ];`,
-  'emit refuses what can be no event, no manager or no header': `${IMPORTS}
+  'emit() does not compile with an invalid event, manager or header': `${IMPORTS}
 void outbox.emit(); // error 2554
 void outbox.emit('order.placed'); // error 2345
 void outbox.emit(undefined); // error 2345
@@ -40,13 +40,13 @@ void outbox.emit(event, { headers: { attempt: 1 } }); // error 2769
 void outbox.emit(manager, event, { headers: { attempt: undefined } }); // error 2322
 void outbox.emit(manager, event, { tenant: 'north' }); // error 2353
 export const id: Promise<string> = outbox.emit(event); // error 2322`,
-  'transaction gives what the work gives, and the work gives a promise': `${IMPORTS}
+  'transaction() requires an async callback, and returns its result type': `${IMPORTS}
 export const result: Promise<number> = outbox.transaction(async (own) => (await own.query('select 1')).length as number);
 export const strict: Promise<void> = outbox.transaction(async () => undefined, { isolation: 'SERIALIZABLE' });
 export const text: Promise<string> = outbox.transaction(async () => 1); // error 2322
 void outbox.transaction(() => 1); // error 2322
 void outbox.transaction(async () => 1, { isolation: 'CHAOS' }); // error 2322`,
-  'an event class says what it is about': `${IMPORTS}
+  'the decorators of an event class are type-checked': `${IMPORTS}
 @OutboxEvent('a', { aggregate: 'a', version: 2, ordered: true, onDead: 'skip' })
 export class WithArguments {
   constructor(@AggregateId() readonly id: string) {} // error 1239
@@ -74,7 +74,7 @@ export class Shipping {
   async wrong(@InboxEvent() _event: OrderPlaced): Promise<void> {} // error 2555
   async text(@InboxEvent('order.placed') _event: OrderPlaced): Promise<void> {} // error 2345
 }`,
-  'what was received may lack what only our producer sends': `${IMPORTS}
+  'the fields that only this library sends are optional in a received envelope': `${IMPORTS}
 declare const received: ReceivedEvent;
 declare const sent: EventEnvelope;
 export const id: string = received.id;

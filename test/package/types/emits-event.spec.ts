@@ -19,7 +19,7 @@ const toEvent = (order: Order) => ({ orderId: order.id, amountCents: order.total
 
 /** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
 const snippets = {
-  'a mapping takes what the promise of the method gives, then its arguments': `${IMPORTS}
+  'a mapping receives the resolved result of the method, then its arguments': `${IMPORTS}
 export class Orders {
   @EmitsEvent(OrderPlaced, toEvent)
   async place(id: string): Promise<Order> { return { ...order, id }; }
@@ -32,7 +32,7 @@ export class Orders {
   @EmitsEvent(OrderPlaced, (found: Order | undefined) => found && toEvent(found))
   async optional(): Promise<Order | undefined> { return undefined; }
 }`,
-  'a mapping may give an instance, the fields without the methods, a list of either, or nothing': `${IMPORTS}
+  'a mapping may return an instance, the fields without the methods, a list of either, or nothing': `${IMPORTS}
 export class Orders {
   @EmitsEvent(OrderPlaced, (order: Order) => Object.assign(new OrderPlaced(), toEvent(order)))
   @EmitsEvent(OrderPlaced, (order: Order) => [toEvent(order), new OrderPlaced()])
@@ -49,7 +49,7 @@ export class Orders {
   @EmitsEvent(OrderPlaced, toEvent) // error 1241
   async optional(): Promise<Order | undefined> { return undefined; }
 }`,
-  'a mapping that lacks fields, or gives another type, text or a promise is refused': `${IMPORTS}
+  'a mapping that lacks fields, or returns another type, a string or a promise, does not compile': `${IMPORTS}
 export class Orders {
   @EmitsEvent(OrderPlaced, (order: Order) => ({ orderId: order.id })) // error 2345
   async missing(): Promise<Order> { return order; }
@@ -75,7 +75,7 @@ export class Orders {
   @EmitsEvent(OrderPlaced, undefined, { headers: { tenant: 'north' } }) // error 1241
   async withOptions(): Promise<Order> { return order; }
 }`,
-  'what gives no promise is refused': `${IMPORTS}
+  'a method that returns no promise does not compile': `${IMPORTS}
 export class Orders {
   @EmitsEvent(OrderPlaced, toEvent) // error 1241
   place(): Order { return order; }
@@ -110,14 +110,14 @@ export const none: Promise<string> = orders.find('one'); // error 2322
 void orders.find(1); // error 2345
 void orders.keep('text'); // error 2345
 void orders.hidden(); // error 2341`,
-  'it stands among the decorators of a controller': `${IMPORTS}
+  '@EmitsEvent compiles together with the decorators of a controller': `${IMPORTS}
 @Controller('orders')
 export class OrdersController {
   @Post(':id')
   @EmitsEvent(OrderPlaced, (_: void, orderId: string, { amountCents }: { amountCents: number }) => ({ orderId, amountCents }))
   async place(@Param('id') _id: string, @Body() _body: { amountCents: number }): Promise<void> {}
 }`,
-  'headers are text, and options are known': `${IMPORTS}
+  'headers must be strings, and unknown options do not compile': `${IMPORTS}
 export class Orders {
   @EmitsEvent(OrderPlaced, toEvent, { headers: { tenant: 'north' }, dataSource: 'billing' })
   async place(): Promise<Order> { return order; }

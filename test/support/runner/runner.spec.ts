@@ -7,7 +7,7 @@ import { buildIfChanged } from './cached-build.js';
 import { needsOf, ROOT } from './needs.js';
 import { CORE, quickTests } from './quick.js';
 
-describe('the needs of test files', () => {
+describe('the prerequisites of test files', () => {
   const of = (file: string) => needsOf([join(ROOT, 'test', file)]);
 
   it('a file that uses only the sources and PostgreSQL needs nothing', () => {

@@ -97,14 +97,14 @@ describe("the dispatcher's statements", { timeout: 60_000 }, () => {
     expect((await pool.transaction((client) => client.query(SHOW, []))).rows).toEqual([{ statement_timeout: '30s' }]);
   }
 
-  it.each([true, false])('are bounded without a startup parameter (prepared: %s)', async (preparesStatements) => {
+  it.each([true, false])('have a timeout without a startup parameter (prepared: %s)', async (preparesStatements) => {
     const filter = await startStartupFilter(server.url);
     onTestFinished(() => filter.close());
     const [, pool] = await open(filter.url, { preparesStatements });
     await expectBounded(pool);
   });
 
-  it.skipIf(mayLackPgBouncer)('are bounded behind a pooler, whose other clients inherit no setting', async () => {
+  it.skipIf(mayLackPgBouncer)('have a timeout behind a pooler, whose other clients inherit no setting', async () => {
     const url = await throughPgBouncer(server.url, 'pool_mode = transaction\ndefault_pool_size = 1');
     const [other, pool] = await open(url, { preparesStatements: true });
     const settings = (): Promise<unknown> => other.query('select pg_backend_pid(), name, setting from pg_settings');
@@ -139,7 +139,7 @@ describe('tables that the roles of a data API can use', { timeout: 60_000 }, () 
     await owner.destroy();
   }
 
-  it('are reported at startup and by doctor; the advice closes them all, and events are still delivered', async () => {
+  it('are reported at startup and by doctor; the advice removes all access, and events are still delivered', async () => {
     const { database, warnings } = await exposedDatabase();
     const shop = await startShop(database.url, { startUpChecks: 'refuse' });
     onTestFinished(() => shop.app.close());

@@ -7,7 +7,7 @@ const TIMEOUT = { timeout: 600_000 };
 /** A check that was never seen to fail proves nothing. `--reporter=verbose` prints the seeds. */
 describe.skipIf(isReplay)('planted bugs', () => {
   it.for(PLANTED_BUGS.map((bug) => [bug.name, bug] as const))(
-    'are noticed: %s',
+    'are detected by the simulation: %s',
     TIMEOUT,
     async ([, bug], { annotate }) => {
       const found = await findViolation(bug);

@@ -23,7 +23,7 @@ export interface PlantedBug {
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
-    name: 'the finalize does not look at the token',
+    name: 'a finalize ignores the fencing token',
     violates: /changed delivery \d+, which it does not hold/,
     inStore: (queue, store) => ({
       ...store,
@@ -51,7 +51,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a claim does not look at what holds a key',
+    name: 'a claim ignores the delivery that blocks an aggregate',
     violates: /was claimed before \d+ of its key/,
     inStore: (queue, store) => ({
       ...store,
@@ -61,7 +61,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a claim does not look at the lease of the lane',
+    name: 'a claim ignores the lease of the lane',
     violates: /was claimed under the valid lease/,
     inStore: (queue, store) => ({
       ...store,
@@ -107,7 +107,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'an ordered event that was never rescheduled waits for its time, which a clock that went back has moved',
+    name: 'an ordered event that was never rescheduled is delayed when the clock goes back',
     violates: /was claimed before \d+ of its key/,
     inStore: (queue, store) => ({
       ...store,
@@ -268,7 +268,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a dispatcher that cannot connect trips the breaker of all',
+    name: 'a dispatcher that cannot connect opens the shared circuit breaker',
     violates: /still pending although nothing goes wrong/,
     inDispatcher: () =>
       replace(Breakers.prototype, 'reportUnconnected', function (this: Breakers) {
@@ -312,12 +312,12 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'the dispatcher does not look at its lease before it publishes',
+    name: 'the dispatcher does not check its lease before it publishes',
     violates: /whose lease ended before the call/,
     inDispatcher: () => replace(LeaseKeeper.prototype, 'isHeld', () => true),
   },
   {
-    name: 'claims never look again below how far they once came',
+    name: 'claims never scan below the low-water mark',
     violates: /still pending although nothing goes wrong/,
     inDispatcher: () => {
       const real = LowWater.prototype.next;

@@ -23,11 +23,11 @@ describe('dispatchers that crash, stall and lose their database, over any destin
     60 * MINUTES_MS,
   );
 
-  it.skipIf(isReplay)('meet everything in these runs that could go wrong', () => {
+  it.skipIf(isReplay)('encounter every kind of simulated fault in these runs', () => {
     expect([...reached].filter(([, count]) => count === 0)).toEqual([]);
   });
 
-  it('do the same again with the same seed', async () => {
+  it('behave identically with the same seed', async () => {
     const [seed = 1] = seeds;
     expect((await simulate(seed)).trace).toEqual((await simulate(seed)).trace);
   });

@@ -9,7 +9,7 @@ import {
   startOutboxQueue,
 } from '../../../support/outbox-queue.js';
 
-describe('a probe that meets another dispatcher at the only due delivery', () => {
+describe('a probe whose only due delivery is locked by another dispatcher', () => {
   let queue: OutboxQueue;
   let store: QueueStore;
   beforeEach(async () => {
@@ -18,7 +18,7 @@ describe('a probe that meets another dispatcher at the only due delivery', () =>
   });
   afterEach(() => queue.close());
 
-  it('is told to give the probe back, so that the destination is not left alone for a whole lease', async () => {
+  it('claims nothing and can be released, so that the next probe does not wait for a whole lease', async () => {
     await queue.emitOrdered(randomUUID(), 1);
     const pause = { destination: DESTINATION, isProbe: false, baseMs: 0, capMs: 0, jitter: 1, error: 'refused' };
     await store.breakers.trip(pause);

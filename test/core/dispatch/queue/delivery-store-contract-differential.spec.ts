@@ -17,20 +17,23 @@ const SEEDS = Number(process.env.DIFFERENTIAL_SEEDS ?? 6);
 const ONLY = process.env.DIFFERENTIAL_SEED;
 const STEPS = 100;
 
-describe.each(['delete', 'keep', 'archive'] as const)('both stores with completion %s', (completion: Completion) => {
-  let postgres: StoreUnderTest;
-  let memory: StoreUnderTest;
-  beforeAll(async () => {
-    postgres = await openPostgresStore(completion);
-    memory = openInMemoryStore(completion);
-  });
-  afterAll(() => postgres.close());
+describe.each(['delete', 'keep', 'archive'] as const)(
+  'the PostgreSQL and in-memory stores with completion %s',
+  (completion: Completion) => {
+    let postgres: StoreUnderTest;
+    let memory: StoreUnderTest;
+    beforeAll(async () => {
+      postgres = await openPostgresStore(completion);
+      memory = openInMemoryStore(completion);
+    });
+    afterAll(() => postgres.close());
 
-  it('answer every step of the same random sequences alike, and are in the same state after it', async () => {
-    const seeds = ONLY === undefined ? Array.from({ length: SEEDS }, (_, index) => index + 1) : [Number(ONLY)];
-    for (const seed of seeds) await compare(seed, [postgres, memory]);
-  }, 600_000);
-});
+    it('return the same result and reach the same state at every step of random sequences', async () => {
+      const seeds = ONLY === undefined ? Array.from({ length: SEEDS }, (_, index) => index + 1) : [Number(ONLY)];
+      for (const seed of seeds) await compare(seed, [postgres, memory]);
+    }, 600_000);
+  },
+);
 
 async function compare(seed: number, stores: readonly [StoreUnderTest, StoreUnderTest]): Promise<void> {
   const steps = new StepSource(new SeededRandom(seed), seed % 3 !== 0);

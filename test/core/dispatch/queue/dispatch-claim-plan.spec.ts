@@ -48,14 +48,14 @@ const SCENARIOS: readonly Scenario[] = [
   { what: '200,000 delivered events that are kept in the queue', backlog: fill(200_000, KEPT) },
   { what: 'a backlog of 100,000 unordered events', backlog: fill(100_000, UNORDERED) },
   { what: 'a backlog of 100,000 events of 1,000 aggregates', backlog: fill(100_000, ordered(1000, 'false'), 1000) },
-  { what: '20,000 events held back by one of theirs', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1) },
+  { what: '20,000 events blocked by an earlier event', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1) },
   {
     what: '20,000 retrying aggregates with a follower each',
     backlog: fill(40_000, ordered(20_000, 'sequence <= 20000'), 20_000),
   },
 ];
 
-describe.each(SCENARIOS)('a claim beside $what, with 50 more waiting', ({ backlog, isQueueTiny = false }) => {
+describe.each(SCENARIOS)('a claim with $what, and 50 more events pending', ({ backlog, isQueueTiny = false }) => {
   let queue: OutboxQueue;
   beforeAll(async () => {
     queue = await startOutboxQueue();

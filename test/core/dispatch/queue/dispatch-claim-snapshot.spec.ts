@@ -25,7 +25,7 @@ function stoppingClaim(): string {
   return text.replace(GATE, `${GATE} (select pg_advisory_lock_shared(${LOCK})) as stop,`);
 }
 
-describe('a claim that sees the queue as it was before', () => {
+describe('a claim with an outdated snapshot', () => {
   let queue: OutboxQueue;
   let gate: pg.Client;
   let slow: pg.Client;
@@ -58,7 +58,7 @@ describe('a claim that sees the queue as it was before', () => {
     return rows.flatMap(({ id }: { id: string | null }) => id ?? []);
   };
 
-  it('takes nothing of an aggregate that was claimed and given back with a held-back event meanwhile', async () => {
+  it('skips an aggregate that was claimed and then blocked in the meantime', async () => {
     await queue.emitOrdered('o', 3);
     const [, ...unordered] = await queue.emitUnordered(2);
     const store = queue.openStore();
@@ -95,7 +95,7 @@ describe('a claim that sees the queue as it was before', () => {
     expect(eventIdsOf(await mustClaim(store))).toEqual(followers);
   });
 
-  it('takes what was renewed meanwhile from nobody', async () => {
+  it('skips deliveries whose lease was renewed in the meantime', async () => {
     await queue.emitOrdered('o', 2);
     await queue.emitUnordered(2);
     const store = queue.openStore();

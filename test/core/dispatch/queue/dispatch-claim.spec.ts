@@ -31,7 +31,7 @@ describe('a claim', () => {
   });
   afterEach(() => queue.close());
 
-  it('never takes what another one took: four dispatchers take 200 events in sevens, 200 different ones', async () => {
+  it('never overlaps another claim when four dispatchers claim 200 events in batches of seven', async () => {
     const emitted = await queue.emitUnordered(200);
     const stores = Array.from({ length: 4 }, () => queue.openStore());
     const taken = (await Promise.all(stores.map(claimAll))).flat();
@@ -39,7 +39,7 @@ describe('a claim', () => {
     expect(taken.toSorted()).toEqual(emitted.toSorted());
   });
 
-  it('leaves owner, lease, token and the counted attempt behind when its transaction is over', async () => {
+  it('commits the owner, the lease, the fencing token and the counted attempt', async () => {
     const [id] = await queue.emitUnordered(1);
     const claim = await mustClaim(queue.openStore(), { owner: 'host:1' });
     expect(claim.deliveries).toMatchObject([{ attempts: 1, envelope: { id } }]);
@@ -50,7 +50,7 @@ describe('a claim', () => {
     expect(rows).toEqual([{ lease_owner: 'host:1', token: claim.token, attempts: 1, leased: true }]);
   });
 
-  it('gives the token of every later claim a higher number', async () => {
+  it('has a higher fencing token than every earlier claim', async () => {
     const store = queue.openStore();
     await queue.emitUnordered(3);
     const tokens: bigint[] = [];
@@ -75,7 +75,7 @@ describe('a claim', () => {
     expect((await mustClaim(store, { batchBytes: 1024 })).deliveries).toHaveLength(1);
   });
 
-  it('gives unordered events their turn while large ordered ones fill every batch', async () => {
+  it('does not starve unordered events while large ordered ones fill every batch', async () => {
     const store = queue.openStore();
     const order = randomUUID();
     const large = 'x'.repeat(5000);

@@ -37,7 +37,7 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion "%s"', (c
     return row?.count ?? Number.NaN;
   };
 
-  it('a delivered event leaves the queue as told, stays in the log, and shows as done', async () => {
+  it('a delivered event is completed as configured, stays in the event log, and is shown as done', async () => {
     await queue.emitUnordered(1);
     await queue.emitOrdered(randomUUID(), 1);
     await new BareDispatcher({ store, transport: new MemoryTransport() }).drain();
@@ -51,7 +51,7 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion "%s"', (c
     ]);
   });
 
-  it('is never claimed again', async () => {
+  it('a delivered event is never claimed again', async () => {
     await queue.emitUnordered(1);
     await queue.emitOrdered('o', 2);
     const transport = new MemoryTransport();
@@ -62,7 +62,7 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion "%s"', (c
     expect(transport.received).toHaveLength(3);
   });
 
-  it('shows what is pending, processing and dead', async () => {
+  it('the view shows pending, processing and dead deliveries', async () => {
     const [dead, retried] = await queue.emitUnordered(2);
     const transport = new MemoryTransport({
       respond: ({ envelope }) =>
@@ -79,7 +79,7 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion "%s"', (c
     expect(shown.get(untouched)).toMatchObject({ state: 'pending', attempts: 0, last_error: null });
   });
 
-  it('an error of an earlier attempt is forgotten when the event was delivered', async () => {
+  it('the error of an earlier attempt is cleared when the event is delivered', async () => {
     await queue.emitUnordered(1);
     const transport = new MemoryTransport({
       respond: (_, attempt) => (attempt === 1 ? { kind: 'retry', error: 'soon' } : delivered),
@@ -91,7 +91,7 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion "%s"', (c
     expect(await status()).toMatchObject([{ state: 'done', last_error: null }]);
   });
 
-  it('reporting a success twice finishes it once', async () => {
+  it('reporting a success twice completes the delivery once', async () => {
     await queue.emitUnordered(2);
     const claim = await mustClaim(store);
     expect(await store.finalize(claim, finalization({ delivered: idsOf(claim) }))).toBe(0);

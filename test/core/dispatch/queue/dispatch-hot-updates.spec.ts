@@ -25,7 +25,7 @@ describe('the claims of 3,000 events', () => {
   });
   afterEach(() => queue.close());
 
-  it('update their rows in place, without an index entry, at least 95 of 100 times', async () => {
+  it('are HOT updates at least 95 times in 100', async () => {
     const dispatchers = [1, 2].map(
       () => new BareDispatcher({ store: queue.openStore(), transport: new MemoryTransport(), owner: OWNER }),
     );

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { LowWater } from '../../../../libs/outbox/src/core/dispatch/claim/low-water.js';
 
-describe('how far the claims have come', () => {
+describe('the low-water mark of claims', () => {
   let low: LowWater;
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ['performance'] });
@@ -9,14 +9,14 @@ describe('how far the claims have come', () => {
   });
   afterEach(() => vi.useRealTimers());
 
-  it('is where the next claim starts, after one that had to leave something', () => {
+  it('is where the next claim starts if the previous one left due deliveries', () => {
     const first = low.next();
     expect(first.fromUs).toBeUndefined();
     low.note(first, 100);
     expect(low.next().fromUs).toBe(100);
   });
 
-  it('never goes back while claims that run side by side answer out of turn', () => {
+  it('never moves back when concurrent claims return out of order', () => {
     low.note(low.next(), 100);
     const [one, other] = [low.next(), low.next()];
     low.note(other, 300);
@@ -24,13 +24,13 @@ describe('how far the claims have come', () => {
     expect(low.next().fromUs).toBe(300);
   });
 
-  it('is forgotten after a claim that left nothing, so that the next one looks at everything', () => {
+  it('is reset after a claim that left nothing, so that the next claim scans from the start', () => {
     low.note(low.next(), 100);
     low.note(low.next(), undefined);
     expect(low.next().fromUs).toBeUndefined();
   });
 
-  it('is looked below every second, and what is found there comes first', () => {
+  it('is ignored by one claim every second, and moves back to what that claim finds', () => {
     low.note(low.next(), 500);
     vi.advanceTimersByTime(999);
     const late = low.next();

@@ -17,7 +17,7 @@ describe('the queue under load', () => {
     for (const app of apps.splice(0).reverse()) await app.close();
   });
 
-  it('20 writers that commit late, and three dispatchers: nothing is missing, nothing comes twice, aggregates are in sequence', async () => {
+  it('delivers every event once and in sequence, with 20 writers that commit late and three dispatchers', async () => {
     const memory = new MemoryTransport();
     for (let index = 0; index < 3; index += 1) {
       const app = await startOutboxApp({

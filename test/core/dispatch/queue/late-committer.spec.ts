@@ -53,7 +53,7 @@ describe('an event of a transaction that commits late', () => {
   });
   afterEach(() => app.close());
 
-  it('is lost to a reader that goes on from the highest id, and delivered by the dispatcher', async () => {
+  it('is missed by a reader that continues from the highest id, but delivered by the dispatcher', async () => {
     const reader = new WatermarkReader(app);
     const late = await openEmitting(app, noted(randomUUID()));
     await late.emitted;
@@ -70,7 +70,7 @@ describe('an event of a transaction that commits late', () => {
     expect(delivered()).toEqual([quick, ...late.ids()]);
   });
 
-  it('is delivered also when its clock, its id and its place in the queue are older than all that was delivered', async () => {
+  it('is delivered even if its time, id and queue position are older than those of all delivered events', async () => {
     const late = await openEmitting(app, noted(randomUUID()), step('late', 1));
     await late.emitted;
     for (let round = 0; round < 5; round += 1) {
@@ -108,7 +108,7 @@ describe('two transactions that write one ordered aggregate at once', () => {
   const published = (): unknown[] =>
     app.memory.accepted.map(({ envelope }) => [Number(envelope.sequence), envelope.payload]);
 
-  it('go one after the other: sequence and publication follow the order of commit', async () => {
+  it('are serialized, so sequence numbers and delivery follow the commit order', async () => {
     const first = await openEmitting(app, step('x', 1));
     await first.emitted;
     const second = await openEmitting(app, step('x', 2), step('x', 3));

@@ -53,7 +53,7 @@ describe.each([
     ['new', 'redrives = 0'],
     ['redriven', 'redrives = 1'],
     ['left by a process that died', "attempts = 1, lease_version = 1, lease_owner = 'gone', lease_until = now()"],
-  ])('is not rewritten for events behind it that are %s, and they do not wait for it', async (_, state) => {
+  ])('is not rewritten to reach later events that are %s, and does not delay them', async (_, state) => {
     const others = await queue.emit(...Array.from({ length: 30 }, (_, index) => step(`other-${index % 10}`, index)));
     await queue.database.query(`update outbox_delivery set ${state} where event_id = any ($1)`, [others]);
     const slow = gate();

@@ -47,7 +47,7 @@ describe('dispatchers that compete for the aggregates of a backlog', () => {
     expect(batches.flat()).toHaveLength(64 * 10);
   });
 
-  it('keep their batches wide if a chain needs one call per event', async () => {
+  it('fill their batches from many aggregates if the transport needs one call per ordered event', async () => {
     await emit(80 * 10, (index) => `a${index % 80}`);
     await holdElsewhere(16);
     await dispatcher({ keepsOrderPerKey: false }).drain();

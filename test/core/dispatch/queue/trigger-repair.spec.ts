@@ -24,7 +24,7 @@ it.each([
   ['discarded', 'delete from outbox_delivery where status = 1', 2],
   ['skipped', 'update outbox_delivery set holds_key = false where status = 1', 2],
   ['redriven', 'update outbox_delivery set status = 0, is_waiting = true, has_waiters = false where status = 1', 3],
-])('an aggregate flows again after its dead letter was %s without triggers', async (_, sql, delivered) => {
+])('an aggregate is unblocked after its dead letter was %s with triggers disabled', async (_, sql, delivered) => {
   const { queue, withoutTriggers } = await blockAggregates(1);
   await withoutTriggers(sql);
   const app = await startOutboxApp({ database: queue.database });

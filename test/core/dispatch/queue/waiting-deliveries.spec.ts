@@ -31,14 +31,14 @@ describe('deliveries behind a dead letter', () => {
     'delete from outbox_delivery where id = 1',
     'update outbox_delivery set holds_key = false where id = 1',
     'update outbox_delivery set status = 2, holds_key = false where id = 1',
-  ])('are set aside, and resume after SQL that does not know it: %s', async (statement) => {
+  ])('are set aside, and resume after plain SQL changes the dead letter: %s', async (statement) => {
     expect(await tryClaim(store)).toBeUndefined();
     expect(await queue.database.query('select id from outbox_delivery where is_waiting')).toHaveLength(3);
     await queue.database.query(statement);
     expect(eventIdsOf(await mustClaim(store))).toEqual(events.slice(1));
   });
 
-  it('resume when it is deleted while they are being set aside', async () => {
+  it('resume if the dead letter is deleted while they are being set aside', async () => {
     let deleting: Promise<unknown> | undefined;
     await queue.dataSource.transaction(async (manager) => {
       await manager.query(setAsideSql(tableNames), ['memory', null, 100, []]);
@@ -50,7 +50,7 @@ describe('deliveries behind a dead letter', () => {
     expect(eventIdsOf(await mustClaim(store))).toEqual(events.slice(1));
   });
 
-  it('are claimed after a redrive, even if they died while they were set aside', async () => {
+  it('are claimed after a redrive, even if they became dead letters while they were set aside', async () => {
     await tryClaim(store);
     await queue.database.query('update outbox_delivery set status = 1 where id = 3');
     await queue.database.query('delete from outbox_delivery where id <> 3');
@@ -58,7 +58,7 @@ describe('deliveries behind a dead letter', () => {
     expect(eventIdsOf(await mustClaim(store))).toEqual([events[2]]);
   });
 
-  it('are not joined in flight by that dead letter when it is skipped and then redriven', async () => {
+  it('are never in flight together with that dead letter when it is skipped and then redriven', async () => {
     await queue.database.query('update outbox_delivery set holds_key = false, lease_version = 1 where id = 1');
     const later = await mustClaim(store);
     await queue.module.get(DeadLetterService).redrive({ ids: ['1'] }, byHand);

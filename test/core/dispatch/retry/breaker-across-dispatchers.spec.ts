@@ -7,7 +7,7 @@ import { noted, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } fr
 
 const EVENTS = 200;
 
-describe('three dispatchers and a destination that cannot be reached', () => {
+describe('three dispatchers with an unreachable destination', () => {
   let apps: OutboxApp[];
   let calls: OutgoingEvent[];
   let isDown: boolean;
@@ -65,7 +65,7 @@ describe('three dispatchers and a destination that cannot be reached', () => {
     return row?.failures ?? 0;
   };
 
-  it('probe it with one event at a time, whatever their number', async () => {
+  it('together send only one probe at a time', async () => {
     const app = await start(3, 60);
     await emit(
       app,
@@ -91,7 +91,7 @@ describe('three dispatchers and a destination that cannot be reached', () => {
     await eventually(async () => expect(await failures(app)).toBe(1));
   });
 
-  it('deliver everything once it is back, in order, without a dead letter', async () => {
+  it('deliver everything in order after it recovers, without a dead letter', async () => {
     const app = await start(3, 60);
     const orders = Array.from({ length: 20 }, () => randomUUID());
     for (const number of [1, 2, 3])

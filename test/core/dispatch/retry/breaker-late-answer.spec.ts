@@ -14,7 +14,7 @@ async function whenDue(dispatcher: BareDispatcher): Promise<DispatchSummary> {
   }
 }
 
-describe('an answer of the database that a destination is paused', () => {
+describe('a late database response that reports an open circuit breaker', () => {
   let queue: OutboxQueue;
   let store: QueueStore;
   beforeEach(async () => {
@@ -23,7 +23,7 @@ describe('an answer of the database that a destination is paused', () => {
   });
   afterEach(() => queue.close());
 
-  it('that comes when a probe has got through meanwhile pauses nothing', async () => {
+  it('does not suspend delivery if a probe has succeeded in the meantime', async () => {
     const probed = gate();
     const answers: (() => PublishOutcome | Promise<PublishOutcome>)[] = [
       () => ({ kind: 'unreachable', error: 'nobody there' }),

@@ -14,7 +14,7 @@ const hung: Transport = {
   publish: () => new Promise(() => undefined),
 };
 
-describe('a destination that works', () => {
+describe('a healthy destination', () => {
   let app: OutboxApp | undefined;
   let bad: RecordingServer;
   let healthy: MemoryTransport;
@@ -51,18 +51,18 @@ describe('a destination that works', () => {
     return row?.waiting ?? 0;
   };
 
-  it('gets everything beside one that never answers and ignores its signal', async () => {
+  it('receives all events while another never responds and ignores its abort signal', async () => {
     const started = await deliverBeside({ transport: hung, leaseMs: 60_000, publishTimeoutMs: 50_000 });
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
-  it('gets everything beside one that answers slowly', async () => {
+  it('receives all events while another responds slowly', async () => {
     bad.answerWith(() => ({ status: 204, delayMs: 5000 }));
     const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url }) });
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
-  it('gets everything beside one that refuses every event for the moment', async () => {
+  it('receives all events while another fails every event with a retryable error', async () => {
     bad.answerWith(() => ({ status: 503 }));
     const started = await deliverBeside({
       transport: new HttpTransport({ url: bad.url }),
@@ -72,14 +72,14 @@ describe('a destination that works', () => {
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
-  it('gets everything beside one that floods each answer', async () => {
+  it('receives all events while another sends oversized responses', async () => {
     const flood = Buffer.alloc(4_000_000);
     bad.answerWith(() => ({ status: 503, body: flood }));
     const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url, maxResponseBytes: 1024 }) });
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
-  it('gets everything beside one that asks for patience, and no attempt is spent there', async () => {
+  it('receives all events while another asks for a delay, which spends no attempt', async () => {
     bad.answerWith(() => ({ status: 429, headers: { 'retry-after': '3600' } }));
     const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url }) });
     expect(await undelivered(started)).toBe(EVENTS);
@@ -90,7 +90,7 @@ describe('a destination that works', () => {
     ).toEqual([]);
   });
 
-  it('gets everything beside one that throws at every call', async () => {
+  it('receives all events while another throws on every call', async () => {
     const transport = new MemoryTransport({
       respond: () => {
         throw new Error('a bug');
@@ -101,8 +101,8 @@ describe('a destination that works', () => {
   });
 });
 
-describe('a destination that had the event already', () => {
-  it('counts as delivered, and the summary says that it was a duplicate', async () => {
+describe('an event that the destination already has', () => {
+  it('counts as delivered, and as a duplicate in the summary', async () => {
     const memory = new MemoryTransport({ respond: () => ({ kind: 'delivered', duplicate: true }) });
     const app = await startOutboxApp({ memory });
     await app.outbox.transaction(() => app.outbox.emit([noted(randomUUID()), noted(randomUUID())]));

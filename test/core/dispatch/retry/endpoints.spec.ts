@@ -28,7 +28,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
   it.each([
     ['503', { status: 503 }],
     ['Retry-After', { status: 429, headers: { 'retry-after': '600' } }],
-  ])('do not wait for one on their host that responds %s, which gets few requests', async (_, answer) => {
+  ])('are not delayed by an endpoint on their host that responds %s, which gets few requests', async (_, answer) => {
     const sender = await openSender();
     const receiver = await startReceiver(({ url }) => (url.startsWith('/bad') ? answer : { status: 204 }));
     const bad = await sender.emit('bad', 300);
@@ -44,7 +44,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     await sender.untilLeft([]);
   });
 
-  it.each([404, 410, 500])('send each event 12 times to one that responds %i', async (status) => {
+  it.each([404, 410, 500])('receive each event 12 times if they respond %i', async (status) => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
     await sender.emit('gone', 24);
     expect(await drain((await sender.start(on(receiver))).module, { retries: 'now', timeoutMs: 60_000 })).toMatchObject(
@@ -53,23 +53,26 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(receiver.requests).toHaveLength(24 * 12);
   });
 
-  it.each(['404', 'no connection'])('leave the rate limit to the others if they get %s', async (kind) => {
-    const [sender, gone, receiver] = [
-      await openSender(),
-      await startReceiver(() => ({ status: 404 })),
-      await startReceiver(),
-    ];
-    if (kind !== '404') await gone.close();
-    const bad = await sender.emit('bad', 150);
-    await sender.emit('good');
-    const url = (event: OutgoingEvent) => (customerOf(event) === 'bad' ? gone.url : receiver.url);
-    // If each bad event used the limit, the good one would wait for 75 s.
-    await sender.start({ url }, { ...LONG, rateLimit: { limit: 2 } }, LOOP);
-    await sender.untilLeft(bad);
-    expect(gone.requests.length).toBeLessThan(10);
-  });
+  it.each(['404', 'no connection'])(
+    'do not use up the rate limit of other endpoints if they fail with %s',
+    async (kind) => {
+      const [sender, gone, receiver] = [
+        await openSender(),
+        await startReceiver(() => ({ status: 404 })),
+        await startReceiver(),
+      ];
+      if (kind !== '404') await gone.close();
+      const bad = await sender.emit('bad', 150);
+      await sender.emit('good');
+      const url = (event: OutgoingEvent) => (customerOf(event) === 'bad' ? gone.url : receiver.url);
+      // If each bad event used the limit, the good one would wait for 75 s.
+      await sender.start({ url }, { ...LONG, rateLimit: { limit: 2 } }, LOOP);
+      await sender.untilLeft(bad);
+      expect(gone.requests.length).toBeLessThan(10);
+    },
+  );
 
-  it.each([1, 20])('do not wait for %i slow ones with a backlog, which is delivered afterwards', async (slowOnes) => {
+  it.each([1, 20])('are not delayed by %i slow endpoints, whose backlog is delivered afterwards', async (slowOnes) => {
     const [sender, slow] = [await openSender(), gate()];
     const receiver = await startReceiver(async ({ url }) => {
       if (url.startsWith('/slow')) await slow.opened;
@@ -87,7 +90,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(receiver.requests).toHaveLength(630);
   });
 
-  it('do not wait for a host that never completes a connection, whatever URLs it has', async () => {
+  it('are not delayed by a host that never completes a connection, however many URLs it has', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver()];
     const sockets: Socket[] = [];
     const silent = createServer((socket) => sockets.push(socket.on('error', () => undefined)));
@@ -106,49 +109,55 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(sockets.length).toBeLessThanOrEqual(32);
   });
 
-  it.each(['404', 'a refused connection'])('name one that is gone (%s), and its events end', async (kind) => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 404 }))];
-    if (kind !== '404') await receiver.close();
-    const hooks = { onEndpointCircuitOpened: vi.fn(), onCircuitOpened: vi.fn(), onDeadLettered: vi.fn() };
-    const ids = await sender.emit('acme', 50);
-    const destination = { retryBaseMs: 1, retryCapMs: 1, pauseBaseMs: 10, pauseCapMs: 10, maxAttempts: 2 };
-    const app = await sender.start({ ...on(receiver), endpoint: customerOf }, destination, { ...LOOP, hooks });
-    const scope = kind === '404' ? 'endpoint' : 'host';
-    await eventually(() =>
-      expect(hooks.onEndpointCircuitOpened.mock.calls).toMatchObject([
-        [{ endpoint: 'acme', host: receiver.url, scope }],
-      ]),
-    );
-    expect(await app.module.get(DestinationService).failingEndpoints()).toMatchObject([
-      { kind: scope, name: kind === '404' ? 'acme' : receiver.url },
-    ]);
-    await sender.passTime('7 days');
-    await sender.untilLeft(ids, { status: 1, error: expect.stringMatching(/^endpoint acme: /) });
-    await eventually(() => expect(hooks.onDeadLettered).toHaveBeenCalledTimes(50));
-    expect(hooks.onDeadLettered).toHaveBeenLastCalledWith(expect.objectContaining({ endpoint: 'acme' }));
-    expect(hooks.onCircuitOpened).not.toHaveBeenCalled();
-    expect(await app.module.get(DeadLetterService).redrive({ endpoint: 'acme' }, byHand)).toBe(50);
-    const stored = await sender.queue.database.query(`select schema_to_xml('public', true, false, '')`);
-    expect(JSON.stringify(stored)).not.toContain('hunter2');
-  });
+  it.each(['404', 'a refused connection'])(
+    'are reported to the hooks when they are gone (%s), and their events become dead letters',
+    async (kind) => {
+      const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 404 }))];
+      if (kind !== '404') await receiver.close();
+      const hooks = { onEndpointCircuitOpened: vi.fn(), onCircuitOpened: vi.fn(), onDeadLettered: vi.fn() };
+      const ids = await sender.emit('acme', 50);
+      const destination = { retryBaseMs: 1, retryCapMs: 1, pauseBaseMs: 10, pauseCapMs: 10, maxAttempts: 2 };
+      const app = await sender.start({ ...on(receiver), endpoint: customerOf }, destination, { ...LOOP, hooks });
+      const scope = kind === '404' ? 'endpoint' : 'host';
+      await eventually(() =>
+        expect(hooks.onEndpointCircuitOpened.mock.calls).toMatchObject([
+          [{ endpoint: 'acme', host: receiver.url, scope }],
+        ]),
+      );
+      expect(await app.module.get(DestinationService).failingEndpoints()).toMatchObject([
+        { kind: scope, name: kind === '404' ? 'acme' : receiver.url },
+      ]);
+      await sender.passTime('7 days');
+      await sender.untilLeft(ids, { status: 1, error: expect.stringMatching(/^endpoint acme: /) });
+      await eventually(() => expect(hooks.onDeadLettered).toHaveBeenCalledTimes(50));
+      expect(hooks.onDeadLettered).toHaveBeenLastCalledWith(expect.objectContaining({ endpoint: 'acme' }));
+      expect(hooks.onCircuitOpened).not.toHaveBeenCalled();
+      expect(await app.module.get(DeadLetterService).redrive({ endpoint: 'acme' }, byHand)).toBe(50);
+      const stored = await sender.queue.database.query(`select schema_to_xml('public', true, false, '')`);
+      expect(JSON.stringify(stored)).not.toContain('hunter2');
+    },
+  );
 
   it.each([
     ['on their host', 10, 1],
     ['on other hosts', 40, 40],
-  ])('do not wait for silent ones %s that fill their shares one after the other', async (_, silentOnes, hosts) => {
-    const sender = await openSender();
-    const answer = ({ url }: { url: string }) => (url.startsWith('/other') ? { status: 204 } : ('hang' as const));
-    const receivers = await Promise.all(Array.from({ length: hosts }, () => startReceiver(answer)));
-    const hostOf = (event: OutgoingEvent) => receivers[Number(/\d*$/.exec(customerOf(event))) % hosts] ?? { url: '' };
-    const waiting: string[] = [];
-    for (let index = 0; index < silentOnes; index += 1) waiting.push(...(await sender.emit(`silent${index}`, 20)));
-    await sender.emit('other', 5);
-    const http = { url: (event: OutgoingEvent) => on(hostOf(event)).url(event), timeoutMs: 600_000 };
-    await sender.start(http, { ...LONG, batchSize: 200 }, LOOP);
-    await sender.untilLeft(waiting);
-  });
+  ])(
+    'are not delayed by unresponsive endpoints %s that use up their concurrency shares one after another',
+    async (_, silentOnes, hosts) => {
+      const sender = await openSender();
+      const answer = ({ url }: { url: string }) => (url.startsWith('/other') ? { status: 204 } : ('hang' as const));
+      const receivers = await Promise.all(Array.from({ length: hosts }, () => startReceiver(answer)));
+      const hostOf = (event: OutgoingEvent) => receivers[Number(/\d*$/.exec(customerOf(event))) % hosts] ?? { url: '' };
+      const waiting: string[] = [];
+      for (let index = 0; index < silentOnes; index += 1) waiting.push(...(await sender.emit(`silent${index}`, 20)));
+      await sender.emit('other', 5);
+      const http = { url: (event: OutgoingEvent) => on(hostOf(event)).url(event), timeoutMs: 600_000 };
+      await sender.start(http, { ...LONG, batchSize: 200 }, LOOP);
+      await sender.untilLeft(waiting);
+    },
+  );
 
-  it('get their good events that wait behind a run of bad ones', async () => {
+  it('receive valid events that are queued behind a series of failing ones', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(({ body }) => ({ status: body.includes('acme/bad') ? 500 : 204 }));
     await sender.emit('acme/bad', 60);
@@ -159,24 +168,29 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     });
   });
 
-  it.each(['moves to another host', 'is deleted'])('release the backlog of a customer who %s', async (change) => {
-    const [sender, gone, receiver] = [await openSender(), await startReceiver(), await startReceiver()];
-    await gone.close();
-    let url = () => gone.url;
-    const app = await sender.start({ url: () => url(), endpoint: customerOf }, LONG);
-    await sender.emit('acme', 300);
-    await app.dispatcher.drain();
-    url = () => {
-      if (change === 'is deleted') throw new NonRetryableError('deleted');
-      return receiver.url;
-    };
-    await sender.passTime('11 minutes');
-    const { delivered, dead } = await app.dispatcher.drain();
-    expect(delivered + dead).toBe(300);
-    expect(await app.module.get(DeadLetterService).count({ endpoint: 'acme' })).toBe(change === 'is deleted' ? 300 : 0);
-  });
+  it.each(['moves to another host', 'is deleted'])(
+    'have their postponed backlog processed when the customer %s',
+    async (change) => {
+      const [sender, gone, receiver] = [await openSender(), await startReceiver(), await startReceiver()];
+      await gone.close();
+      let url = () => gone.url;
+      const app = await sender.start({ url: () => url(), endpoint: customerOf }, LONG);
+      await sender.emit('acme', 300);
+      await app.dispatcher.drain();
+      url = () => {
+        if (change === 'is deleted') throw new NonRetryableError('deleted');
+        return receiver.url;
+      };
+      await sender.passTime('11 minutes');
+      const { delivered, dead } = await app.dispatcher.drain();
+      expect(delivered + dead).toBe(300);
+      expect(await app.module.get(DeadLetterService).count({ endpoint: 'acme' })).toBe(
+        change === 'is deleted' ? 300 : 0,
+      );
+    },
+  );
 
-  it('let a drain end if their events alternate between two hosts that are down', async () => {
+  it('let drain() return if their events alternate between two hosts that are down', async () => {
     const [sender, ...hosts] = [await openSender(), await startReceiver(), await startReceiver()];
     await Promise.all(hosts.map((host) => host.close()));
     let calls = 0;
@@ -211,7 +225,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
   });
 
-  it('do not wait for the probe of their host that went to a silent one', async () => {
+  it('are not delayed when the probe of their host goes to an unresponsive endpoint', async () => {
     const [sender, before] = [await openSender(), await startReceiver()];
     await before.close();
     await sender.emit('silent');
@@ -244,7 +258,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect([...applied.values()]).toEqual(aggregates.map(() => steps));
   });
 
-  it('get what a process that was stopped had postponed', async () => {
+  it('receive the events that a stopped process had postponed', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => 'hang')];
     await sender.emit('acme', 100);
     const app = await sender.start(on(receiver), {}, LOOP);
@@ -283,7 +297,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(sentTo(receiver, 'bad')).toHaveLength(3);
   });
 
-  it('are forgotten a day after their last failure, unless an event waits for them', async () => {
+  it('have their failure state deleted a day after their last failure, unless an event waits for them', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     await sender.emit('recovered');
     await sender.emit('waiting');

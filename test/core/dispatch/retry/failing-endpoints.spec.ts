@@ -48,7 +48,7 @@ describe('the list of failing endpoints and hosts', () => {
     await expect(destinations.failingEndpoints({ limit: 0 })).rejects.toThrow('limit');
   });
 
-  it('is printed by the command line, which says when there are more', async () => {
+  it('is printed by the CLI, with a note if it is truncated', async () => {
     const { out } = await cli('--limit', '2');
     expect(out).toMatch(/^shipping +host +https:\/\/hooks.example +\S+ \S+Z +1 +open +\S+ \S+Z +yes +HTTP 404$/m);
     expect(out).toContain('Raise --limit');

@@ -48,7 +48,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     () =>
       typeof failure === 'number' ? { status: failure } : failure;
 
-  it.each([429, 503])('that refuses every event costs no attempt: %i', async (status) => {
+  it.each([429, 503])('causes no attempt to be spent if it refuses every event with %i', async (status) => {
     receiver.answerWith(failing(status));
     const ids = [...(await emit('o', 25)), ...(await queue.emitUnordered(25))];
     await start({}, { retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
@@ -61,7 +61,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
   });
 
   it.each([500, 502, 401, 403, 404, 'reset', 'hang'] as const)(
-    'that fails every event gets each one maxAttempts times: %s',
+    'receives each event maxAttempts times if it fails every event: %s',
     async (failure) => {
       receiver.answerWith(failing(failure));
       const ids = [...(await emit('o', 5)), ...(await queue.emitUnordered(5))];
@@ -71,7 +71,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     },
   );
 
-  it('that refuses every event makes no dead letter with three dispatchers', async () => {
+  it('causes no dead letter if it refuses every event from three dispatchers', async () => {
     receiver.answerWith(failing(503));
     await Promise.all([1, 2, 3].map(() => start({}, { pauseCapMs: 20 })));
     await emit('o', 20);
@@ -80,14 +80,14 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     await untilLeft([]);
   });
 
-  it('gets the events that it refuses less and less often', async () => {
+  it('receives refused events again at growing intervals', async () => {
     receiver.answerWith(failing(503));
     await emit('bad', 2);
     await start({}, { pauseBaseMs: 100 });
     await eventually(async () => expect((await queue.deliveries())[0]?.dueInMs).toBeGreaterThan(400), PATIENT);
   });
 
-  it('that refuses a burst makes no dead letter with one attempt per event', async () => {
+  it('causes no dead letter if it refuses a burst of events that have one attempt each', async () => {
     receiver.answerWith(failing(503));
     await emit('o', 20);
     await start({}, { maxAttempts: 1 });
@@ -99,7 +99,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
   it.each([
     [500, 0],
     [404, 50],
-  ])('that rejects one event with %i makes a dead letter of it, beside %i others', async (status, good) => {
+  ])('causes one dead letter if it rejects one event with %i and accepts %i others', async (status, good) => {
     rejectBad(status);
     const ids = await emit('bad', 1);
     await emit('good', good);
@@ -107,7 +107,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     await untilLeft(ids, { status: 1 });
   });
 
-  it('that rejects several events makes dead letters of them while it accepts others', async () => {
+  it('causes dead letters if it rejects several events while it accepts others', async () => {
     rejectBad(500);
     const ids = await emit('bad', 10);
     await start({}, { pauseCapMs: 100 });
@@ -118,14 +118,17 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     }, PATIENT);
   });
 
-  it.each([500, 503])('gets good events that wait behind a long run of bad ones: %i', async (status) => {
-    rejectBad(status);
-    const bad = await emit('bad', 300);
-    await emit('good', 5);
-    // Probing the run one event at a time would take at least 300 × 0.5 s.
-    await start({}, { pauseBaseMs: 1000, retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
-    await untilLeft(bad);
-  });
+  it.each([500, 503])(
+    'receives valid events that are queued behind a long series of failing ones: %i',
+    async (status) => {
+      rejectBad(status);
+      const bad = await emit('bad', 300);
+      await emit('good', 5);
+      // Probing the run one event at a time would take at least 300 × 0.5 s.
+      await start({}, { pauseBaseMs: 1000, retryBaseMs: 86_400_000, retryCapMs: 86_400_000 });
+      await untilLeft(bad);
+    },
+  );
 
   it('gets a new event before a backlog of events that time out', async () => {
     receiver.answerWith(({ body }) => (body.includes('"bad-') ? 'hang' : { status: 204 }));
@@ -137,28 +140,31 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     expect(receiver.requests.length).toBeLessThan(100);
   });
 
-  it.each(['retry', 'dead'] as const)('is not taken for down when classify returns %s', async (kind) => {
+  it.each(['retry', 'dead'] as const)('is not considered down when classify returns %s', async (kind) => {
     receiver.answerWith(failing(502));
     const ids = await emit('o', 10);
     await start({ classify: () => ({ kind, error: 'classified' }) });
     await untilLeft(ids, { status: 1 });
   });
 
-  it.each([503, 'hang'] as const)('of a url function is served while another host is down: %s', async (failure) => {
-    const down = await startRecordingServer(failing(failure));
-    onTestFinished(() => down.close());
-    const waiting = await emit('down', 300);
-    await emit('up', 50);
-    await start({
-      url: ({ envelope }) => (envelope.aggregateId.startsWith('down') ? down.url : receiver.url),
-      ssrfGuard: false,
-      timeoutMs: 2000,
-      unreachableDelayMs: 1000,
-    });
-    await untilLeft(waiting, { status: 0 });
-    expect(down.requests.length).toBeLessThan(100);
-    expect(await queue.database.query('select failures from outbox_destination')).toEqual([{ failures: 0 }]);
-    down.answerWith(() => ({ status: 204 }));
-    await untilLeft([]);
-  });
+  it.each([503, 'hang'] as const)(
+    'receives the events of a url function while another host is down: %s',
+    async (failure) => {
+      const down = await startRecordingServer(failing(failure));
+      onTestFinished(() => down.close());
+      const waiting = await emit('down', 300);
+      await emit('up', 50);
+      await start({
+        url: ({ envelope }) => (envelope.aggregateId.startsWith('down') ? down.url : receiver.url),
+        ssrfGuard: false,
+        timeoutMs: 2000,
+        unreachableDelayMs: 1000,
+      });
+      await untilLeft(waiting, { status: 0 });
+      expect(down.requests.length).toBeLessThan(100);
+      expect(await queue.database.query('select failures from outbox_destination')).toEqual([{ failures: 0 }]);
+      down.answerWith(() => ({ status: 204 }));
+      await untilLeft([]);
+    },
+  );
 });

@@ -68,7 +68,7 @@ it.each([
   { limit: '5' },
   { limit: 5, intervalMs: -1 },
   { limit: 5, interval: 60 },
-])('the rate limit %j is rejected by name', (rateLimit) => {
+])('the rate limit %j is rejected with the name of the option', (rateLimit) => {
   expect(() => resolveDestination('d', { transport: new MemoryTransport(), rateLimit: rateLimit as never })).toThrow(
     'destinations.d.rateLimit',
   );

@@ -34,7 +34,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     await sender.untilLeft([]);
   });
 
-  it('lets a lone event outlast a night at default settings, and ends it after seven days', async () => {
+  it('by default retries a single event through an overnight outage, and dead-letters it after seven days', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     const app = await sender.start({ url: receiver.url });
     const ids = await sender.emit('o');
@@ -56,7 +56,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     await sender.untilLeft(ids, { status: 1, attempts: 12 });
   });
 
-  it('sends an event exactly as often as maxAttempts says', async () => {
+  it('sends a failing event exactly maxAttempts times', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
     const [head, ...followers] = await sender.queue.emitOrdered('o', 3);
     await sender.start({ url: receiver.url }, { maxAttempts: 7, retryBaseMs: 1, retryCapMs: 1 }, LOOP);
@@ -129,7 +129,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     });
   });
 
-  it('ends an event that alone gets 503 after maxOutageMs', async () => {
+  it('dead-letters an event after maxOutageMs if it is the only one that gets 503', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(({ body }) => ({ status: body.includes('"bad/') ? 503 : 204 }));
     const app = await sender.start({ url: receiver.url }, { maxAttempts: 1, pauseBaseMs: 60_000, pauseCapMs: 60_000 });
@@ -141,7 +141,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     }
   });
 
-  it('ends a backlog whose receiver is gone, and a redrive starts the wait afresh', async () => {
+  it('dead-letters a backlog whose receiver is gone, and a redrive restarts the outage time limit', async () => {
     const [sender, gone] = [await openSender(), await startReceiver()];
     await gone.close();
     const ids = await sender.emit('o', 200);
@@ -160,7 +160,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     await sender.untilLeft(ids, { status: 0, attempts: 0 });
   });
 
-  it('leaves a receiver alone for as long as Retry-After says, also after a restart', async () => {
+  it('sends nothing to a receiver until Retry-After has passed, even after a restart', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(() => ({ status: 429, headers: { 'retry-after': '60' } }));
     await sender.queue.emitUnordered(500);

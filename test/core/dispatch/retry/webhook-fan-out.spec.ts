@@ -10,7 +10,7 @@ import { createMigratedDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { startReceiver } from './receiver-app.js';
 
-it("the documented fan-out sends each of a customer's endpoints one signed request, beside one that is down", async () => {
+it("the documented fan-out sends one signed request to each of a customer's endpoints, although one is down", async () => {
   vi.stubEnv('INTERNAL_WEBHOOK_HOSTS', '127.0.0.1');
   onTestFinished(() => void vi.unstubAllEnvs());
   const { WebhooksModule, InvoicePaid } = await loadExample<Record<'WebhooksModule' | 'InvoicePaid', Type>>(

@@ -16,34 +16,37 @@ describe(`${COUNT} events over ${COUNT} aggregates in one emit`, () => {
   it.each([
     ['unordered', noted],
     ['ordered', step],
-  ])('%s: one statement, no lock for each of them, ids in the order given', async (_kind, event) => {
-    const aggregates = Array.from({ length: COUNT }, () => randomUUID());
-    const query = vi.spyOn(pg.Client.prototype, 'query');
-    const { ids, locks, statements } = await app.dataSource.transaction(async (manager) => {
-      query.mockClear();
-      const stored = await app.outbox.emit(
-        manager,
-        aggregates.map((id) => event(id, 1)),
-      );
-      const sent = query.mock.calls.length;
-      const [held] = await manager.query<{ count: number }[]>(
-        'select count(*)::int as count from pg_locks where pid = pg_backend_pid()',
-      );
-      return { ids: stored, locks: held?.count, statements: sent };
-    });
-    query.mockRestore();
+  ])(
+    '%s events use one statement and no lock per aggregate, and get their ids in the given order',
+    async (_kind, event) => {
+      const aggregates = Array.from({ length: COUNT }, () => randomUUID());
+      const query = vi.spyOn(pg.Client.prototype, 'query');
+      const { ids, locks, statements } = await app.dataSource.transaction(async (manager) => {
+        query.mockClear();
+        const stored = await app.outbox.emit(
+          manager,
+          aggregates.map((id) => event(id, 1)),
+        );
+        const sent = query.mock.calls.length;
+        const [held] = await manager.query<{ count: number }[]>(
+          'select count(*)::int as count from pg_locks where pid = pg_backend_pid()',
+        );
+        return { ids: stored, locks: held?.count, statements: sent };
+      });
+      query.mockRestore();
 
-    expect(statements).toBe(1);
-    expect(locks).toBeLessThan(100);
-    const rows = await app.database.query(
-      'select e.id, e.aggregateid, e.sequence::int from outbox_event e join outbox_delivery d on d.event_id = e.id order by d.id',
-    );
-    expect(rows).toEqual(
-      aggregates.map((aggregateid, index) => ({ id: ids[index], aggregateid, sequence: event === step ? 1 : null })),
-    );
-  });
+      expect(statements).toBe(1);
+      expect(locks).toBeLessThan(100);
+      const rows = await app.database.query(
+        'select e.id, e.aggregateid, e.sequence::int from outbox_event e join outbox_delivery d on d.event_id = e.id order by d.id',
+      );
+      expect(rows).toEqual(
+        aggregates.map((aggregateid, index) => ({ id: ids[index], aggregateid, sequence: event === step ? 1 : null })),
+      );
+    },
+  );
 
-  it('a list about few aggregates numbers each of them in the order given', async () => {
+  it('a list with few aggregates gets sequence numbers for each aggregate in the given order', async () => {
     const aggregates = [randomUUID(), randomUUID(), randomUUID()] as const;
     const events = Array.from({ length: 300 }, (_, index) => step(aggregates[index % 3] ?? '', index));
     await app.outbox.transaction(() => app.outbox.emit(events));

@@ -40,7 +40,7 @@ describe('the counters of ordered aggregates', () => {
   const numbered = () =>
     app.database.query(`select (payload -> 'step')::int as step, sequence::int from outbox_event order by sequence`);
 
-  it('a savepoint that is rolled back gives its numbers back', async () => {
+  it('a rollback to a savepoint frees its sequence numbers', async () => {
     const id = randomUUID();
     await app.dataSource.transaction(async (manager) => {
       await app.outbox.emit(manager, step(id, 1));
@@ -80,7 +80,7 @@ describe('the counters of ordered aggregates', () => {
     ]);
   });
 
-  it('a wait that runs into lock_timeout is an error to try again', async () => {
+  it('exceeding lock_timeout causes a retryable error', async () => {
     const id = randomUUID();
     const first = openTransaction((manager) => app.outbox.emit(manager, step(id, 1)));
     await first.worked;
@@ -93,7 +93,7 @@ describe('the counters of ordered aggregates', () => {
     await first.commit();
   });
 
-  it('so is a conflict above READ COMMITTED', async () => {
+  it('a conflict at an isolation level above READ COMMITTED causes a retryable error', async () => {
     const id = randomUUID();
     const second = app.dataSource.transaction('REPEATABLE READ', async (manager) => {
       await manager.query('select 1 from outbox_aggregate');

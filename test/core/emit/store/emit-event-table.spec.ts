@@ -11,7 +11,7 @@ const memory = new MemoryTransport({
 });
 
 // https://debezium.io/documentation/reference/stable/transformations/outbox-event-router.html, "Basic outbox table".
-describe("the event log, read by Debezium's Outbox Event Router as it is", () => {
+describe("the event log as a source for Debezium's Outbox Event Router", () => {
   let app: OutboxApp;
   beforeAll(async () => {
     app = await startOutboxApp({
@@ -58,7 +58,7 @@ describe("the event log, read by Debezium's Outbox Event Router as it is", () =>
     ]);
   });
 
-  it('is only ever inserted into: attempts, retries and dead letters leave it alone', async () => {
+  it('is insert-only: attempts, retries and dead letters do not change it', async () => {
     await app.database.query(
       `create function refuse() returns trigger language plpgsql as $$ begin raise 'the event log was changed'; end $$`,
     );

@@ -79,7 +79,7 @@ describe('the statement of emit()', () => {
     expect(await stored()).toBe(11);
   });
 
-  it('is another one for ordered events', async () => {
+  it('is prepared separately for ordered events', async () => {
     const app = await start();
     await app.dataSource.transaction(async (manager) => {
       for (let round = 0; round < 3; round += 1) {
@@ -111,14 +111,14 @@ describe('the statement of emit()', () => {
     expect(names).toEqual(names.map(() => expect.stringMatching(/^outbox_emit_[0-9a-f]{16}$/)));
   });
 
-  it('is not prepared where the options say so', async () => {
+  it('is not prepared if the options disable prepared statements', async () => {
     const app = await start({ preparedStatements: false });
     await emitTimes(app, 3);
     expect(await prepared(app)).toEqual([]);
     expect(await stored()).toBe(3);
   });
 
-  it('is not prepared when another process runs it than the one of the handshake', async () => {
+  it('is not prepared if the backend process id differs from the one in the handshake', async () => {
     const dataSource = new DataSource({ type: 'postgres', url: database.url, entities: [Order], poolSize: 1 });
     await dataSource.initialize();
     const { master } = dataSource.driver as unknown as { master: { connect(): Promise<Client> } };
@@ -133,7 +133,7 @@ describe('the statement of emit()', () => {
   });
 
   it.each(['deallocate all', 'discard all'])(
-    'is stored also on a connection that somebody cleared by %s',
+    'stores the event on a connection that was reset with %s',
     async (clear) => {
       const app = await start();
       await emitTimes(app, 3);
@@ -145,7 +145,7 @@ describe('the statement of emit()', () => {
     },
   );
 
-  it('is stored also when its own name is deallocated in the very transaction', async () => {
+  it('stores the event after it was deallocated in the same transaction', async () => {
     const app = await start();
     await emitTimes(app, 3);
     await app.dataSource.transaction(async (manager: EntityManager) => {
@@ -155,7 +155,7 @@ describe('the statement of emit()', () => {
     expect(await stored()).toBe(4);
   });
 
-  it('keeps its plan: an aggregate with a long list of events and one with a short list', async () => {
+  it('stores and numbers both short and long lists of events when it is reused', async () => {
     const app = await start();
     for (const count of [1, 1, 1, 1, 1, 1, 1, 2000, 1]) {
       const events = Array.from({ length: count }, (_, number) => step('the one', number));

@@ -39,12 +39,17 @@ describe.each(CASES)('the default retries at $rate ($form)', { timeout: 300_000 
   const simulate = (bad: number, respond: Week['respond'], untilMs = WEEK, endsAt = untilMs + WEEK) =>
     simulateWeek({ ...week, goodAt: week.goodAt.filter((at) => at < untilMs), bad, respond, endsAt });
 
-  it.each(['error', 'timeout'] as const)('end a bad event after 12 calls, within three days: %s', async (failure) => {
-    const bad = (await simulate(3, ({ isBad }) => (isBad ? failure : 'success'), 3 * DAY)).filter(({ isBad }) => isBad);
-    print(`3 bad events: ${failure}`, `${mostCalls(bad)} calls, dead after ${inWords(most(bad.map(lifeOf)))}`);
-    expect(bad.map(({ calls }) => calls)).toEqual([12, 12, 12]);
-    expect(most(bad.map(lifeOf))).toBeLessThan(3 * DAY);
-  });
+  it.each(['error', 'timeout'] as const)(
+    'dead-letter a failing event after 12 calls, within three days: %s',
+    async (failure) => {
+      const bad = (await simulate(3, ({ isBad }) => (isBad ? failure : 'success'), 3 * DAY)).filter(
+        ({ isBad }) => isBad,
+      );
+      print(`3 bad events: ${failure}`, `${mostCalls(bad)} calls, dead after ${inWords(most(bad.map(lifeOf)))}`);
+      expect(bad.map(({ calls }) => calls)).toEqual([12, 12, 12]);
+      expect(most(bad.map(lifeOf))).toBeLessThan(3 * DAY);
+    },
+  );
 
   it.each(['refusal', 'error', 'timeout'] as const)('outlast an outage of a day: %s', async (failure) => {
     const fates = await simulate(0, (_, now) => (now < RECOVERY ? failure : 'success'), 2 * DAY + HOUR);

@@ -47,7 +47,7 @@ describe('the oracle of the generated programs', () => {
     ]);
   });
 
-  it('requires a write after a rollback to name outsideTransaction()', () => {
+  it('requires the error for a write after a rollback to mention outsideTransaction()', () => {
     const rejectedWith = (error: string) =>
       violatedRules([call(1, insert(2))], { 1: scopeSpan(1, 10, 'planned'), 2: { start: 11, end: 12, error } });
     expect(rejectedWith('Use outsideTransaction().')).toEqual([]);
