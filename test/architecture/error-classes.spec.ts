@@ -1,13 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Injectable } from '@nestjs/common';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import ts from 'typescript';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { lazySource } from '../../libs/outbox/src/core/inbox/resolve-source.js';
 import { within } from '../../libs/outbox/src/core/support/runtime/within.js';
 import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/http/transport/index.js';
 import { parseTarget } from '../../libs/outbox/src/http/transport/target.js';
 import {
   ConnectionError,
+  DestinationUnavailableError,
+  InboxModule,
+  NonRetryableError,
+  OnOutboxEvent,
   OutOfRangeError,
   RetryLaterError,
   UnexpectedStateError,
@@ -16,6 +22,8 @@ import { FaultyTransport } from '../../libs/outbox/src/testing/index.js';
 import { MemoryTransport } from '../../libs/outbox/src/testing/memory/index.js';
 import { ROOT } from '../docs/pages.js';
 import { PublicApi } from '../docs/reference/public-api.js';
+import { eventually } from '../support/eventually.js';
+import { OrderStep, startOutboxApp, step } from '../support/outbox-app.js';
 
 const SOURCES = join(ROOT, 'libs/outbox/src');
 const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMException)$/;
@@ -38,6 +46,19 @@ const ALLOWED: Readonly<Record<string, string>> = {
 
 /** Folders of `test/` with a node_modules of their own. */
 const SEPARATE_PACKAGES = ['bench', 'nest-11'];
+
+/** Applications throw these classes, so they are tested by their effect on a delivery. */
+const THROWN_BY_APPLICATIONS = [
+  { error: new NonRetryableError('Invalid.'), effect: 'dead-letters the event', dead: 1, deferred: 0, opened: 0 },
+  { error: new RetryLaterError('Busy.', 60_000), effect: 'defers the event', dead: 0, deferred: 1, opened: 0 },
+  {
+    error: new DestinationUnavailableError('Down.'),
+    effect: 'opens the circuit breaker',
+    dead: 0,
+    deferred: 1,
+    opened: 1,
+  },
+];
 
 function specsIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -80,15 +101,36 @@ describe('error classes', () => {
     expect(names.filter((name) => !exported.includes(name))).toEqual([]);
   });
 
-  it('every class that defines a code is expected or thrown by a spec', () => {
+  it('every class that defines a code is asserted by a spec, or tested by its effect', () => {
     const specs = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !SEPARATE_PACKAGES.includes(entry.name))
       .flatMap(({ name }) => specsIn(join(ROOT, 'test', name)))
       .join('\n');
     const names = new PublicApi().errorClasses().map(({ name }) => name?.text ?? '');
     const isTested = (name: string): boolean =>
-      new RegExp(`(toThrow\\(|toBeInstanceOf\\(|expect\\.any\\(|throw new )${name}\\b`).test(specs);
+      THROWN_BY_APPLICATIONS.some(({ error }) => error.constructor.name === name) ||
+      new RegExp(`(?<!\\.not\\.)(toThrow\\(|toBeInstanceOf\\(|expect\\.any\\()${name}\\b`).test(specs);
     expect(names.filter((name) => !isTested(name))).toEqual([]);
+  });
+
+  it.each(THROWN_BY_APPLICATIONS)('$error.name from a listener $effect', async ({ error, dead, deferred, opened }) => {
+    @Injectable()
+    class Shipping {
+      @OnOutboxEvent('shipping', OrderStep)
+      async ship(): Promise<void> {
+        throw error;
+      }
+    }
+    const onCircuitOpened = vi.fn();
+    const app = await startOutboxApp({
+      imports: [InboxModule.forRoot({ migrate: 'auto' })],
+      providers: [Shipping],
+      outbox: { listeners: { transport: new InProcessTransport() }, hooks: { onCircuitOpened } },
+    });
+    onTestFinished(() => app.close());
+    await app.outbox.transaction(() => app.outbox.emit(step('order', 1)));
+    expect(await app.dispatcher.dispatchOnce()).toMatchObject({ dead, deferred });
+    await eventually(() => expect(onCircuitOpened).toHaveBeenCalledTimes(opened));
   });
 
   it('an asynchronous source factory is reported with an UnexpectedStateError as the cause', () => {

@@ -21,6 +21,17 @@ function wordsOf(line: string): string[] {
   return [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '').slice(2);
 }
 
+/** The pages use example ids and filters, which may select nothing in the test database. */
+const NOTHING_SELECTED =
+  /^outbox: (no [a-z ]+ matches|there is no dead letter \d+|This outbox has no such event|event \S+ is not scheduled)\./;
+
+/** Returns what a check must report if it exits with 1: the test database has dead letters and no Debezium setup. */
+function expectedProblem([command, ...flags]: readonly string[]): RegExp | undefined {
+  if (command === 'status') return /^shipping .*dead letters/m;
+  if (command === 'doctor' && flags.some((flag) => flag.startsWith('--debezium'))) return /problem +debezium/i;
+  return undefined;
+}
+
 describe('the commands that the documentation shows', { timeout: 120_000 }, () => {
   let orders: DeadOrders;
   beforeAll(async () => {
@@ -35,7 +46,7 @@ describe('the commands that the documentation shows', { timeout: 120_000 }, () =
     expect(commands.length).toBeGreaterThan(12);
   });
 
-  it.each(commands)('%s: %s is understood', async (_, line) => {
+  it.each(commands)('%s: %s succeeds, or reports the state of the test database', async (_, line) => {
     const args = wordsOf(line);
     const file = args.indexOf('--config');
     const [, config] = file < 0 ? [] : args.splice(file, 2);
@@ -44,11 +55,11 @@ describe('the commands that the documentation shows', { timeout: 120_000 }, () =
     // It writes into the application in whose folder it runs.
     const place =
       args[0] === 'init' ? { cwd: new Layout('commands', NEST_12, { type: 'module' }).directory, answers: true } : {};
-    const { code, err } = await outboxHere(args, { env: orders.env, ...place });
-    // What an earlier command has changed may leave nothing to do; a wrong call is another matter.
-    expect({ code: code === 2 ? 'wrong usage' : 'understood', err: code === 2 ? err : '' }).toEqual({
-      code: 'understood',
-      err: '',
-    });
+    const { code, out, err } = await outboxHere(args, { env: orders.env, ...place });
+    if (code === 0) return;
+    expect(code, err).toBe(1);
+    const problem = expectedProblem(args);
+    if (problem === undefined) expect(err).toMatch(NOTHING_SELECTED);
+    else expect({ out, err }).toEqual({ out: expect.stringMatching(problem), err: '' });
   });
 });

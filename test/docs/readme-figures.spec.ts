@@ -1,16 +1,61 @@
 import { expect, it } from 'vitest';
 import { pages } from './pages.js';
 
-it('each headline figure of the README is in the benchmark that it links to', () => {
-  const rows = [...(pages().get('README.md') ?? '').matchAll(/^\|.*performance\.md#([\w-]+)\)(.*)$/gm)];
+/** A table row: its first cell, and all its cells by column heading. */
+interface Row {
+  readonly label: string;
+  readonly cells: ReadonlyMap<string, string>;
+}
+
+function rowsOf(markdown = ''): Row[] {
+  return (markdown.match(/(^\|.*\n)+/gm) ?? []).flatMap((table) => {
+    const [headings = [], , ...rows] = table.trim().split('\n').map(cellsOf);
+    return rows.map((row) => ({
+      label: row[0] ?? '',
+      cells: new Map(headings.map((heading, index) => [heading, row[index] ?? ''])),
+    }));
+  });
+}
+
+function cellsOf(line: string): string[] {
+  return line
+    .split('|')
+    .slice(1, -1)
+    .map((cell) => cell.trim());
+}
+
+/** Returns the figure in the first row with that label and column. With `side`, the cell must start with that name. */
+function figure(rows: readonly Row[], label: string, column: string, side?: string): string | undefined {
+  const cell = rows.find((row) => row.label === label && row.cells.has(column))?.cells.get(column);
+  return cell?.match(new RegExp(`^${side === undefined ? '' : `${side}: `}([\\d.,]+)`))?.[1];
+}
+
+/** For each link text of the README, the figures that belong in the column of `side`, in order. */
+const SOURCES: Readonly<Record<string, (rows: readonly Row[], side: string) => (string | undefined)[]>> = {
+  'Sustained orders per second': (rows, side) => [figure(rows, side, 'Sustained')],
+  'Draining a backlog': (rows, side) => [figure(rows, side, 'Backlog')],
+  'Median latency': (rows, side) =>
+    ['Measured', 'Baseline'].flatMap((column) => figure(rows, 'latency, p50', column, side) ?? []),
+  'Orders per second that reach another service': (rows) =>
+    ['HTTP', 'Kafka'].map((transport) => figure(rows, transport, 'Measured')),
+  'Commit to effect there': (rows) =>
+    ['HTTP', 'Kafka'].flatMap((transport) => [figure(rows, transport, 'p50, ms'), figure(rows, transport, 'p99, ms')]),
+  'Duration of a one-row transaction': (rows) =>
+    ['8 writers', '1 writer'].map((writers) => figure(rows, `@EmitsEvent, ${writers}`, 'Ratio')),
+};
+
+it('each headline figure of the README equals its cell in the benchmark that it links to', () => {
+  const headlines = rowsOf(pages().get('README.md')).filter(({ label }) => label.includes('performance.md#'));
   const sections = (pages().get('docs/performance.md') ?? '').split(/^#{2,3} /m);
-  expect(rows.length).toBeGreaterThan(2);
-  for (const [, name, cells = ''] of rows) {
-    const figures = [...cells.matchAll(/\*\*(.+?)\*\*/g)].map(([, figure]) => figure);
-    const section = sections.find((text) => text.startsWith(`${name}\n`));
-    expect(figures, name).not.toEqual([]);
-    // A cell starts with its figure, or with the name of a side and a colon.
-    const measured = [...(section ?? '').matchAll(/[|:] +([\d.,]+) /g)].map(([, figure]) => figure);
-    expect(measured, name).toEqual(expect.arrayContaining(figures));
+  expect(headlines).toHaveLength(Object.keys(SOURCES).length);
+  for (const { label, cells } of headlines) {
+    const [, text = '', benchmark] = label.match(/\[(.+?)\]\(.*?#([\w-]+)\)/) ?? [];
+    const measured = rowsOf(sections.find((section) => section.startsWith(`${benchmark}\n`)));
+    for (const [column, cell] of [...cells].slice(1)) {
+      // The README adds a version to the names of other libraries.
+      const side = column.toLowerCase().replace(/ [\d.]+$/, '');
+      const shown = [...cell.matchAll(/\*\*(.+?)\*\*/g)].map(([, bold]) => bold);
+      expect(shown, `${text}, ${column}`).toEqual(SOURCES[text]?.(measured, side));
+    }
   }
 });

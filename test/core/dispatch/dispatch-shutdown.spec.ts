@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import type { DestinationOptions, OutgoingEvent, PublishOutcome, Transport } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { shutOut } from '../../support/database-access.js';
 import { eventually } from '../../support/eventually.js';
@@ -35,7 +35,10 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     transport = new WaitingTransport();
     transport.calls.setMaxListeners(0);
   });
-  afterEach(() => queue.close());
+  afterEach(() => {
+    vi.useRealTimers();
+    return queue.close();
+  });
 
   /** The application has begun to close when this resolves; its end is `ended`. */
   const beginToClose = async (): Promise<{ ended: Promise<void> }> => {
@@ -112,8 +115,11 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     await queue.emitUnordered(2);
     await start(200, { leaseMs: 3_600_000 });
     await shutOut(queue.database);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { ended } = await beginToClose();
     transport.answer();
+    // The clock stops at the end of the grace period, so a shutdown that waits for a later timer never ends.
+    await vi.advanceTimersByTimeAsync(200);
     await ended;
   }, 15_000);
 });
