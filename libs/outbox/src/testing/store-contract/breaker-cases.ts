@@ -28,7 +28,7 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
         ...overrides,
       });
 
-    list.it('is left alone until the pause is over, and others are not', async () => {
+    list.it('yields no claim until the pause is over, unlike other destinations', async () => {
       await store().emit({}, { aggregate: 'a' }, { destination: OTHER_DESTINATION });
       assert.equal(await trip(), 100);
       await store().passTime(30);
@@ -37,7 +37,7 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
     });
 
     list.it(
-      'is probed with one delivery by one claim, while all others wait for its verdict or its lease',
+      'is probed with one delivery by one claim, while all others wait for its outcome or its lease',
       async () => {
         const [id] = await store().emit({}, { aggregate: 'a' }, {});
         await trip();
@@ -61,7 +61,7 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
       assert.equal(probe.isProbe, true);
     });
 
-    list.it('is open to all again when a probe reached it', async () => {
+    list.it('closes its circuit breaker after a successful probe', async () => {
       const ids = await store().emit({}, {});
       await trip();
       await store().passTime(100);
@@ -74,7 +74,7 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
       assert.equal((await store().state()).breakers[0]?.failures, 0);
     });
 
-    list.it('is left alone twice as long after each failed probe, up to the cap, times the jitter', async () => {
+    list.it('is paused twice as long after each failed probe, up to the cap, times the jitter', async () => {
       assert.equal(await trip(), 100);
       assert.equal(await trip({ isProbe: true }), 200);
       assert.equal(await trip({ isProbe: true, jitter: 0.5 }), 200);
@@ -82,26 +82,23 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
       assert.equal(await trip({ isProbe: true }), 1000);
     });
 
-    list.it('is not left alone longer because of batches that were under way when it began', async () => {
+    list.it('is not paused longer by batches that were in flight when the outage began', async () => {
       await trip();
       await store().passTime(40);
       assert.equal(await trip(), 60);
       assert.equal((await store().state()).breakers[0]?.failures, 1);
     });
 
-    list.it(
-      'tells a batch that was under way the pause of a failure, not the lease of the probe that is out',
-      async () => {
-        await store().emit({});
-        await trip();
-        await store().passTime(100);
-        await mustClaim(store(), { leaseMs: 60_000 });
-        assert.equal(await trip(), 200);
-        assertSame(await store().deliveries.claim(claimRequest()), { kind: 'paused', resumeMs: 60_000 });
-      },
-    );
+    list.it('returns the normal pause to a batch that fails late, not the lease of the running probe', async () => {
+      await store().emit({});
+      await trip();
+      await store().passTime(100);
+      await mustClaim(store(), { leaseMs: 60_000 });
+      assert.equal(await trip(), 200);
+      assertSame(await store().deliveries.claim(claimRequest()), { kind: 'paused', resumeMs: 60_000 });
+    });
 
-    list.it('gets its probe from the next claim when the last one found nothing to try and gave it back', async () => {
+    list.it('is probed by the next claim if the previous probe found nothing and was released', async () => {
       await trip();
       await store().passTime(100);
       assertSame(await store().deliveries.claim(claimRequest()), { kind: 'nothing', isProbe: true });
@@ -111,14 +108,14 @@ export function breakerCases(store: () => StoreUnderTest): readonly ContractCase
       assert.equal((await mustClaim(store())).isProbe, true);
     });
 
-    list.it('is unknown to a close, a trip and a probe given back when it never was prepared', async () => {
+    list.it('ignores circuit breaker calls if it was never prepared', async () => {
       assert.equal(await trip({ destination: 'unknown' }), 0);
       await store().breakers.close('unknown');
       await store().breakers.giveProbeBack('unknown');
       assertSame(await store().deliveries.claim(claimRequest({ destination: 'unknown' })), nothing);
     });
 
-    list.it('that was reached anyway keeps nothing of a verdict that comes late', async () => {
+    list.it('ignores a late probe outcome after it has recovered', async () => {
       await store().breakers.close(DESTINATION);
       await store().breakers.giveProbeBack(DESTINATION);
       await store().emit({});

@@ -47,7 +47,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assert.equal(claim.isProbe, false);
     });
 
-    list.it('leases all of it under one token, until its time is over by the clock of the store', async () => {
+    list.it('leases all its deliveries under one token, with an expiry by the clock of the store', async () => {
       await store().emit({}, { aggregate: 'a' });
       const { token, lane } = await mustClaim(store(), { leaseMs: 1000 });
       const { deliveries, lanes } = await store().state();
@@ -80,7 +80,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame(idsOf(claim), [ids[0], ids[1], ids[3], ids[4]]);
     });
 
-    list.it('takes no more than batchBytes of each, but the first one whatever its size', async () => {
+    list.it('takes no more than batchBytes of each kind, but always the first delivery', async () => {
       const large = { bytes: 5000 };
       const ids = await store().emit(
         large,
@@ -104,7 +104,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame(idsOf(await mustClaim(store(), { batchSize: 1 })), [second]);
     });
 
-    list.it('tells how far it came, unless it left nothing unordered that is due', async () => {
+    list.it('returns a low-water mark if it left unordered deliveries that are due', async () => {
       const emittedAtUs = store().now() * 1000;
       await store().emit({ bytes: 90 }, { bytes: 90 }, { bytes: 90 });
       const limited = await mustClaim(store(), { batchSize: 1 });
@@ -116,7 +116,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assert.equal((await mustClaim(store())).lastUs, undefined);
     });
 
-    list.it('skips unordered deliveries that are older than where it is told to look from', async () => {
+    list.it('skips unordered deliveries that are older than the given low-water mark', async () => {
       await store().emit({});
       await store().passTime(2);
       const ordered = await store().emit({ aggregate: 'a' });
@@ -124,7 +124,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame(idsOf(await mustClaim(store(), { fromUs: store().now() * 1000 })), [...ordered, ...later]);
     });
 
-    list.it('that finds nothing tells when the next retry is due, of ordered and unordered ones', async () => {
+    list.it('that finds nothing reports when the next retry is due, of ordered and unordered ones', async () => {
       const [unordered = '', ordered = ''] = await store().emit({}, { aggregate: 'a' });
       const claim = await mustClaim(store());
       const outcomes = [
@@ -189,7 +189,7 @@ export function claimCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame((await store().state()).deliveries, []);
     });
 
-    list.it('stays dead when anything else comes late', async () => {
+    list.it('stays dead after any late outcome other than a success', async () => {
       const [id = ''] = await store().emit({});
       const last = await mustClaim(store(), { leaseMs: 1000, maxAttempts: 1 });
       await store().passTime(1001);

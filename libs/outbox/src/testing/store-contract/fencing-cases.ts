@@ -37,7 +37,7 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
           assertSame(await store().state(), before);
         });
 
-      list.it('changes nothing with its renewal, and learns that it has lost it', async () => {
+      list.it('changes nothing with its renewal, which reports the lost lease', async () => {
         const before = await store().state();
         assert.equal(await store().deliveries.renew(stale, [id], 9000), 0);
         assertSame(await store().state(), before);
@@ -94,7 +94,7 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
       });
     }
 
-    list.it('may say that what was not taken over is delivered', async () => {
+    list.it('can still finalize as delivered the events that were not taken over', async () => {
       assert.equal(await store().deliveries.finalize(stale, finalization({ delivered: [first, second] })), 1);
       assertSame(
         (await store().state()).deliveries.map(({ id }) => id),
@@ -104,7 +104,7 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
   });
 
   list.describe('a dead letter that was redriven', () => {
-    list.it('is moved by no outcome of its earlier life but a success', async () => {
+    list.it('ignores every outcome of an earlier claim except a success', async () => {
       const [id = ''] = await store().emit({});
       const stale = await mustClaim(store(), { leaseMs: 1000, maxAttempts: 1 });
       await store().passTime(1001);

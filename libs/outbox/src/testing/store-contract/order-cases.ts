@@ -63,7 +63,7 @@ export function orderCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame(idsOf(await mustClaim(store())), [second]);
     });
 
-    list.it('stay behind one of their key that waits, and follow it when it is due again', async () => {
+    list.it('wait behind a rescheduled event of their aggregate, and follow it when it is due', async () => {
       const [first = '', second = ''] = await store().emit({ aggregate: A }, { aggregate: A });
       const claim = await mustClaim(store());
       const [other] = await store().emit({ aggregate: SAME_LANE });
@@ -80,7 +80,7 @@ export function orderCases(store: () => StoreUnderTest): readonly ContractCase[]
       assertSame(idsOf(await mustClaim(store())), [first, second]);
     });
 
-    list.it('stay behind one that a finalize reschedules, also for the claim that goes along with it', async () => {
+    list.it('wait behind an event that a finalize reschedules, even in the accompanying claim', async () => {
       const [first = '', , other] = await store().emit({ aggregate: A }, { aggregate: A }, { aggregate: SAME_LANE });
       const claim = await mustClaim(store(), { batchSize: 1 });
       const { missed, answer } = await store().deliveries.finalizeAndClaim(
@@ -146,7 +146,7 @@ export function orderCases(store: () => StoreUnderTest): readonly ContractCase[]
   });
 
   list.describe('unordered deliveries', () => {
-    list.it('pass one that waits and one that is dead', async () => {
+    list.it('are not blocked by a retrying event or a dead letter', async () => {
       const [first = '', second = '', third] = await store().emit({}, {}, {});
       const claim = await mustClaim(store(), { batchSize: 2 });
       await store().deliveries.finalize(claim, {

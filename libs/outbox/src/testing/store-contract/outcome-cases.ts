@@ -32,7 +32,7 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
       );
     });
 
-    list.it('keeps the attempt of a retry, and gives that of a deferral and of a release back', async () => {
+    list.it('keeps the attempt of a retry, and refunds that of a deferral or a release', async () => {
       const [retried = '', deferred = '', released = ''] = await store().emit({}, {}, {});
       const claim = await mustClaim(store());
       await store().deliveries.finalize(claim, {
@@ -50,7 +50,7 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
       ]);
     });
 
-    list.it('that is written twice refunds once, moves nothing, and says what it did not find', async () => {
+    list.it('that is written twice refunds once, changes nothing more, and reports the missed rows', async () => {
       const [one = '', two = '', three = ''] = await store().emit({ aggregate: 'a' }, {}, {});
       const claim = await mustClaim(store());
       const outcomes = { ...rescheduled(one, 100, { refund: true }), ...{ released: [two], delivered: [three] } };
@@ -61,7 +61,7 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
       assertSame(await store().state(), written);
     });
 
-    list.it('of an empty claim gives the lane back', async () => {
+    list.it('of an empty claim releases the lane', async () => {
       await store().emit({ aggregate: 'a' });
       await mustClaim(store(), { leaseMs: 10, maxAttempts: 1 });
       await store().passTime(11);
@@ -72,7 +72,7 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
   });
 
   list.describe('a renewal', () => {
-    list.it('extends the lease of what is named and of the lane, from now', async () => {
+    list.it('extends the lease of the given deliveries and of the lane, from now', async () => {
       const [one = '', two = ''] = await store().emit({ aggregate: 'a' }, {});
       const claim = await mustClaim(store(), { leaseMs: 1000 });
       await store().passTime(600);
@@ -85,7 +85,7 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
       );
     });
 
-    list.it('revives a lease that has ended, as long as nobody has taken over', async () => {
+    list.it('revives an expired lease unless another claim has taken over', async () => {
       const ids = await store().emit({ aggregate: 'a' }, {});
       const claim = await mustClaim(store(), { leaseMs: 1000 });
       await store().passTime(2000);
