@@ -40,7 +40,7 @@ describe('the schedule of the dispatcher', () => {
     const outbox = module.get(OutboxService);
     return outbox.transaction(() => outbox.emit(noted(randomUUID())));
   };
-  /** Written by somebody of whom this process does not know: no wake-up comes with it. */
+  /** Written outside this application, so no wake-up is sent. */
   const emitElsewhere = async (): Promise<void> => {
     const elsewhere = await harness.start({
       imports: [

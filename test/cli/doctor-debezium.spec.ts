@@ -68,10 +68,10 @@ describe('outbox doctor --debezium', () => {
     senders.push(client);
     return client;
   };
-  /** Somebody reads the slot from now on. */
+  /** Starts a reader on the slot. */
   const read = async (): Promise<void> => {
     const client = await sender();
-    // It answers only when it has ended, which is by an error when the server stops it.
+    // The query settles only when streaming ends, with an error when the server stops it.
     client
       .query(`START_REPLICATION SLOT ${SLOT} LOGICAL 0/0 (proto_version '1', publication_names '${PUBLICATION}')`)
       .catch(() => undefined);
@@ -86,7 +86,7 @@ describe('outbox doctor --debezium', () => {
       .poll(() => database.query(`select from pg_settings where name = '${name}' and source = 'configuration file'`))
       .toHaveLength(1);
   };
-  /** WAL of four segments, 64 MiB, which nobody reads. */
+  /** Four unread segments of WAL, 64 MiB. */
   const writeSegments = async (): Promise<void> => {
     for (let n = 0; n < 4; n += 1) {
       await run(`select pg_logical_emit_message(false, 'test', 'x')`, 'select pg_switch_wal()');

@@ -16,7 +16,7 @@ export interface CliResult {
   readonly err: string;
 }
 
-/** Runs the compiled program with nobody at its terminal. */
+/** Runs the compiled program without a terminal. */
 export async function outbox(
   args: readonly string[],
   { env = {}, cwd }: { readonly env?: Readonly<Record<string, string>>; readonly cwd?: string } = {},
@@ -44,9 +44,9 @@ export async function outboxHere(
   }: {
     readonly env?: Readonly<Record<string, string>>;
     readonly cwd?: string;
-    /** Somebody is there, who says this to each question. */
+    /** Simulates an operator who gives this reply to every prompt. */
     readonly answers?: boolean;
-    /** Runs between a question and its answer. */
+    /** Runs between a prompt and its reply. */
     readonly whileAsking?: () => Promise<unknown>;
   } = {},
 ): Promise<CliResult> {

@@ -40,7 +40,7 @@ export async function openPage(page: Page, app: DashboardApp, options: OpenOptio
   return { page, requests, faults };
 }
 
-/** Makes the page look again now, as it does when somebody comes back to its tab, and not only every five seconds. */
+/** Refreshes the page now, as when its tab becomes visible, instead of after five seconds. */
 export function lookAgain(page: Page): Promise<unknown> {
   return page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
 }

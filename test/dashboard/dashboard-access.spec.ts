@@ -33,7 +33,7 @@ class KeyGuard implements CanActivate {
   }
 }
 
-/** What many an application does with all of its answers. */
+/** Transforms every response, as many applications do. */
 class Envelope implements NestInterceptor {
   intercept(_context: ExecutionContext, next: CallHandler): Observable<unknown> {
     return next.handle().pipe(map((data: unknown) => ({ data })));

@@ -96,6 +96,6 @@ describe('the background work of the dashboard', () => {
     const tooLong = new AbortController();
     const ended = dying.close().then(() => 'ended');
     expect(await Promise.race([ended, wait(10_000, 'still runs', { signal: tooLong.signal })])).toBe('ended');
-    tooLong.abort(); // ends the timer; nobody waits for it any more
+    tooLong.abort(); // ends the timer, which is no longer awaited
   });
 });

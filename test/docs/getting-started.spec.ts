@@ -114,7 +114,7 @@ describe('the getting-started guide', { timeout: 60_000 }, () => {
     const replayed = await outboxHere(args, { env: { DATABASE_URL: source?.url ?? '' } });
     expect(replayed).toMatchObject({ code: 0, err: '' });
     await orders?.waitForLine(/duplicate delivery acknowledged.*shipping/);
-    // Gone from the queue is what was answered with success.
+    // Only successfully published events have left the queue.
     await eventually(async () => expect(await source?.query('select 1 from outbox_delivery')).toEqual([]));
     expect(await shipments()).toHaveLength(1);
     expect(await receiver?.query('select consumer_name from processed_events')).toEqual([

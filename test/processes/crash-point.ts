@@ -4,7 +4,7 @@ import pg from 'pg';
 
 // Preloaded (`--import`) into a program that is to die: kills the process with SIGKILL at the point that DIE_AT names.
 // `before <statement>`: nothing of the statement was sent; `after <statement>`: PostgreSQL has carried it out, its
-// answer is here, and nobody has seen it; `before answer`: the caller of this process was told nothing yet. Without
+// response has arrived but is unread; `before answer`: this process has not yet responded to its caller. Without
 // DIE_AT nothing happens.
 
 const STATEMENTS: Readonly<Record<string, RegExp>> = {

@@ -8,7 +8,7 @@ import { Column, Entity, PrimaryColumn, Repository } from 'typeorm';
 import { aboutToAnswer } from './crash-point.js';
 
 // Places the order ORDER_ID on DATABASE, as the service of the README does, and says `placed`. Dispatches nothing. Does
-// not close: the dispatchers are woken only after that, and whoever started it kills it anyway.
+// not close: the dispatchers are woken only after that, and the parent process kills it anyway.
 
 @Entity('orders')
 class Order {

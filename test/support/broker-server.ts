@@ -26,7 +26,7 @@ export interface ServerCommand {
 
 /**
  * The program of a broker, which tests may do without: on a machine without it they are skipped, and say so. Where `CI` is
- * set it must be there, so that nobody mistakes silence for success.
+ * set it must be there, so that skipped tests are not mistaken for passed ones.
  */
 export function findBroker(
   broker: string,

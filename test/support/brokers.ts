@@ -5,7 +5,7 @@ export interface RunningBroker {
   readonly url: string;
   /**
    * Whether tests may do without it: where nothing listens they are skipped, and say so. Where `CI` is set it must be
-   * there, so that nobody mistakes silence for success.
+   * there, so that skipped tests are not mistaken for passed ones.
    */
   readonly mayLack: boolean;
 }

@@ -46,7 +46,7 @@ describe('startChild', () => {
   });
 });
 
-/** A process that has ended counts as gone, also while nobody has asked how it ended. */
+/** A zombie process counts as gone. */
 function isAlive(pid: number): boolean {
   try {
     return !execFileSync('ps', ['-o', 'state=', '-p', String(pid)])

@@ -95,7 +95,7 @@ export class ChildProgram {
     try {
       process.kill(-this.pid, 'SIGKILL');
     } catch {
-      // There is nobody left, as it should be.
+      // The processes have already exited.
     }
   }
 

@@ -5,7 +5,7 @@ const CANDIDATES = [process.env.CHROMIUM, '/usr/bin/chromium', '/usr/bin/chromiu
 
 const program = CANDIDATES.find((path) => path !== undefined && existsSync(path));
 
-/** Whether tests may do without a browser: never where `CI` is set, so that nobody mistakes silence for success. */
+/** Whether tests may be skipped without a browser. Never with `CI` set, where a skip would look like a pass. */
 export const mayLackChromium = program === undefined && !process.env.CI;
 
 if (mayLackChromium) {

@@ -25,7 +25,7 @@ interface Sent {
   readonly text: string | undefined;
   /** Tokens of the claims that it finalizes. */
   readonly finalizes: readonly unknown[];
-  /** Deliveries claimed; undefined while PostgreSQL has not answered. */
+  /** Deliveries claimed; undefined until PostgreSQL responds. */
   readonly found: number | undefined;
 }
 

@@ -2,7 +2,7 @@ import pg from 'pg';
 import { inject } from 'vitest';
 import type { TestDatabase } from './database.js';
 
-/** Lets nobody in any more and ends every session: to its clients the database is away. */
+/** Simulates an outage: rejects new connections and terminates every session. */
 export function shutOut(database: TestDatabase): Promise<void> {
   return onServer(async (admin, name) => {
     await admin.query(`alter database ${name} allow_connections false`);

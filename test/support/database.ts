@@ -23,7 +23,7 @@ export function createTestDatabase(adminUrl = inject('adminDatabaseUrl')): Promi
 }
 
 /**
- * A fresh database with the tables of outbox and inbox as they are after a migration, for whoever does not test the
+ * A fresh database with the tables of outbox and inbox as they are after a migration, for specs that do not test the
  * migration: a copy is made in less time than the tables. Its tables have the OIDs that they have in every other copy, so
  * who looks for a lock in `pg_locks` asks for that of its own database.
  */

@@ -13,7 +13,7 @@ interface ProtocolErrors {
   createErrorFromCode(code: number): Error;
 }
 
-/** What a broker may answer, and the errors that KafkaJS makes of it; no types either. */
+/** The error codes of a broker and the errors that KafkaJS creates from them, also untyped. */
 export const { errorCodes, createErrorFromCode } = require('kafkajs/src/protocol/error.js') as ProtocolErrors;
 
 /** Calls, calls again and wraps what it is thrown as a producer does. */

@@ -19,7 +19,7 @@ export async function startLogicalServer(settings: Readonly<Record<string, strin
   };
 }
 
-/** Drops the slots of a database that nobody reads, as its own `drop` must not be refused by one. */
+/** Drops the inactive slots of a database, so that they cannot prevent its `drop`. */
 export async function dropSlots(database: TestDatabase): Promise<void> {
   await database.query(
     `select pg_drop_replication_slot(slot_name) from pg_replication_slots

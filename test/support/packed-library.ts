@@ -18,7 +18,7 @@ export async function packLibrary(
   const target = 'folder' in where ? ['--pack-destination', where.folder] : ['--dry-run'];
   // Without its script: that builds the library anew, below the feet of other tests.
   const answer: unknown = JSON.parse(await npm('pack', LIBRARY, '--json', '--ignore-scripts', ...target));
-  // Older versions of npm answer with a list, newer ones with an object by name; each holds the one package.
+  // Older versions of npm print a list, newer ones an object by name; each holds the one package.
   const [packed] = Object.values(answer as Record<string, PackedLibrary>);
   if (packed === undefined) throw new Error('npm pack has packed nothing.');
   return packed;

@@ -13,7 +13,7 @@ const PROGRAM = findProgram('pgbouncer');
 
 /**
  * Whether tests may do without PgBouncer: on a machine without it they are skipped, and say so. Where `CI` is set it
- * must be there, so that nobody mistakes silence for success.
+ * must be there, so that skipped tests are not mistaken for passed ones.
  */
 export const mayLackPgBouncer = PROGRAM === undefined && !process.env.CI;
 if (mayLackPgBouncer)

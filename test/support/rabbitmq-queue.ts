@@ -6,7 +6,7 @@ import { rabbitmq } from './brokers.js';
 export interface RabbitmqQueue {
   readonly name: string;
   readonly channel: Channel;
-  /** Messages that nobody has been given. */
+  /** Messages that have not been delivered to a consumer. */
   waiting(): Promise<number>;
   close(): Promise<void>;
 }

@@ -11,7 +11,7 @@ interface Publication {
 
 /** What one key has seen. Sequence numbers are from 1 without gaps. */
 class KeyHistory {
-  /** Settled for the queue: somebody has set out to write that it was delivered, or that it is dead and passed by. */
+  /** Settled for the queue: a dispatcher has begun to finalize it as delivered, or as a skipped dead letter. */
   readonly settled = new Set<bigint>();
   /** Delivered under a token, not yet settled. */
   readonly deliveredUnder = new Map<string, Set<bigint>>();

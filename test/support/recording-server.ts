@@ -17,11 +17,11 @@ export interface RecordedAnswer {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Buffer;
-  /** Wait that long before the answer. */
+  /** The delay before the response. */
   readonly delayMs?: number;
 }
 
-/** `hang` never answers, `reset` destroys the connection; `index` counts requests from 0 in order of arrival. */
+/** `hang` never responds, `reset` destroys the connection; `index` counts requests from 0 in order of arrival. */
 export type AnswerRequest = (
   request: RecordedRequest,
   index: number,
@@ -32,7 +32,7 @@ export interface RecordingServer {
   readonly url: string;
   /** In the order of arrival; a request is listed when its body is complete. */
   readonly requests: readonly RecordedRequest[];
-  /** Answers differently from now on. */
+  /** Changes the response to later requests. */
   answerWith(answer: AnswerRequest): void;
   /** Stops listening and destroys open connections, those that hang included. */
   close(): Promise<void>;
@@ -49,12 +49,12 @@ export async function startRecordingServer(
 ): Promise<RecordingServer> {
   const requests: RecordedRequest[] = [];
   const closing = new AbortController();
-  // One listener for each answer that is being delayed.
+  // One listener for each delayed response.
   setMaxListeners(0, closing.signal);
   let current = answer;
 
   const server = createServer((incoming, response) => {
-    // A client that goes away midway is the client's business: there is nobody left to answer.
+    // A client that disconnects during its request needs no response.
     record(incoming, response).catch(() => response.destroy());
   });
 

@@ -11,7 +11,7 @@ export interface TcpProxy {
   open(firstPacket: RegExp): number;
   /**
    * What is open now and matches passes nothing on any more, in either direction, and is not closed either; a client
-   * that ends it is answered, or, when the network is `dead`, is not.
+   * that ends it gets a response unless the network is `dead`.
    */
   swallow(firstPacket: RegExp, network?: 'dead'): void;
   /** As `swallow`, but only for packets of the server that begin with this byte, here and on later connections. */

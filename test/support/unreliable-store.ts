@@ -10,7 +10,7 @@ export interface StoreWitness {
 }
 
 /**
- * The connection of a dispatcher in trouble: answers get lost after the statement was executed, renewals fail for a
+ * The connection of a dispatcher in trouble: responses get lost after the statement was executed, renewals fail for a
  * whole claim, and outcomes are written long after the lease is over, as by a process that was paused.
  */
 export function unreliable(

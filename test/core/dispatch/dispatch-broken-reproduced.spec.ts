@@ -9,7 +9,7 @@ import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.j
 
 /**
  * What many systems do, and what must not be done: the row locks end with the first COMMIT, so while the events are
- * being published nobody owns them.
+ * being published no dispatcher owns them.
  */
 async function dispatchBroken(url: string, publish: (id: string) => Promise<void>): Promise<void> {
   const client = new pg.Client(url);

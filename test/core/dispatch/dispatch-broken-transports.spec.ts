@@ -85,7 +85,7 @@ describe('a broken transport', () => {
     const [bad, ...healthy] = await queue.emitUnordered(5);
     const transport: Transport = {
       capabilities: IN_BATCHES,
-      // JavaScript can answer anything; the types would not let a test do so.
+      // A JavaScript transport can return anything, which the types forbid here.
       publish: async (batch) =>
         batch.map(({ envelope }) => (envelope.id === bad ? (nonsense as unknown as PublishOutcome) : delivered)),
     };

@@ -14,10 +14,10 @@ import { unreliable } from '../../support/unreliable-store.js';
 const LEASE_MS = 150;
 const DISPATCHERS = 4;
 const EVENTS = 1600;
-/** More seeds, separated by commas, for whoever hunts a race. */
+/** Additional comma-separated seeds, for reproducing a race. */
 const SEEDS = (process.env.RACE_SEEDS ?? '1,2').split(',').map(Number);
 
-/** Answers at random, also too late, also without listening to the signal, as the worst of all destinations. */
+/** Returns random outcomes, sometimes too late or ignoring the abort signal. */
 class WildTransport implements Transport {
   readonly capabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly tokens = new WeakMap<object, string>();

@@ -7,7 +7,7 @@ import { eventually } from '../../support/eventually.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 import { mustClaim, type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 
-/** Answers nothing until it is told to. */
+/** Keeps every `publish()` pending until the test resolves it. */
 class WaitingTransport implements Transport {
   readonly capabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly started: string[] = [];

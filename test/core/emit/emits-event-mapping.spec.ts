@@ -14,13 +14,13 @@ import {
 const ONE = '00000000-0000-7000-8000-000000000001';
 const TWO = '00000000-0000-7000-8000-000000000002';
 
-/** What the mapping of `mapped` was called with, and what it answers. */
+/** The arguments and the return value of the mapping of `mapped`. */
 let seen: unknown[] = [];
 let answer: () => unknown = () => undefined;
 
 @Injectable()
 class Mapping {
-  // The answers of a mapping that the types refuse as well come from here.
+  // This also supplies mapping results that the types forbid.
   @EmitsEvent(OrderNoted, (...args: unknown[]) => {
     seen = args;
     return answer() as OrderNoted;

@@ -8,7 +8,7 @@ import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp, step } from '
 const RACES = 60;
 const LINKS = 6;
 
-/** Work that goes on, link by link, although nobody awaits it. */
+/** A chain of promises that keeps running without being awaited. */
 async function chain(link: () => Promise<unknown>): Promise<void> {
   for (let done = 0; done < LINKS; done += 1) await link();
 }

@@ -87,7 +87,7 @@ describe('events in nested transactions', () => {
       const before = watch.claims;
       await opener().transaction(async (manager) => {
         await manager.transaction((inner) => app.outbox.emit(inner, noted(one)));
-        // A wake-up would have been sent before this is answered.
+        // A wake-up would have been sent before this resolves.
         await manager.query('select 1');
         inside = watch.claims;
       });

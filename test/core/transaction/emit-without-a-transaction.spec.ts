@@ -15,7 +15,7 @@ describe('emit() without a transaction', () => {
   let other: TestDatabase;
   let foreign: DataSource;
   beforeAll(async () => {
-    // One connection: whoever took a second one for an event would wait for ever.
+    // The pool has one connection, so an emit that needed a second would wait forever.
     app = await startOutboxApp({ poolSize: 1 });
     other = await createTestDatabase();
     foreign = await new DataSource({ type: 'postgres', url: other.url, entities: [Order] }).initialize();

@@ -10,7 +10,7 @@ export interface DocumentedOption {
   readonly comment: string;
   /** What the library goes by when the option is left out: text, number or boolean, else undefined. */
   readonly applied: string | number | boolean | undefined;
-  /** Only of numbers: smallest and largest, as the library says them to whoever gives NaN. */
+  /** The bounds of a numeric option, taken from the error that the library throws for NaN. */
   readonly bounds: { readonly min: number; readonly max: number | undefined } | undefined;
 }
 

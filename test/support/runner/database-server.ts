@@ -9,7 +9,7 @@ declare module 'vitest' {
   interface ProvidedContext {
     /** Superuser connection to the server of this run; `createTestDatabase()` makes databases there. */
     adminDatabaseUrl: string;
-    /** A database with the library's tables, which `createMigratedDatabase()` copies. Nobody connects to it. */
+    /** A database with the library's tables, which `createMigratedDatabase()` copies. Tests never connect to it. */
     migratedTemplate: string;
   }
 }

@@ -48,7 +48,7 @@ export function checkClaim(ledger: Ledger, request: ClaimRequest, answer: ClaimA
   for (const delivery of claim.reaped) checkReaped(ledger, delivery, request.maxAttempts, effect);
 }
 
-/** Nobody else may hold it: its last lease has ended, and no released dispatcher has its lane. */
+/** No other claim may hold it: its last lease has ended, and no released dispatcher has its lane. */
 function checkTaken(ledger: Ledger, entry: LedgerEntry, { before, complain }: Effect): void {
   const row = before.rows.get(entry.id);
   if (row?.status !== 'pending') complain(`delivery ${entry.id} was claimed although it is ${row?.status ?? 'gone'}`);

@@ -12,7 +12,7 @@ interface Expected {
   readonly holdsKey?: boolean;
 }
 
-/** What carries the token changes as told, nothing else does, and the answer says how much was missed. Returns those ids. */
+/** Checks that only rows with the token change, and that the result counts the missed ones. Returns those ids. */
 export function checkFinalize(
   ledger: Ledger,
   claim: Claim,
@@ -78,7 +78,7 @@ function expectedChanges(outcomes: Finalization, now: number): Map<string, Expec
   ]);
 }
 
-/** A success counts while nobody has taken over; everything else needs the lease as well. */
+/** A success counts until another claim takes over; every other outcome also needs a valid lease. */
 function isCurrent(ledger: Ledger, claim: Claim, id: string, isSuccess: boolean): boolean {
   const entry = ledger.entry(id);
   if (entry.token !== Number(claim.token) || entry.state === 'gone') return false;

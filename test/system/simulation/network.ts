@@ -2,7 +2,7 @@ import type { Scenario } from './scenario.js';
 import type { SeededRandom } from './seeded-random.js';
 import type { Owner, VirtualTime } from './virtual-time.js';
 
-/** Settled by nobody: what a process that is dead waits for. */
+/** Never settles, so a crashed process stops here. */
 export const never = <T>(): Promise<T> => new Promise<T>(() => undefined);
 
 /** What stands between the processes and the database, with the faults of the run. */
@@ -21,7 +21,7 @@ export class Network {
   }
 
   /**
-   * One call: the statement travels, takes effect or fails, and the answer travels back or is lost. A process that dies
+   * One call: the statement is sent, takes effect or fails, and the response arrives or is lost. A process that dies
    * meanwhile may or may not have been heard.
    */
   async call<T>(process: Owner, operation: () => Promise<T>): Promise<T> {

@@ -9,7 +9,7 @@ import { destinationReceiver } from '../../../libs/outbox/src/core/dispatch/retr
 import type { InMemoryDelivery, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import type { Store } from './checked-store.js';
 
-/** A mistake that somebody might make, and what the checks must say about it. */
+/** A plausible bug, and what the checks must report for it. */
 export interface PlantedBug {
   readonly name: string;
   readonly violates: RegExp;
@@ -17,7 +17,7 @@ export interface PlantedBug {
   readonly knownSeed?: number;
   /** The store with the mistake. Everything happens before the first `await`, as in the store itself. */
   readonly inStore?: (queue: InMemoryQueue, store: Store) => Store;
-  /** Puts the mistake into the dispatcher; answers how to take it out. */
+  /** Plants the bug in the dispatcher, and returns a function that removes it. */
   readonly inDispatcher?: () => () => void;
 }
 

@@ -4,11 +4,11 @@ import type { SeededRandom } from './seeded-random.js';
 
 /** What can go wrong, each by itself; a run has some of them, so that none always hides another. */
 export interface Faults {
-  /** A call of the database, its statement or its answer, takes up to this long at times. */
+  /** The longest occasional delay of a database statement or its response. */
   readonly slowCallMs: number;
   /** Probability that a statement fails without effect. */
   readonly failedStatement: number;
-  /** Probability that a statement takes effect and its answer is lost. */
+  /** Probability that a statement takes effect and its response is lost. */
   readonly lostAnswer: number;
   /** Probability that a claim meets another one at a lane. */
   readonly contention: number;
@@ -32,7 +32,7 @@ export interface Faults {
   readonly clockSteps: readonly { readonly at: number; readonly byMs: number }[];
   /** Probability that an event ends the process that publishes it. */
   readonly poison: number;
-  /** How the destination answers; weights. */
+  /** The weights of the destination's outcomes. */
   readonly answers: Readonly<Record<Answer, number>>;
   /** What becomes of an attempt to connect; weights. */
   readonly connections: Readonly<Record<'connects' | 'fails' | 'hangs', number>>;

@@ -17,7 +17,7 @@ export interface SimulatedDestinationParts {
   readonly complain: (problem: string) => void;
 }
 
-/** Where events arrive. It answers as the scenario says, and remembers what arrived. */
+/** A destination that responds according to the scenario and records the events that arrive. */
 export class SimulatedDestination {
   private isCalm = false;
 

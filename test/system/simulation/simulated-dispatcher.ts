@@ -53,7 +53,7 @@ export class SimulatedDispatcher implements Owner {
     this.parts.time.as(this, () => void this.dispatch());
   }
 
-  /** Somebody says that there is work. */
+  /** Delivers a wake-up. */
   wake(): void {
     if (!this.isDead) this.parts.time.as(this, () => this.loop?.wake());
   }

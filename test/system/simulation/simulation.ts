@@ -73,7 +73,7 @@ function hasUnsettled({ ledger }: World): boolean {
   return [...ledger.entries.values()].some(({ state }) => state !== 'gone');
 }
 
-/** Nothing is lost, nothing is left, and nothing is leased for nobody. */
+/** No event is lost or left in the queue, and no lease is orphaned. */
 function checkEnd({ ledger, queue, complain }: World): void {
   for (const { id, state, arrivals, isDiscarded } of ledger.entries.values()) {
     if (state !== 'gone') complain(`delivery ${id} is still ${state} although nothing goes wrong any more`);

@@ -145,7 +145,7 @@ export class World {
     this.operator.decide();
   }
 
-  /** From now on nothing goes wrong any more, and somebody cares for what went wrong before. */
+  /** Stops injecting faults, and repairs earlier failures as an operator would. */
   calm(): void {
     this.trace.note('', 'nothing goes wrong any more');
     this.network.calm();

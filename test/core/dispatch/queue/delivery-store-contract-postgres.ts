@@ -54,7 +54,7 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
     max: 1,
     options: '-c search_path=clock,pg_catalog,public -c synchronous_commit=off',
   });
-  // A connection that is being closed when the database is dropped says so, and nobody needs to know.
+  // Dropping the database raises a harmless error on a connection that is still closing.
   pool.on('error', () => undefined);
   await pool.query(outboxSchemaSql());
   const client: SqlClient & SqlSteps = {

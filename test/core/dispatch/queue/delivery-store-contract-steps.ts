@@ -10,7 +10,7 @@ import {
 import { byHand } from '../../../support/by-hand.js';
 import type { SeededRandom } from '../../../system/simulation/seeded-random.js';
 
-/** One operation, drawn once and applied to every store; answers what the store said. */
+/** One random operation that is applied to every store. Returns the result of the store. */
 export interface Step {
   readonly name: string;
   readonly apply: (store: StoreUnderTest) => Promise<unknown>;
@@ -19,7 +19,7 @@ export interface Step {
 /** The first and the last share a lane (their keys are hashes). */
 const AGGREGATES = ['a', 'b', 'c', 'a-22'];
 
-/** Draws steps that make sense in the light of what the stores answered so far, stale and repeated ones included. */
+/** Draws steps that fit the results of the stores so far, including stale and repeated ones. */
 export class StepSource {
   private readonly claims: Claim[] = [];
   private readonly unfinished = new Set<Claim>();
@@ -35,7 +35,7 @@ export class StepSource {
     readonly hasOrdered: boolean,
   ) {}
 
-  /** A claim that both stores answered; later steps refer to it. */
+  /** A claim that both stores returned; later steps refer to it. */
   note(claim: Claim): void {
     this.claims.push(claim);
     this.lastUs = claim.lastUs ?? this.lastUs;

@@ -8,7 +8,7 @@ import { type RecordingServer, startRecordingServer } from '../../../support/rec
 
 const EVENTS = 300;
 
-/** A transport that never answers, and does not listen either. */
+/** A transport that never settles and ignores its abort signal. */
 const hung: Transport = {
   capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
   publish: () => new Promise(() => undefined),
@@ -27,7 +27,7 @@ describe('a healthy destination', () => {
     await bad.close();
   });
 
-  /** Emits to both destinations; answers when the working one has all of it. */
+  /** Emits to both destinations, and resolves when the healthy one has every event. */
   const deliverBeside = async (neighbour: DestinationOptions): Promise<OutboxApp> => {
     const started = await startOutboxApp({
       outbox: {

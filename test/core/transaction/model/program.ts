@@ -54,7 +54,7 @@ export interface Concurrent {
   readonly branches: readonly Program[];
 }
 
-/** Work that nobody awaits. `start` makes it late regardless of the machine's speed. */
+/** Work that is not awaited. `start` makes it late regardless of the machine's speed. */
 export interface Detached {
   readonly id: number;
   readonly kind: 'detached';
