@@ -8,12 +8,12 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import { eventually } from '../../support/eventually.js';
 import { installedServer } from '../../support/installed-server.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { followTopic, readTopic } from '../../support/kafka-reader.js';
 import { KafkaWire } from '../../support/kafka-wire.js';
-import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const TOPIC = 'outbox.event.order';
 const node22 = installedServer('node-22');

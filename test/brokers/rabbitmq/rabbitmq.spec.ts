@@ -6,9 +6,9 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
-import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
 

@@ -6,9 +6,9 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { binaryEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
 import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } from '../../support/redis-server.js';
-import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 const NOWHERE = 'redis://127.0.0.1:1';
 const open = new AbortController().signal;

@@ -5,8 +5,8 @@ import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contr
 import { itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { structuredEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { BINARY, itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import { SQS_EMULATORS, type SqsEmulator } from '../../support/sqs-emulators.js';
-import { BINARY, itSendsTheResultOfEncode } from './encoded-events.js';
 
 const ACCOUNT = { region: 'eu-central-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
 

@@ -7,11 +7,11 @@ import { Webhook } from 'standardwebhooks';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
+import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import { eventually } from '../../support/eventually.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 import { noted } from '../../support/outbox-app.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
-import { itSendsTheResultOfEncode } from './encoded-events.js';
 
 type Example<Name extends string> = Record<Name, (...args: unknown[]) => HttpTransport>;
 
