@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { envelopeToCloudEvent } from '../../libs/outbox/src/core/event/cloud-event.js';
 import { requireCloudEvent } from '../../libs/outbox/src/core/event/cloud-event-rules.js';
 import type { EventEnvelope } from '../../libs/outbox/src/core/event/envelope.js';
-import { requireSource } from '../../libs/outbox/src/core/transport/source.js';
+import { requireSource } from '../../libs/outbox/src/core/transport/transport.js';
 
 const RUNS = { numRuns: 5000 };
 const VALID = { id: '1', source: '/orders', type: 'order.placed', specversion: '1.0' };

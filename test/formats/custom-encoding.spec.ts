@@ -1,7 +1,7 @@
 import { headers } from '@nats-io/transport-node';
 import { NatsRecordBuilder, RmqRecordBuilder } from '@nestjs/microservices';
 import { expect, it, vi } from 'vitest';
-import { toCustomPacket } from '../../libs/outbox/src/brokers/client-proxy/custom-packet.js';
+import { toCustomPacket } from '../../libs/outbox/src/brokers/client-proxy/client-proxy-transport.js';
 import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
 import { resolveEncoding } from '../../libs/outbox/src/formats/encoding/custom-encoding.js';
 import { toCustomMessage } from '../../libs/outbox/src/formats/encoding/custom-message.js';

@@ -3,8 +3,13 @@ import type { Completion } from '../../libs/outbox/src/core/config/module-option
 import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
 import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
-import type { Claim, DeliveryStore, Finalization } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import type { DispatchStore, WindowRequest } from '../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type {
+  Claim,
+  DeliveryStore,
+  DispatchStore,
+  Finalization,
+  WindowRequest,
+} from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
 import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';

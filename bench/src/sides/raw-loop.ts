@@ -21,7 +21,7 @@ interface LibrarySql {
 async function librarySql(): Promise<LibrarySql> {
   const core = (file: string): string => new URL(`../../../libs/outbox/build/core/${file}`, import.meta.url).href;
   const { claimDeliveriesSql } = await import(core('dispatch/claim/claim-deliveries.sql.js'));
-  const { finalizeDeliveredSql } = await import(core('dispatch/finalize/finalize-delivered.sql.js'));
+  const { finalizeDeliveredSql } = await import(core('dispatch/finalize/finalize.sql.js'));
   const { SESSION_SETTINGS } = await import(core('database/dispatcher-pool.js'));
   const { outboxNames } = await import(core('database/table-names.js'));
   const { resolveTables } = await import(core('config/resolve-tables.js'));

@@ -4,8 +4,7 @@ import { atMostOnceAdapter } from './brokers/client-proxy/consumer/at-most-once-
 import { kafkaAdapter } from './brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from './brokers/rabbitmq/consumer/rabbitmq-adapter.js';
 import { attachToGolevelup } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
-import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
-import { settlingAdapter } from './brokers/shared/nest-servers/settling-adapter.js';
+import { type BrokerAdapter, settlingAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
 import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { FailedMessages } from './brokers/shared/parking/failed-messages.js';
 import { outboxToken } from './core/config/tokens.js';

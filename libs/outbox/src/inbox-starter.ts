@@ -3,7 +3,7 @@ import type { HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/refuse-unsafe-subscribers.js';
 import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
-import { refuseUnsafeServers } from './brokers/shared/nest-servers/refuse-unsafe-servers.js';
+import { refuseUnsafeServers } from './brokers/shared/nest-servers/microservice-servers.js';
 import type { EventQueue } from './core/event/event-queue.js';
 import type { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';
 import type { ResolvedInboxOptions } from './core/inbox/resolve-inbox-options.js';

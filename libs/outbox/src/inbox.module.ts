@@ -17,15 +17,14 @@ import {
 import { DataSource } from 'typeorm';
 import { brokerProviders } from './broker-providers.js';
 import type { BrokerServices } from './brokers/shared/broker-services.js';
-import { CrashGuard } from './brokers/shared/crash-guard.js';
-import { CrashGuardModule } from './brokers/shared/crash-guard.module.js';
+import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
 import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
 import { FailedMessages } from './brokers/shared/parking/failed-messages.js';
 import { refuseBareImport, withOptions } from './core/config/bare-import.js';
 import { dataSourceAlias } from './core/config/duplicate-peers.js';
 import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/module-option-check.js';
 import { nameOfToken, outboxToken } from './core/config/tokens.js';
-import { applicationPoolSize } from './core/database/application-pool.js';
+import { applicationPoolSize } from './core/database/data-source-client.js';
 import { EVENT_HANDLERS } from './core/event/event-handlers.js';
 import { EVENT_QUEUE, type EventQueue } from './core/event/event-queue.js';
 import { ConsumerHealth } from './core/inbox/consumer-health.js';

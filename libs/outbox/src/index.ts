@@ -208,5 +208,4 @@ export type {
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
 export type { DestinationTally, LostEvents } from './wal/control/relay-control.js';
 export { RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './wal/relay.service.js';
-export type { RelayHealth } from './wal/relay-health.js';
-export type { RelayState } from './wal/relay-state.js';
+export type { RelayHealth, RelayState } from './wal/relay-state.js';

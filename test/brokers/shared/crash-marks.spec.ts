@@ -12,8 +12,7 @@ import {
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { CrashGuard } from '../../../libs/outbox/src/brokers/shared/crash-guard.js';
-import { SharedLock } from '../../../libs/outbox/src/brokers/shared/shared-lock.js';
+import { CrashGuard, SharedLock } from '../../../libs/outbox/src/brokers/shared/crash-guard.js';
 import { inboxImports } from '../../core/inbox/inbox-app.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { createMigratedDatabase } from '../../support/database.js';

@@ -4,7 +4,7 @@ import { InboxModule, InboxService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { DatabaseFailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/database-failed-message-store.js';
+import { DatabaseFailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../../../libs/outbox/src/core/database/data-source-client.js';
 import { WakeUpConnection } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-connection.js';
 import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';

@@ -1,7 +1,7 @@
 import { ConnectionError } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ApplicationPool } from '../../../libs/outbox/src/core/database/application-pool.js';
+import { ApplicationPool } from '../../../libs/outbox/src/core/database/data-source-client.js';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { runOwnTransaction } from '../../../libs/outbox/src/core/transaction/owned-transaction.js';
 import { WalStream } from '../../../libs/outbox/src/wal/reader/wal-stream.js';

@@ -4,7 +4,7 @@ import { IsDateString } from 'class-validator';
 import fc from 'fast-check';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
-import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-record.js';
+import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
 import { declaredType } from '../../../libs/outbox/src/core/event/declared-type.js';
 import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/exact-json.js';
 import { instantiate } from '../../../libs/outbox/src/core/event/instantiate.js';

@@ -1,8 +1,8 @@
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { PostgresInboxStore } from '../../../libs/outbox/src/core/inbox/store/postgres-inbox-store.js';
-import { inboxComponent } from '../../../libs/outbox/src/core/schema/inbox-component.js';
 import {
+  inboxComponent,
   inboxMigrations,
   inboxSchemaSql,
   resolveInboxNames,

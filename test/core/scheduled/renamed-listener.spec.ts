@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
-import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/scheduled/scheduled-destinations.sql.js';
+import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/scheduled/scheduled.sql.js';
 import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/checks/orphans.js';
 import { examinedAt } from '../../../libs/outbox/src/operations/doctor/examined-at.js';
 import { outboxHere } from '../../cli/outbox-cli.js';

@@ -4,7 +4,7 @@ import {
   NonRetryableError,
   RetryLaterError,
 } from '../../../libs/outbox/src/core/support/errors/retry-control.js';
-import { outcomeOfThrown } from '../../../libs/outbox/src/core/transport/outcome-of-thrown.js';
+import { outcomeOfThrown } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 
 describe('the outcome of a thrown error', () => {
   it.each([

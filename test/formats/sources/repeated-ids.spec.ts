@@ -3,7 +3,7 @@ import { type InboxSource, nestClientSource, standardWebhooksSource } from 'nest
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { request } from 'undici';
 import { describe, expect, it } from 'vitest';
-import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-record.js';
+import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
 import { toRawMessage } from '../../../libs/outbox/src/formats/amqp-message.js';
 import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
 import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';

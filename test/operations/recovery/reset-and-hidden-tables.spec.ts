@@ -15,11 +15,9 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { Turns } from '../../../libs/outbox/src/core/database/turns.js';
-import { inboxComponent } from '../../../libs/outbox/src/core/schema/inbox-component.js';
-import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
+import { inboxComponent, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-component.js';
-import { stepUp } from '../../../libs/outbox/src/core/schema/schema-component.js';
-import { versionIn } from '../../../libs/outbox/src/core/schema/schema-version.js';
+import { stepUp, versionIn } from '../../../libs/outbox/src/core/schema/schema-component.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { OrderPlaced, orderPlaced, startInboxApp } from '../../core/inbox/inbox-app.js';
 import {

@@ -1,14 +1,15 @@
 import type { Completion } from '../../../libs/outbox/src/core/config/module-options.js';
-import { FAILURES_IN_A_ROW } from '../../../libs/outbox/src/core/database/failing-receiver.js';
+import { FAILURES_IN_A_ROW } from '../../../libs/outbox/src/core/database/delivery-state.js';
 import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
   DeliveryStore,
+  EarlyRetries,
   Finalization,
   ReapedDelivery,
+  WindowRequest,
 } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import type { EarlyRetries, WindowRequest } from '../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';

@@ -1,16 +1,18 @@
-import type { Claim, ClaimAnswer, DeliveryStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
+  Claim,
+  ClaimAnswer,
   ClaimOutcomes,
+  DeliveryStore,
   DispatchStore,
   Finalized,
   WindowRequest,
-} from '../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
-import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
+} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
+  TripRequest,
 } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import { checkClaim, type Effect } from './check-claim.js';

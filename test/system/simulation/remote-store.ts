@@ -2,20 +2,18 @@ import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
-  Finalization,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import type {
   ClaimOutcomes,
   DispatchStore,
+  Finalization,
   Finalized,
   WindowRequest,
-} from '../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
-import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
+} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
+  TripRequest,
 } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';

@@ -1,10 +1,10 @@
 import { Logger } from '@nestjs/common';
 import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
-import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
-import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
+import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { OnDead } from '../../../libs/outbox/src/core/event/event-definition.js';
 import type { Random } from '../../../libs/outbox/src/core/support/runtime/random.js';

@@ -11,7 +11,7 @@ import type { VitalSignsStore } from '../operations/health/vital-signs-store.js'
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
 import { TableRecovery } from '../operations/recovery/table-recovery.js';
 import { outboxTables } from '../operations/recovery/table-set.js';
-import { RestoredEvents } from '../wal/reader/restored-events.js';
+import { RestoredEvents } from '../wal/reader/queue-unread.js';
 
 /** The services of an outbox without its application. */
 export interface OutboxServices extends OutboxOperations {

@@ -1,14 +1,17 @@
 import type { DataSource } from 'typeorm';
-import { DatabaseFailedMessageStore } from '../brokers/shared/parking/database-failed-message-store.js';
-import type { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
+import { DatabaseFailedMessageStore, type FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../core/database/data-source-client.js';
 import { withQuestionMarks } from '../core/database/parameters.js';
 import { Turns } from '../core/database/turns.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
 import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';
-import { inboxComponent } from '../core/schema/inbox-component.js';
-import { type InboxSchemaOptions, resolveInboxNames, sqliteInbox } from '../core/schema/inbox-schema.js';
+import {
+  type InboxSchemaOptions,
+  inboxComponent,
+  resolveInboxNames,
+  sqliteInbox,
+} from '../core/schema/inbox-schema.js';
 import type { SchemaComponent } from '../core/schema/schema-component.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { InboxAuditLog } from './audit/inbox-audit-log.js';

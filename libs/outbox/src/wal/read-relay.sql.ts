@@ -1,5 +1,5 @@
 import type { OutboxNames } from '../core/database/table-names.js';
-import { isPublished } from './control/publication.js';
+import { isPublished } from './control/relay-ddl.js';
 
 /**
  * How events get into the queue, who reads the WAL and how far, and what its slot holds. One row, also for an empty table. `retained_bytes` is the

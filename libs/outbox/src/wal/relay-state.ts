@@ -1,7 +1,9 @@
 import type { Relay } from '../core/config/module-options.js';
 import { relayOfMode } from '../core/database/relay-mode.js';
-import type { SqlRow } from '../core/database/sql-client.js';
+import type { SqlClient, SqlRow } from '../core/database/sql-client.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 import { type Lsn, parseLsn } from './lsn.js';
+import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';
 import { SWITCH_TO_POLLING } from './reader/take-reading.sql.js';
 
 /** The relay mode and the state of the WAL reader. Sizes are in bytes, and times in ms. */
@@ -37,7 +39,7 @@ export interface RelayState {
 }
 
 /** From the row of read-relay.sql.ts. */
-export function toRelayState(row: SqlRow): RelayState {
+function toRelayState(row: SqlRow): RelayState {
   const isSeized = row.owner === SWITCH_TO_POLLING;
   const isHeld = row.owner !== null && Number(row.lease_ms) > 0;
   return {
@@ -81,4 +83,49 @@ function lostBecause(row: SqlRow): string | undefined {
 
 function numberIn(value: unknown): number | undefined {
   return value === null || value === undefined ? undefined : Number(value);
+}
+
+export async function readRelay(client: SqlClient, names: OutboxNames): Promise<RelayState> {
+  const { rows } = await client.query(readRelaySql(names), []);
+  return toRelayState(rows[0] ?? {});
+}
+
+/** As readRelay, before a change: the row that records it must exist. */
+export async function readRelayForChange(client: SqlClient, names: OutboxNames): Promise<RelayState> {
+  const { rows } = await client.query(findRelayRowSql(names), []);
+  if (rows.length === 0) await client.query(restoreRelayRowSql(names), []);
+  return readRelay(client, names);
+}
+
+/** Unlike readRelay, this needs no privilege on a table. */
+export async function readRelayMode(client: SqlClient, names: OutboxNames): Promise<Relay> {
+  const { rows } = await client.query(readRelayModeSql(names), []);
+  return relayOfMode(Number(rows[0]?.mode));
+}
+
+/** The health of the WAL relay. Sizes are in bytes. */
+export interface RelayHealth {
+  /**
+   * `down`: new events are not delivered until a reader is active. With `wal-only`, unread events in a lost slot are
+   * lost.
+   */
+  readonly status: 'up' | 'down';
+  /** Human-readable reasons for the status; empty if it is `up`. */
+  readonly reasons: readonly string[];
+  readonly reader: string | undefined;
+  /** WAL that was written since the position of the reader. */
+  readonly unreadBytes: number | undefined;
+  /** WAL that the server retains for the reader. */
+  readonly retainedBytes: number | undefined;
+}
+
+export function relayHealthOf({ slotState, lost, reader, error, unreadBytes, retainedBytes }: RelayState): RelayHealth {
+  const reasons: string[] = [];
+  if (slotState === 'lost') reasons.push(`the replication slot is lost: ${lost}`);
+  if (reader === undefined) {
+    reasons.push("the WAL has no active reader: check that an application with `relay: 'wal'` is running");
+  }
+  // A reader holds the lease while it tries to reconnect. Its first progress clears the error.
+  if (error !== undefined) reasons.push(error);
+  return { status: reasons.length === 0 ? 'up' : 'down', reasons, reader, unreadBytes, retainedBytes };
 }

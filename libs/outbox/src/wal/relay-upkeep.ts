@@ -6,7 +6,7 @@ import { monotonicMs } from '../core/support/runtime/clock.js';
 import { logLine } from '../core/support/runtime/log-line.js';
 import type { RelayChange, RelayControl } from './control/relay-control.js';
 import { lsnText } from './lsn.js';
-import type { RestoredEvents } from './reader/restored-events.js';
+import type { RestoredEvents } from './reader/queue-unread.js';
 import type { RelayState } from './relay-state.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */

@@ -4,7 +4,7 @@ import type { ResolvedOptions } from '../core/config/resolved-options.js';
 import { DataSourceClient } from '../core/database/data-source-client.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { logLine } from '../core/support/runtime/log-line.js';
-import { readRelayMode } from './read-relay.js';
+import { readRelayMode } from './relay-state.js';
 
 export const WAL_ONLY_DEPRECATION =
   'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';

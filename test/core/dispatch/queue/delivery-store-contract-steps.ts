@@ -1,5 +1,8 @@
-import type { Claim, Finalization } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import type { WindowRequest } from '../../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
+import type {
+  Claim,
+  Finalization,
+  WindowRequest,
+} from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import {
   claimRequest,
   DESTINATION,

@@ -2,8 +2,8 @@ import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SESSION_SETTINGS } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
-import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-parameters.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/share-lanes.sql.js';
+import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
+import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/leases.sql.js';
 import {
   claimRequest,
   type OutboxQueue,

@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
-import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-parameters.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/share-lanes.sql.js';
+import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
+import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/leases.sql.js';
 import { eventually } from '../../../support/eventually.js';
 import {
   claimRequest,

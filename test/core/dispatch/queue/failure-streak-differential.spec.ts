@@ -1,6 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { ReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
-import { destinationReceiver } from '../../../../libs/outbox/src/core/dispatch/retry/visit.js';
+import {
+  destinationReceiver,
+  type ReceiverStore,
+} from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import {
   claimRequest,
   DESTINATION,

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LookPacer } from '../../../../libs/outbox/src/core/dispatch/wake-up/look-pacer.js';
-import { WakeUpNotifier } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up-notifier.js';
+import { LookPacer, WakeUpNotifier } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up.js';
 import { RecordingLogger } from '../../../support/bare-dispatcher.js';
 
 describe('the wake-up notifications of a process', () => {

@@ -3,9 +3,12 @@ import type {
   DispatchStore,
   EarlyRetries,
   WindowRequest,
-} from '../../../../libs/outbox/src/core/dispatch/queue/dispatch-store.js';
-import type { TripRequest } from '../../../../libs/outbox/src/core/dispatch/retry/breaker-store.js';
-import type { FailureNote, ReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type {
+  FailureNote,
+  ReceiverStore,
+  TripRequest,
+} from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import { InMemoryDeliveryStore } from '../../../support/in-memory/in-memory-delivery-store.js';
 import type { InMemoryQueue } from '../../../support/in-memory/in-memory-queue.js';
 import { InMemoryReceiverStore } from '../../../support/in-memory/in-memory-receiver-store.js';

@@ -4,8 +4,7 @@ import { ConfigurationError } from '../../core/support/errors/startup-errors.js'
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { isolated } from '../../core/support/runtime/detached.js';
 import { requireWhole } from '../../core/support/runtime/require-whole.js';
-import { requireSource } from '../../core/transport/source.js';
-import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomValue, invalidEncoding } from '../../formats/encoding/custom-message.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams/redis-streams-transport-options.js';

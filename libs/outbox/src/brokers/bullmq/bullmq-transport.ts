@@ -2,23 +2,25 @@ import { type JobsOptions, Queue } from 'bullmq';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
 import { withDeadline } from '../../core/support/runtime/with-deadline.js';
-import { type Dead, delivered, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import {
+  type Dead,
+  delivered,
+  type PublishOutcome,
+  type Unreachable,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, toCloudEventJson } from '../../formats/encoding/cloud-event-message.js';
 import type { CustomValue, PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { encodeBatch } from '../../formats/encoding/encode-batch.js';
-import { closeClient, openClient } from '../redis-streams/open-client.js';
-import { errorOutcome, needsNewConnection } from '../redis-streams/redis-outcome.js';
-import { computedName } from '../shared/sending/computed-name.js';
-import { dedupeId } from '../shared/sending/dedupe-id.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
+import { closeClient, errorOutcome, needsNewConnection, openClient } from '../redis-streams/redis-client.js';
+import { Link, unanswered } from '../shared/sending/link.js';
+import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import {
   type BullmqTransportOptions,
   type ResolvedBullmqOptions,
   resolveBullmqOptions,
 } from './bullmq-transport-options.js';
-import { missingHashTag } from './hash-tag.js';
 
 const READY_TIMEOUT_MS = 10_000;
 const REPLICATION_TIMEOUT_MS = 2000;
@@ -128,4 +130,24 @@ function failureOf(error: unknown, { client }: Connection): PublishOutcome {
   if (outcome.kind === 'unreachable') return outcome;
   const kind = client.status === 'ready' ? 'retry' : 'unreachable';
   return withCause({ kind, error: `BullMQ did not confirm the job: ${describeError(error)}` }, error);
+}
+
+/** Redis hashes the text between the first `{` and the next `}`, unless it is empty. */
+const HASH_TAG = /^[^{]*\{[^}]+\}/;
+
+/** Neither error is structured: Redis's reply, and the plain Error of ioredis with automatic pipelining. */
+const CROSS_SLOT = /^(CROSSSLOT|All the keys in a pipeline command should belong to the same slot)/;
+
+/**
+ * The outcome if Redis rejected a job because the keys of its queue are in different slots, which fails every job. The
+ * error decides, not the kind of client: a proxy can hide a cluster, and some servers only emulate one.
+ */
+function missingHashTag(
+  error: unknown,
+  { prefix, queue }: { readonly prefix: string; readonly queue: string },
+): Unreachable | undefined {
+  const isCrossSlot = error instanceof Error && CROSS_SLOT.test(error.message);
+  if (!isCrossSlot || HASH_TAG.test(`${prefix}:${queue}`)) return undefined;
+  const text = `on Redis Cluster, the queue "${queue}" needs a hash tag that keeps its keys in one slot. Set prefix: '{${queue}}' in BullmqTransport and in the queue's workers.`;
+  return withCause({ kind: 'unreachable', error: text }, error);
 }

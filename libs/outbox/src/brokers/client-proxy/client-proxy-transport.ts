@@ -1,3 +1,5 @@
+import { types } from 'node:util';
+import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import type { OptionNames } from '../../core/support/errors/option-names.js';
@@ -5,19 +7,25 @@ import { ConfigurationError } from '../../core/support/errors/startup-errors.js'
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
-import { outcomeOfThrown } from '../../core/transport/outcome-of-thrown.js';
-import { delivered, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
-import { requireSource } from '../../core/transport/source.js';
-import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import {
+  type Dead,
+  delivered,
+  outcomeOfThrown,
+  type PublishOutcome,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
+import {
+  type OutgoingEvent,
+  requireSource,
+  type Transport,
+  type TransportCapabilities,
+} from '../../core/transport/transport.js';
 import { isDead, toCloudEventJson } from '../../formats/encoding/cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import type { CustomValue, PreparedEvent } from '../../formats/encoding/custom-message.js';
+import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
-import { rejectInvalidTopic } from '../kafka/kafka-topic.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
-import { toCustomPacket } from './custom-packet.js';
-import { isKafkaClient, isKafkaError, type KafkaClient, replaceUnsafeKafkaClient } from './kafka-client.js';
+import { rejectInvalidTopic } from '../kafka/kafka-record.js';
+import { Link, unanswered } from '../shared/sending/link.js';
 
 /** The `ClientProxy` methods that the transport uses. */
 export interface EmittingClient {
@@ -144,4 +152,66 @@ export class ClientProxyTransport implements Transport {
       return outcomeOfThrown(error, 'the client failed to send the event');
     }
   }
+}
+
+/** Nest's clients have no common place for headers, so the encoded value has to carry the event id itself. */
+export function toCustomPacket(value: unknown, eventId: string, client: object): CustomValue | Dead {
+  const record: Record<string, unknown> = Object(value);
+  // ClientKafka treats such an object as a record and drops its other properties.
+  const isKafkaRecord = 'subscribeToResponseOf' in client && ('key' in record || 'value' in record);
+  if (contains(isKafkaRecord ? [record.key, record.value, record.headers] : value, eventId)) return { value };
+  return invalidEncoding('a value that contains envelope.id, in its data or its record headers');
+}
+
+function contains(value: unknown, id: string): boolean {
+  if (typeof value === 'string' || Buffer.isBuffer(value)) return value.includes(id);
+  if (typeof value !== 'object' || value === null) return false;
+  return (types.isMap(value) ? [...value.values()] : Object.values(value)).some((member) => contains(member, id));
+}
+
+interface KafkaClientOptions {
+  readonly producer?: { readonly idempotent?: boolean };
+  readonly send?: { readonly acks?: number };
+  readonly producerOnlyMode?: boolean;
+}
+
+/** What is used of Nest's `ClientKafka`. */
+export interface KafkaClient {
+  readonly options?: KafkaClientOptions;
+  close(): Promise<void>;
+}
+
+/** False for subclasses, which may have another constructor and may map patterns to topics. */
+function isKafkaClient(client: object): client is KafkaClient {
+  return client.constructor?.name === 'ClientKafka';
+}
+
+/** Whether an error of a `ClientKafka` or a subclass comes from Kafka. With `send`, it can also be a handler's reply. */
+export function isKafkaError(client: object, method: 'emit' | 'send', error: unknown): boolean {
+  if (!('subscribeToResponseOf' in client)) return false;
+  return method === 'emit' || (error instanceof Error && error.name.startsWith('KafkaJS'));
+}
+
+/**
+ * Returns a copy of a `ClientKafka` whose settings let `emit` complete for a record that is not stored: `acks` of 0 or 1,
+ * or KafkaJS's idempotent producer, which reuses sequence numbers after an error. The caller closes the copy.
+ */
+function replaceUnsafeKafkaClient<Client extends object>(client: Client): (Client & KafkaClient) | undefined {
+  if (!('subscribeToResponseOf' in client)) return undefined;
+  const { options = {} } = client as Partial<KafkaClient>; // only ClientKafka and its subclasses have that method
+  if (!options.producer?.idempotent && (options.send?.acks ?? -1) === -1) return undefined;
+  if (!isKafkaClient(client)) {
+    new Logger('Outbox').warn(
+      'ClientProxyTransport: this Kafka client can lose events. Remove "producer.idempotent" and "send.acks" from its options, or use KafkaTransport.',
+    );
+    return undefined;
+  }
+  // Taken from the instance, because @nestjs/microservices is an optional peer.
+  const ClientKafka = client.constructor as new (options: KafkaClientOptions) => Client & KafkaClient;
+  return new ClientKafka({
+    ...options,
+    producer: { ...options.producer, idempotent: false },
+    send: { ...options.send, acks: -1 },
+    producerOnlyMode: true,
+  });
 }

@@ -1,6 +1,10 @@
 import { describeError } from '../../core/support/errors/describe-error.js';
-import { isRetryControl, outcomeOfThrown } from '../../core/transport/outcome-of-thrown.js';
-import { type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import {
+  isRetryControl,
+  outcomeOfThrown,
+  type PublishOutcome,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
 
 /** Names and numbers from "Error Codes" in the Kafka protocol guide. Clients agree on the numbers only. */
 type ErrorCodes = Readonly<Record<string, number>>;

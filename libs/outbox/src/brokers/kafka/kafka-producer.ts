@@ -1,3 +1,6 @@
+import { pause } from '../../core/support/runtime/wait.js';
+import { isStaleMetadata } from './kafka-failure.js';
+
 /** The producer methods that the transport uses, in the form that KafkaJS defines. */
 export interface KafkaProducer {
   /**
@@ -29,3 +32,27 @@ export interface KafkaMessage {
 }
 
 export type KafkaBatch = Parameters<KafkaProducer['sendBatch']>[0];
+
+const LEADER_RETRY_DELAYS_MS = [50, 200, 500, 1000];
+
+/** Repeats a whole request while a leader moves or a topic is being created, so that neither spends an attempt. */
+export async function followLeaders(send: () => Promise<unknown>): Promise<unknown> {
+  for (const delayMs of LEADER_RETRY_DELAYS_MS) {
+    try {
+      return await send();
+    } catch (error) {
+      if (!isStaleMetadata(error)) throw error;
+    }
+    await pause(delayMs);
+  }
+  return send();
+}
+
+/**
+ * The bootstrap list for the nth producer. Clients start with the first broker and stay with it if it accepts the
+ * connection, so a frozen first broker would otherwise block every new producer.
+ */
+export function rotateBrokers<Broker>(brokers: readonly Broker[], nth: number): Broker[] {
+  const first = nth % brokers.length;
+  return [...brokers.slice(first), ...brokers.slice(0, first)];
+}

@@ -1,20 +1,19 @@
 import { describeError } from '../../core/support/errors/describe-error.js';
+import { groupBy } from '../../core/support/runtime/group-by.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { encodeBatch } from '../../formats/encoding/encode-batch.js';
+import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
 import { orderedKey } from '../../formats/encoding/ordered-key.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
-import { kafkaFailure } from './kafka-failure.js';
-import { toKafkaRecord } from './kafka-record.js';
+import { Link, unanswered } from '../shared/sending/link.js';
+import { isAboutTopic, kafkaFailure } from './kafka-failure.js';
+import { bytesOf, type KafkaRecord, toKafkaRecord } from './kafka-record.js';
 import {
   type KafkaTransportOptions,
   type ResolvedKafkaOptions,
   resolveKafkaOptions,
 } from './kafka-transport-options.js';
 import { ProducerSession } from './producer-session.js';
-import { type KafkaRequest, splitAfterError, splitBySize } from './split-request.js';
 
 /**
  * Publishes to Kafka with the aggregate's id as key, so that a partition holds each aggregate in order. `delivered`
@@ -113,4 +112,41 @@ export class KafkaTransport implements Transport {
     this.#discarded = session;
     void session.end();
   }
+}
+
+/** The events of one call to the producer. */
+export type KafkaRequest = readonly EncodedEvent<KafkaRecord>[];
+
+/** Below the default limits of brokers and clients, in case only some topics accept more. */
+const MAX_REQUEST_BYTES = 1_000_000;
+
+/** Each rejection costs a new producer, so more parts per step are cheaper than bisection. */
+const PARTS_AFTER_REJECTION = 4;
+
+/** Keeps the order. A record above the limit is sent alone. */
+function splitBySize(entries: KafkaRequest, maxBytes: number): KafkaRequest[] {
+  const requests: EncodedEvent<KafkaRecord>[][] = [];
+  let freeBytes = 0;
+  for (const entry of entries) {
+    const bytes = bytesOf(entry.message);
+    if (bytes > freeBytes) {
+      requests.push([]);
+      freeBytes = Math.min(maxBytes, MAX_REQUEST_BYTES);
+    }
+    requests.at(-1)?.push(entry);
+    freeBytes -= bytes;
+  }
+  return requests;
+}
+
+/** Smaller requests that isolate the topic or record which caused the error; none if it applies to the whole request. */
+export function splitAfterError(request: KafkaRequest, error: unknown): KafkaRequest[] {
+  const isAboutRecord = ['dead', 'defer'].includes(kafkaFailure(error).kind);
+  const byTopic = [...groupBy(request, ({ message }) => message.topic).values()];
+  if (byTopic.length > 1 && (isAboutRecord || isAboutTopic(error))) return byTopic;
+  if (!isAboutRecord || request.length === 1) return [];
+  const size = Math.ceil(request.length / PARTS_AFTER_REJECTION);
+  return Array.from({ length: Math.ceil(request.length / size) }, (_, part) =>
+    request.slice(part * size, (part + 1) * size),
+  );
 }

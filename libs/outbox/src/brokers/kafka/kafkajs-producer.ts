@@ -1,7 +1,5 @@
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { followLeaders } from './follow-leaders.js';
-import type { KafkaProducer } from './kafka-producer.js';
-import { rotateBrokers } from './rotate-brokers.js';
+import { followLeaders, type KafkaProducer, rotateBrokers } from './kafka-producer.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: the error exists only in applications without kafkajs
 /** @ts-ignore Written as a doc comment so that it reaches the declarations, which must compile without kafkajs. */

@@ -1,7 +1,8 @@
+import { Logger } from '@nestjs/common';
+import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
 import { withDeadline } from '../../core/support/runtime/with-deadline.js';
-import type { KafkaProducer } from './kafka-producer.js';
-import type { KafkaRecord } from './kafka-record.js';
-import { ProducerGuard } from './producer-guard.js';
+import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';
+import { groupByKey, type KafkaRecord, toTopicMessages } from './kafka-record.js';
 
 const DISCONNECT_TIMEOUT_MS = 3000;
 
@@ -47,5 +48,155 @@ export class ProducerSession {
     } catch {
       // No outcome depends on it, and the client closes its sockets when their requests time out.
     }
+  }
+}
+
+/** All in-sync replicas. */
+const ACKS_ALL = -1;
+
+/** Sequence numbers belong to the producer object, which a user's function may return repeatedly, to several transports. */
+const GUARDS = new WeakMap<KafkaProducer, ProducerGuard>();
+
+/**
+ * Guarantees that a send succeeds only if each record's partition stored it, whatever retry and idempotence settings a
+ * user's KafkaJS producer has (see `kafkaJsProducers` for the two defects). Records in doubt are sent again.
+ */
+class ProducerGuard {
+  #queue: Promise<unknown> = Promise.resolve();
+  #isConfluent = false;
+  /** Whether the last result could have hidden a skipped partition. */
+  #sendsByKey = false;
+  /** Partitions that have acknowledged since the last error; undefined before the first error. */
+  #realigned: Set<string> | undefined;
+
+  private constructor(private readonly producer: KafkaProducer & { isIdempotent?(): boolean }) {}
+
+  static of(producer: KafkaProducer): ProducerGuard {
+    const guard = GUARDS.get(producer) ?? new ProducerGuard(producer);
+    GUARDS.set(producer, guard);
+    return guard;
+  }
+
+  /** Resolves with `unsent` if `signal` aborts while the records wait for an earlier send. */
+  send(records: readonly KafkaRecord[], timeoutMs: number, signal: AbortSignal): Promise<'stored' | 'unsent'> {
+    const send = async (): Promise<'stored' | 'unsent'> => {
+      if (signal.aborted) return 'unsent';
+      await this.#sendNow(records, timeoutMs);
+      return 'stored';
+    };
+    if (!this.#mayReuseSequences) return send();
+    // One at a time: a concurrent send would take the sequence numbers of one that is being retried.
+    const sending = this.#queue.then(send);
+    // After an error, the caller gets a turn of the event loop to abort the waiting sends.
+    this.#queue = sending.catch(() => new Promise((resolve) => setImmediate(resolve)));
+    return sending;
+  }
+
+  get #mayReuseSequences(): boolean {
+    return !this.producer.acknowledgesEveryRecord && !this.#isConfluent && this.producer.isIdempotent?.() !== false;
+  }
+
+  async #sendNow(records: readonly KafkaRecord[], timeoutMs: number): Promise<unknown> {
+    if (this.#isConfluent) return sendThroughConfluent(this.producer, records);
+    try {
+      if (this.producer.acknowledgesEveryRecord) return await this.producer.sendBatch(toBatch(records, timeoutMs));
+      return await this.#sendUntilProven(records, timeoutMs);
+    } catch (error) {
+      this.#realigned = new Set();
+      if (!rejectsSendOptions(error)) throw error;
+    }
+    this.#isConfluent = true;
+    warnAboutWeakAcks(this.producer);
+    return sendThroughConfluent(this.producer, records);
+  }
+
+  /** A request with a single key has a single partition, which a retry cannot skip. */
+  async #sendUntilProven(records: readonly KafkaRecord[], timeoutMs: number): Promise<void> {
+    const pending = groupByKey(records);
+    const allKeys = pending.length;
+    while (pending.length > 0) {
+      const keys = this.#sendsByKey ? 1 : pending.length;
+      const batch = toBatch(keys === allKeys ? records : pending.slice(0, keys).flat(), timeoutMs);
+      const attempts = countAttempts(batch);
+      const result = await this.producer.sendBatch(batch);
+      const partitions = partitionsOf(result);
+      const isOtherClient = attempts() === 0 && partitions.length === 0;
+      this.#sendsByKey = attempts() !== 1 && !isOtherClient;
+      // KafkaJS also skips a partition that does not exist, which a custom partitioner can return.
+      if (attempts() > 0 && Array.isArray(result) && result.length === 0)
+        throw new DeliveryError('No partition responded.');
+      if (this.#sendsByKey && keys > Math.max(1, partitions.length)) this.#realigned = new Set();
+      else if (this.#wereAligned(partitions)) pending.splice(0, keys);
+    }
+  }
+
+  /**
+   * After an error, the broker may be one request ahead of the producer's sequence number. It then acknowledges the
+   * partition's next request without storing it, which aligns the two. So that first acknowledgement proves nothing.
+   */
+  #wereAligned(partitions: readonly string[]): boolean {
+    const realigned = this.#realigned;
+    if (realigned === undefined || !this.#mayReuseSequences) return true;
+    const before = realigned.size;
+    for (const partition of partitions) realigned.add(partition);
+    return realigned.size === before;
+  }
+}
+
+function toBatch(records: readonly KafkaRecord[], timeout: number): KafkaBatch {
+  return { topicMessages: toTopicMessages(records), acks: ACKS_ALL, timeout };
+}
+
+/** The distinct partitions in KafkaJS's `RecordMetadata[]`; none for any other result. */
+function partitionsOf(result: unknown): string[] {
+  if (!Array.isArray(result)) return [];
+  const entries: readonly ({ readonly topicName?: string; readonly partition?: number } | undefined)[] = result;
+  if (entries.some((entry) => entry?.topicName === undefined)) return [];
+  return [...new Set(entries.map((entry) => `${entry?.topicName} ${entry?.partition}`))];
+}
+
+/**
+ * Counts KafkaJS's internal attempts to send a batch, which it does not report. It calls `messages.reduce()` once per
+ * attempt, to assign partitions (producer/groupMessagesPerPartition.js). The count stays 0 if the array is copied or
+ * another client is used; the caller must treat that as unknown.
+ */
+function countAttempts({ topicMessages: [first] }: KafkaBatch): () => number {
+  let attempts = 0;
+  Object.defineProperty(first?.messages ?? [], 'reduce', {
+    get() {
+      attempts += 1;
+      return Array.prototype.reduce;
+    },
+  });
+  return () => attempts;
+}
+
+/** librdkafka's `ERR__INVALID_ARG`. */
+const INVALID_ARGUMENT = -186;
+
+interface ConfluentProducer extends KafkaProducer {
+  _getInternalClient?(): { readonly globalConfig?: Readonly<Record<string, unknown>> } | null;
+}
+
+/** Confluent's client throws this before it sends anything. The error identifies it even behind a wrapper. */
+function rejectsSendOptions(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === INVALID_ARGUMENT;
+}
+
+/** Its `acks` are fixed when the producer is created, so the transport cannot raise them. */
+function warnAboutWeakAcks(producer: ConfluentProducer): void {
+  const config = producer._getInternalClient?.()?.globalConfig;
+  const acks = String(config?.acks ?? config?.['request.required.acks']);
+  if (acks !== '0' && acks !== '1') return;
+  new Logger('Outbox').warn(`KafkaTransport: a producer with acks=${acks} can lose events. Set "acks" to -1.`);
+}
+
+/** librdkafka stores or rejects each record individually, so a record is sent only after its key's previous one is stored. */
+async function sendThroughConfluent(producer: KafkaProducer, records: readonly KafkaRecord[]): Promise<void> {
+  const groups = groupByKey(records);
+  for (let position = 0; ; position += 1) {
+    const wave = groups.flatMap((group) => group[position] ?? []);
+    if (wave.length === 0) return;
+    await producer.sendBatch({ topicMessages: toTopicMessages(wave) } as KafkaBatch); // without `acks` and `timeout`
   }
 }

@@ -1,17 +1,22 @@
-import { type JetStreamClient, jetstream } from '@nats-io/jetstream';
+import { JetStreamApiError, type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
+import { describeError } from '../../core/support/errors/describe-error.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
-import { type Dead, delivered, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import {
+  type Dead,
+  delivered,
+  type PublishOutcome,
+  type Retry,
+  type Unreachable,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { type CloudEventMessage, isDead, toCloudEventMessage } from '../../formats/encoding/cloud-event-message.js';
 import { encodeBatch, isSilent } from '../../formats/encoding/encode-batch.js';
 import { percentEncode } from '../../formats/encoding/percent-encode.js';
-import { dedupeId } from '../shared/sending/dedupe-id.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
-import { deniedOperation, natsFailure } from './nats-failure.js';
+import { Link, unanswered } from '../shared/sending/link.js';
+import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
-import { toSubject } from './subject.js';
 
 /** Of the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
@@ -117,4 +122,89 @@ function headersOf({ attributes, contentType, headers: custom }: CloudEventMessa
   for (const [name, value] of Object.entries(attributes))
     headers.set(`${ATTRIBUTE_PREFIX}${name}`, percentEncode(value));
   return headers;
+}
+
+/** NATS closes the connection when a protocol line exceeds 4,096 bytes. The line also contains the reply subject. */
+const MAX_SUBJECT_BYTES = 4000;
+
+/** The server's own API, which would take an event for a command, and the leases of JetStreamServer. */
+const RESERVED_PREFIXES = ['$JS.API.', '$JS.ACK.', '$SYS.', '$OUTBOX.active.'];
+
+/** Returns the subject if an event can be published to it. */
+function toSubject(value: unknown): string | Dead {
+  const subject = computedName('subject', value);
+  if (isDead(subject)) return subject;
+  if (Buffer.byteLength(subject) > MAX_SUBJECT_BYTES) {
+    return { kind: 'dead', error: `its subject is longer than ${MAX_SUBJECT_BYTES} bytes.` };
+  }
+  const problem = subjectProblem(subject);
+  return problem === undefined
+    ? subject
+    : { kind: 'dead', error: `its subject ${JSON.stringify(subject)} ${problem}.` };
+}
+
+function subjectProblem(subject: string): string | undefined {
+  const tokens = subject.split('.');
+  if (!tokens.every((token) => /^[^ \t\r\n]+$/.test(token))) return 'contains whitespace or an empty token';
+  // The server stores such a message, but no filter can select its subject alone.
+  if (tokens.includes('*') || tokens.includes('>')) return 'contains a wildcard, which is valid only in a subscription';
+  const prefix = RESERVED_PREFIXES.find((reserved) => subject.startsWith(reserved));
+  return prefix === undefined ? undefined : `has the reserved prefix "${prefix}"`;
+}
+
+/** JetStream error codes: the message, or its headers, exceed the limit. */
+const TOO_LARGE = new Set([10054, 10097]);
+/** JetStream error codes: the account's resources are exhausted, or the stream is sealed. */
+const NOT_WRITABLE = new Set([10002, 10109]);
+/** Overloaded, or unable to store, which includes a full stream. */
+const OUTAGE_STATUSES = new Set([429, 503]);
+
+/** What an error of a publish means for its event. */
+function natsFailure(error: unknown, subject: string): Dead | Retry | Unreachable {
+  return withCause(classify(error, subject), error);
+}
+
+function classify(error: unknown, subject: string): Dead | Retry | Unreachable {
+  const text = describeError(error);
+  if (error instanceof JetStreamApiError && TOO_LARGE.has(error.code)) {
+    return { kind: 'dead', error: `the stream rejected the message: ${text}` };
+  }
+  if (error instanceof JetStreamApiError && (OUTAGE_STATUSES.has(error.status) || NOT_WRITABLE.has(error.code))) {
+    return { kind: 'unreachable', error: `the stream is not accepting messages: ${text}` };
+  }
+  if (deniedOperation(error) !== undefined) return { kind: 'unreachable', error: `NATS denied permission: ${text}` };
+  // Refused by the client before anything is sent: larger than the server's limit, or no subject at all.
+  if (error instanceof errors.InvalidArgumentError || error instanceof errors.InvalidSubjectError) {
+    return { kind: 'dead', error: `it cannot be published to "${subject}": ${text}` };
+  }
+  if (error instanceof errors.ClosedConnectionError || error instanceof errors.DrainingConnectionError) {
+    return { kind: 'unreachable', error: `the connection to NATS is closed: ${text}` };
+  }
+  if (hasNoResponders(error)) {
+    return {
+      kind: 'retry',
+      error: `no stream captures the subject "${subject}", or JetStream is disabled. Create a stream for it: ${text}`,
+      mayBeOutage: true,
+    };
+  }
+  return {
+    kind: 'retry',
+    error: `the stream did not acknowledge: ${text}`,
+    mayBeOutage: !(error instanceof JetStreamApiError),
+  };
+}
+
+/** The operation that the user has no permission for, if that is the cause of the error. */
+function deniedOperation(error: unknown): 'publish' | 'subscription' | undefined {
+  if (error instanceof errors.PermissionViolationError) return error.operation;
+  return error instanceof Error ? deniedOperation(error.cause) : undefined;
+}
+
+/** Nobody answers for a subject: JetStream says so, with an error of its own around it. */
+function hasNoResponders(error: unknown): boolean {
+  for (let current = error; current instanceof Error; current = current.cause) {
+    if (current instanceof errors.NoRespondersError || current.name === 'JetStreamNotEnabled') return true;
+    if (current instanceof errors.RequestError && current.isNoResponders()) return true;
+  }
+  return false;
 }

@@ -16,8 +16,7 @@ import {
 } from '../../formats/encoding/cloud-event-message.js';
 import { invalidEncoding } from '../../formats/encoding/custom-message.js';
 import { encodeBatch, isSilent } from '../../formats/encoding/encode-batch.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
+import { Link, unanswered } from '../shared/sending/link.js';
 import { type Confirmation, ConfirmingChannel } from './confirming-channel.js';
 import {
   MAX_SHORT_STRING_BYTES,

@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import type { Cluster, Redis } from 'ioredis';
 import { groupBy } from '../../core/support/runtime/group-by.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
@@ -12,18 +13,14 @@ import {
 import { invalidEncoding } from '../../formats/encoding/custom-message.js';
 import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
 import { orderedKey } from '../../formats/encoding/ordered-key.js';
-import { computedName } from '../shared/sending/computed-name.js';
-import { Link } from '../shared/sending/link.js';
-import { unanswered } from '../shared/sending/unanswered.js';
-import { APPEND_EVENTS_LUA } from './append-events.lua.js';
-import { closeClient, openClient } from './open-client.js';
-import { errorOutcome, needsNewConnection, replyOutcome } from './redis-outcome.js';
+import { Link, unanswered } from '../shared/sending/link.js';
+import { computedName } from '../shared/sending/message-names.js';
+import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';
 import {
   type RedisStreamsTransportOptions,
   type ResolvedRedisStreamsOptions,
   resolveRedisStreamsOptions,
 } from './redis-streams-transport-options.js';
-import { warnAboutLoss } from './warn-about-loss.js';
 
 const REPLICATION_TIMEOUT_MS = 2000;
 
@@ -152,3 +149,53 @@ function fieldsOf(message: CloudEventMessage): (string | Buffer)[] {
   const prefixed = Object.entries(prefixedHeaders(message, 'ce_')).flat();
   return ['content-type', message.contentType, ...prefixed, 'data', message.body];
 }
+
+/** Logs the options under which Redis can drop an entry that it has acknowledged. Never rejects. */
+async function warnAboutLoss(client: Redis | Cluster, options: ResolvedRedisStreamsOptions): Promise<void> {
+  const logger = new Logger('RedisStreamsTransport');
+  if (options.maxLength > 0) {
+    logger.warn(
+      `"maxLength" trims unread entries: a consumer that is ${options.maxLength} entries behind loses events.`,
+    );
+  }
+  if (options.minReplicas > 0) return;
+  const replication = await client.info('replication').catch(() => ''); // The user may lack the permission for INFO.
+  if (/^connected_slaves:[1-9]/m.test(replication)) {
+    logger.warn('Redis has replicas, and a failover can lose acknowledged events. Set "minReplicas" to their number.');
+  }
+}
+
+/**
+ * Appends events to one stream, KEYS[1], in their order. An event that Redis refuses holds the later ones of its
+ * aggregate back, which a pipeline of XADD could not do.
+ *
+ * ARGV[1] is about how many entries the stream keeps, 0 for all. Then, for each event: the key of its aggregate (empty
+ * for unordered events), the number of its fields and values, and these. Answers a text for each: `+` and the id of the
+ * entry, `-` and the error, or `held`.
+ */
+const APPEND_EVENTS_LUA = `
+local maxLength, answers, stopped, at = ARGV[1], {}, {}, 2
+while at <= #ARGV do
+  local key, count = ARGV[at], tonumber(ARGV[at + 1])
+  if key ~= '' and stopped[key] then
+    answers[#answers + 1] = 'held'
+  else
+    local command = { 'XADD', KEYS[1] }
+    if maxLength ~= '0' then
+      command[3], command[4], command[5] = 'MAXLEN', '~', maxLength
+    end
+    command[#command + 1] = '*'
+    for field = at + 2, at + 1 + count do
+      command[#command + 1] = ARGV[field]
+    end
+    local answer = redis.pcall(unpack(command))
+    if type(answer) == 'table' and answer.err then
+      stopped[key] = true
+      answers[#answers + 1] = '-' .. answer.err
+    else
+      answers[#answers + 1] = '+' .. answer
+    end
+  end
+  at = at + 2 + count
+end
+return answers`;

@@ -8,7 +8,7 @@ import type { BrokerMessage } from './broker-message.js';
 import { brokerServicesOf } from './broker-services.js';
 import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
-import { contentId } from './parking/parked-identity.js';
+import { contentId } from './parking/failed-messages.js';
 
 /** Marks that a message may leave behind. The first can be a neighbour's fault; the second is its own. */
 const MAX_MARKS = 2;

@@ -1,17 +1,28 @@
-import { SendMessageBatchCommand, type SendMessageBatchRequestEntry, type SQSClient } from '@aws-sdk/client-sqs';
+import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
+import {
+  type BatchResultErrorEntry,
+  SendMessageBatchCommand,
+  type SendMessageBatchRequestEntry,
+  type SQSClient,
+} from '@aws-sdk/client-sqs';
+import { describeError } from '../../core/support/errors/describe-error.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
-import { type Dead, delivered, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import {
+  type Dead,
+  delivered,
+  type PublishOutcome,
+  type Retry,
+  type Unreachable,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { isDead } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
+import { invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
-import { computedName } from '../shared/sending/computed-name.js';
-import { dedupeId } from '../shared/sending/dedupe-id.js';
-import { unanswered } from '../shared/sending/unanswered.js';
-import { chunksOf } from './chunks.js';
-import { toGroupId } from './group-id.js';
-import { bytesOf, type SqsContent, toSqsContent } from './sqs-content.js';
-import { entryFailure, maySucceedIndividually, sqsFailure } from './sqs-failure.js';
+import { unanswered } from '../shared/sending/link.js';
+import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import {
   OPTION_NAMES,
   type ResolvedSqsOptions,
@@ -120,4 +131,126 @@ function note(
   outcome: PublishOutcome,
 ): void {
   if (event !== undefined) outcomes.set(event, outcome);
+}
+
+const MAX_ATTRIBUTES = 10;
+const FORBIDDEN_CHARACTER = /[^\t\n\r -\uFFFD]/;
+
+export interface SqsContent {
+  readonly body: string;
+  readonly attributes: Readonly<Record<string, string>>;
+}
+
+function toSqsContent(event: PreparedEvent, source: string): SqsContent | Dead {
+  const { custom, envelope } = event;
+  if (custom === undefined) {
+    const json = toStructuredCloudEvent(event, source);
+    if (isDead(json)) return json;
+    // JSON.stringify() escapes every other character that SQS forbids.
+    const body = json.replaceAll('\uFFFE', '\\ufffe').replaceAll('\uFFFF', '\\uffff');
+    return { body, attributes: { 'content-type': STRUCTURED_TYPE } };
+  }
+  const body = custom.body.toString();
+  if (body === '' || !isUtf8(custom.body) || FORBIDDEN_CHARACTER.test(body)) {
+    return invalidEncoding('non-empty text without control characters for SQS; use base64 for binary data');
+  }
+  const attributes = { ...custom.headers, 'content-type': custom.contentType, ce_id: envelope.id };
+  if (Object.keys(attributes).length > MAX_ATTRIBUTES)
+    return invalidEncoding(`at most ${MAX_ATTRIBUTES - 2} headers for SQS`);
+  return { body, attributes };
+}
+
+/** SQS counts the name, data type and value of each attribute. */
+export function bytesOf({ body, attributes }: SqsContent): number {
+  const texts = Object.entries(attributes).map(([name, value]) => `${name}String${value}`);
+  return Buffer.byteLength(body) + Buffer.byteLength(texts.join(''));
+}
+
+/** What Amazon allows in a message group id (SQS API Reference, "SendMessageBatchRequestEntry"). */
+const ALLOWED = /^[\w!"#$%&'()*+,./:;<=>?@[\\\]^`{|}~-]{1,128}$/;
+
+/** The text itself where SQS takes it as the id of a group, else its SHA-256: equal texts stay in one group. */
+function toGroupId(text: string): string {
+  return ALLOWED.test(text) ? text : createHash('sha256').update(text).digest('hex');
+}
+
+interface ChunkLimits<T> {
+  readonly items: number;
+  readonly bytes: number;
+  bytesOf(item: T): number;
+}
+
+/** The items in their order, in as few chunks as the limits allow; an item above the limit of bytes is alone. */
+export function chunksOf<T>(items: readonly T[], { items: maxItems, bytes: maxBytes, bytesOf }: ChunkLimits<T>): T[][] {
+  const chunks: T[][] = [];
+  let current: T[] = [];
+  let bytes = 0;
+  for (const item of items) {
+    const size = bytesOf(item);
+    if (current.length > 0 && (current.length >= maxItems || bytes + size > maxBytes)) {
+      chunks.push(current);
+      current = [];
+      bytes = 0;
+    }
+    current.push(item);
+    bytes += size;
+  }
+  return current.length === 0 ? chunks : [...chunks, current];
+}
+
+/** About the queue or the account as a whole. Some servers put the name of the service before it. */
+const QUEUE_REFUSES =
+  /(^|\.)(QueueDoesNotExist|NonExistentQueue|AccessDenied\w*|InvalidClientTokenId|UnrecognizedClientException|SignatureDoesNotMatch|ExpiredToken\w*|InvalidAddress|InvalidSecurity|CredentialsProviderError|Kms\w+)$/;
+
+/** The service is throttling or unavailable, or cannot use the queue's key. */
+const OUTAGE = /Throttl|ServiceUnavailable|^KMS\./;
+
+/** Errors that the size or the content of a message causes. */
+const INVALID_MESSAGE = /(^|\.)(BatchRequestTooLong|InvalidMessageContents)$/;
+
+/** Errors that can have the same causes, among others. */
+const INVALID_VALUE = /(^|\.)Invalid(Attribute|Parameter)Value$/;
+
+/** No connection was made, so nothing can have been sent on it. */
+const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
+
+/** What an error of a whole request means for its events. */
+function sqsFailure(error: unknown): Dead | Retry | Unreachable {
+  return withCause(classify(error), error);
+}
+
+function classify(error: unknown): Dead | Retry | Unreachable {
+  const { name, code } = (typeof error === 'object' && error !== null ? error : {}) as {
+    name?: unknown;
+    code?: unknown;
+  };
+  const text = describeError(error);
+  if (isOutage(String(name))) return { kind: 'unreachable', error: `SQS rejected the request for this queue: ${text}` };
+  if (INVALID_MESSAGE.test(String(name))) return { kind: 'dead', error: `SQS rejected the message: ${text}` };
+  if (NO_CONNECTION.has(String(code))) return { kind: 'unreachable', error: `SQS cannot be reached: ${text}` };
+  return {
+    kind: 'retry',
+    error: `SQS did not acknowledge the event: ${text}`,
+    mayBeOutage: !INVALID_VALUE.test(String(name)),
+  };
+}
+
+/** Whether messages of the rejected request may be accepted when they are sent individually. */
+function maySucceedIndividually(error: unknown): boolean {
+  return error instanceof Error && (INVALID_MESSAGE.test(error.name) || INVALID_VALUE.test(error.name));
+}
+
+/** What the failure of one entry means for its event. */
+function entryFailure({
+  Code = 'unknown',
+  Message = '',
+  SenderFault,
+}: BatchResultErrorEntry): Dead | Retry | Unreachable {
+  const error = `SQS rejected the message (${Code}): ${Message}`;
+  if (isOutage(Code)) return { kind: 'unreachable', error };
+  return { kind: SenderFault ? 'dead' : 'retry', error };
+}
+
+function isOutage(code: string): boolean {
+  return QUEUE_REFUSES.test(code) || OUTAGE.test(code);
 }

@@ -1,5 +1,5 @@
 import { Option } from 'commander';
-import { applicationPoolSize } from '../../core/database/application-pool.js';
+import { applicationPoolSize } from '../../core/database/data-source-client.js';
 import { resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { examineInboxTables } from '../../operations/doctor/check-at-start.js';

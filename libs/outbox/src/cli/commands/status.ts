@@ -9,8 +9,7 @@ import {
   worstOf,
 } from '../../operations/health/health-verdict.js';
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
-import { type RelayHealth, relayHealthOf } from '../../wal/relay-health.js';
-import type { RelayState } from '../../wal/relay-state.js';
+import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type Call, type Shelf } from '../command.js';

@@ -1,4 +1,4 @@
-import type { DataSource } from 'typeorm';
+import type { DataSource, DataSourceOptions } from 'typeorm';
 import { withConnection } from '../transaction/connection/with-connection.js';
 import type { SqlClient, SqlRow } from './sql-client.js';
 
@@ -25,4 +25,33 @@ export function rowsOf(raw: unknown): SqlRow[] {
   if (!Array.isArray(raw)) return [];
   const [first] = raw;
   return (Array.isArray(first) ? first : raw) as SqlRow[];
+}
+
+interface PgClient {
+  query(text: string, values: unknown[]): Promise<{ rows: SqlRow[] }>;
+}
+
+/**
+ * Single statements on the application's pool, past TypeORM: for wake-ups, where its work on a statement would be a
+ * good part of the latency. Nothing of the caller's transaction takes part.
+ */
+export class ApplicationPool implements SqlClient {
+  constructor(private readonly dataSource: DataSource) {}
+
+  /** Rejects also when the DataSource is not initialized (any more). */
+  async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
+    return withConnection(this.dataSource, async (runner) => {
+      const client: PgClient = await runner.connect();
+      return client.query(text, [...values]);
+    });
+  }
+}
+
+/** What pg-pool takes when nobody says otherwise. */
+const DEFAULT_POOL_SIZE = 10;
+
+/** Most connections that the application's own pool opens. */
+export function applicationPoolSize(options: DataSourceOptions): number {
+  const { poolSize, extra } = options as { readonly poolSize?: number; readonly extra?: { readonly max?: number } };
+  return extra?.max ?? poolSize ?? DEFAULT_POOL_SIZE;
 }

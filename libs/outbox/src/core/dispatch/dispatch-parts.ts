@@ -5,7 +5,7 @@ import type { Random } from '../support/runtime/random.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './dispatch-log.js';
-import type { DispatchStore } from './queue/dispatch-store.js';
+import type { DispatchStore } from './queue/delivery-store.js';
 import type { ReceiverStore } from './retry/receiver-store.js';
 
 /** What the classes that dispatch for one destination share. */

@@ -4,19 +4,16 @@ import { runIsolated } from '../support/runtime/detached.js';
 import { untilAborted } from '../support/runtime/until-aborted.js';
 import type { ClaimCapacity, PlannedClaim } from './claim/claim-planner.js';
 import { AT_ONCE, ClaimState, type NextClaim, RESUME } from './claim/claim-state.js';
-import { chainsOf, type HeldClaim } from './claim/held-claim.js';
-import { LeaseKeeper } from './claim/lease-keeper.js';
+import { chainsOf, type HeldClaim, LeaseKeeper } from './claim/held-claim.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
-import { type Group, OutcomeWriter } from './finalize/outcome-writer.js';
-import { reportReaped } from './finalize/report-outcomes.js';
+import { type Group, OutcomeWriter, reportReaped } from './finalize/outcome-writer.js';
 import type { Published } from './finalize/settle-outcomes.js';
 import { publishChains, releaseChains } from './publish/publish-chains.js';
 import { type Job, PublishWindow } from './publish/publish-window.js';
 import type { Claim, ClaimAnswer } from './queue/delivery-store.js';
+import { destinationReceiver } from './retry/receiver-store.js';
 import { failureOf } from './retry/retry-rule.js';
-import { destinationReceiver } from './retry/visit.js';
 import type { RunOptions, RunParts } from './run-parts.js';
-import { Alarm } from './wake-up/alarm.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
 const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
@@ -288,4 +285,34 @@ function freesWork({ claim, outcomes, results }: Group): boolean {
 
 function endsIsolation({ results }: Group): boolean {
   return results.some(({ delivery }) => delivery.isIsolated);
+}
+
+/** Longer waits ring early, and the owner sets the alarm again. */
+const LONGEST_ALARM_MS = 60_000;
+
+/** One timer that rings at the earliest time asked for. */
+class Alarm {
+  private timer: NodeJS.Timeout | undefined;
+  private ringsAt = 0;
+
+  constructor(private readonly ring: () => void) {}
+
+  /** @param time monotonic; infinite for never. */
+  at(time: number): void {
+    if (time === Number.POSITIVE_INFINITY || (this.timer !== undefined && this.ringsAt <= time + 1)) return;
+    const delayMs = Math.ceil(Math.min(Math.max(time - monotonicMs(), 1), LONGEST_ALARM_MS));
+    const ringsAt = monotonicMs() + delayMs;
+    if (this.timer !== undefined && this.ringsAt <= ringsAt) return;
+    this.clear();
+    this.ringsAt = ringsAt;
+    this.timer = setTimeout(() => {
+      this.timer = undefined;
+      this.ring();
+    }, delayMs);
+  }
+
+  clear(): void {
+    clearTimeout(this.timer);
+    this.timer = undefined;
+  }
 }

@@ -5,20 +5,19 @@ import type { ResolvedOptions } from '../config/resolved-options.js';
 import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
 import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
-import { PostgresScheduledStore } from '../scheduled/postgres-scheduled-store.js';
-import { presenceOf } from '../scheduled/presence.js';
+import { PostgresScheduledStore, presenceOf } from '../scheduled/postgres-scheduled-store.js';
 import { ScheduledEvents } from '../scheduled/scheduled-events.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { monotonicMs } from '../support/runtime/clock.js';
-import { runDetached } from '../support/runtime/detached.js';
+import { runDetached, runIsolated } from '../support/runtime/detached.js';
 import { logLine } from '../support/runtime/log-line.js';
 import type { ShutdownOrder } from '../support/runtime/shutdown-order.js';
 import type { Signal } from '../support/runtime/signal.js';
 import { UnfinishedWork } from '../support/runtime/unfinished-work.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
+import type { TransportHost } from '../transport/transport.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
-import { attachTransports } from './publish/attach-transports.js';
 import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
@@ -191,5 +190,35 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
       ? 'the dispatcher is not running: the application has not started yet, or is shutting down'
       : 'the dispatcher is disabled in this process by "dispatcher.enabled": false';
     throw new ConfigurationError(`${problem}. Call this method in a process with a running dispatcher.`);
+  }
+}
+
+/**
+ * Shows the application to the transports that want to see it.
+ *
+ * @throws what a transport throws to stop the start.
+ */
+function attachTransports(
+  { destinations, routes, remoteDestinations }: ResolvedOptions,
+  modules: ModuleRef,
+  unfinished: UnfinishedWork,
+): void {
+  for (const { name, transport } of destinations.values()) {
+    if (remoteDestinations.has(name)) continue;
+    const host: TransportHost = {
+      destination: name,
+      types: routes.typesTo(name),
+      findAll: <T>(token: symbol) => findAll<T>(modules, token),
+      waitAtShutdown: (work) => unfinished.add(work),
+    };
+    runIsolated(() => transport.attach?.(host));
+  }
+}
+
+function findAll<T>(modules: ModuleRef, token: symbol): readonly T[] {
+  try {
+    return modules.get<T, T>(token, { strict: false, each: true });
+  } catch {
+    return []; // Nest throws when nobody provides it
   }
 }

@@ -1,6 +1,6 @@
 import type { ClaimPlanner } from './claim/claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
-import type { CallOutcome } from './publish/publish-call.js';
+import type { CallOutcome } from './finalize/settle-outcomes.js';
 import type { TransportConnection } from './publish/transport-connection.js';
 import type { Breakers } from './retry/breakers.js';
 import type { EndpointGate } from './retry/endpoint-gate.js';

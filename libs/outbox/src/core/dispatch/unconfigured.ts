@@ -1,6 +1,6 @@
 import type { SqlClient } from '../database/sql-client.js';
 import type { OutboxNames } from '../database/table-names.js';
-import { listMarksSql, markUnconfiguredSql } from './unconfigured.sql.js';
+import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
 
 /** The destinations that were served once, and that a starting dispatcher lacked. */
 export interface DestinationMarks {

@@ -1,3 +1,4 @@
+import type { ResolvedOptions } from '../config/resolved-options.js';
 import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../database/dispatcher-pool.js';
 import type { SqlClient, SqlRow } from '../database/sql-client.js';
 import { isCanceled, isLockTimeout } from '../database/sql-state.js';
@@ -7,15 +8,17 @@ import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import type { TransactionTicket } from '../transaction/connection/transaction-bound-query.js';
-import { lockAggregateSql, readBusyAggregatesSql, SET_LOCK_TIMEOUT_SQL } from './busy-aggregates.sql.js';
-import { readAccess } from './read-access.js';
 import {
+  lockAggregateSql,
   postponeMarksSql,
   pruneDedupeKeysSql,
+  readBusyAggregatesSql,
   readNextDueSql,
+  SET_LOCK_TIMEOUT_SQL,
   takeDueEventsOfAggregateSql,
   takeDueEventsSql,
 } from './scheduled.sql.js';
+import { readAccess } from './scheduled-tables.js';
 
 const BATCH_EVENTS = 200;
 const BATCH_BYTES = 4 * 1_048_576;
@@ -160,4 +163,14 @@ function toBusyAggregate(row: SqlRow): BusyAggregate {
     orderingKey: String(row.ordering_key),
     holder: String(row.holder),
   };
+}
+
+const SHORTEST_INTERVAL_MS = 60_000;
+/** The next run of a cron job or call of `drain()` is unknown. This allows for a daily one. */
+const WITHOUT_LOOP_MS = 36 * 3_600_000;
+
+/** A presence is renewed when a third of it has passed, so a loop can miss a poll. */
+export function presenceOf({ destinations, dispatcher }: ResolvedOptions): Presence {
+  const loopMs = 3 * Math.max(SHORTEST_INTERVAL_MS, dispatcher.pollIntervalMs);
+  return { destinations: [...destinations.keys()], lastsMs: dispatcher.schedule === 'loop' ? loopMs : WITHOUT_LOOP_MS };
 }

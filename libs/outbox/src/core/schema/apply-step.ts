@@ -4,10 +4,15 @@ import { logLine } from '../support/runtime/log-line.js';
 import { buildConcurrently, unfinishedAmong } from './build-index.js';
 import { lockTablesSql } from './lock-tables.js';
 import { betweenTransactions, callerTransactionOf, markNewTables, retryTransaction } from './migration-transaction.js';
-import { type MigrationLog, MigrationWait, warnInNestLog } from './migration-wait.js';
-import { type SchemaComponent, type SchemaStep, stepDown, stepUp } from './schema-component.js';
-import { type Queryable, versionIn } from './schema-version.js';
-import type { Settings } from './session-settings.js';
+import { type MigrationLog, MigrationWait, type Settings, warnInNestLog } from './migration-wait.js';
+import {
+  type Queryable,
+  type SchemaComponent,
+  type SchemaStep,
+  stepDown,
+  stepUp,
+  versionIn,
+} from './schema-component.js';
 import { type IndexBuild, indexBuildsOf, namesUsedBy, statementsWithout, tablesCreatedBy } from './step-plan.js';
 
 /** An index on a table up to this size is built in milliseconds, under the lock that its step holds anyway. */

@@ -3,9 +3,8 @@ import { isLockTimeout } from '../database/sql-state.js';
 import { describeError } from '../support/errors/describe-error.js';
 import { depthOf } from '../transaction/connection/pg-client.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
-import type { MigrationWait } from './migration-wait.js';
+import { changedSettings, type MigrationWait, type Settings, setForTransaction } from './migration-wait.js';
 import type { SchemaComponent } from './schema-component.js';
-import { changedSettings, type Settings, setForTransaction } from './session-settings.js';
 
 const RETRY_MS = 1000;
 

@@ -1,6 +1,5 @@
 import { resolveTables } from '../config/resolve-tables.js';
 import { type OutboxNames, quoteIdentifier } from '../database/table-names.js';
-import { componentKey } from './component-key.js';
 import { eventLogAndDeliveryQueue } from './migrations/outbox-0001-event-log-and-delivery-queue.js';
 import { operations } from './migrations/outbox-0002-operations.js';
 import { relay } from './migrations/outbox-0003-relay.js';
@@ -8,7 +7,7 @@ import { scheduledEventsAndDedupeKeys } from './migrations/outbox-0004-scheduled
 import { streamingDispatch } from './migrations/outbox-0005-streaming-dispatch.js';
 import { failingReceivers } from './migrations/outbox-0006-failing-receivers.js';
 import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.js';
-import type { SchemaComponent } from './schema-component.js';
+import { componentKey, type SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
 /** The producing side's tables. A step that was released is never changed; changes come as new steps. */

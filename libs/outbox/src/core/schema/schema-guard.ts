@@ -9,8 +9,14 @@ import { runOwnTransaction } from '../transaction/owned-transaction.js';
 import { applySqliteStep, applyStep } from './apply-step.js';
 import { unfinishedAmong } from './build-index.js';
 import type { MigrationLog } from './migration-wait.js';
-import { hasDefaultNames, latestVersion, type SchemaComponent, type SchemaStep } from './schema-component.js';
-import { type SchemaVersion, versionIn } from './schema-version.js';
+import {
+  hasDefaultNames,
+  latestVersion,
+  type SchemaComponent,
+  type SchemaStep,
+  type SchemaVersion,
+  versionIn,
+} from './schema-component.js';
 import { indexBuildsOf } from './step-plan.js';
 
 /**

@@ -1,4 +1,6 @@
+import { isUriReference } from '../event/cloud-event-rules.js';
 import type { EventEnvelope } from '../event/envelope.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
 import type { PublishOutcome } from './publish-outcome.js';
 
 /** An event to publish to one destination. */
@@ -84,4 +86,17 @@ export interface Transport {
   connect?(): Promise<void>;
   /** Called once when the dispatcher has stopped. */
   close?(): Promise<void>;
+}
+
+/** What `source` says of an event when nobody says better. */
+const DEFAULT_SOURCE = '/nestjs-transactional-outbox';
+
+/**
+ * Checking the source at startup spares a dead letter per event later.
+ *
+ * @throws ConfigurationError
+ */
+export function requireSource(transport: string, source: string = DEFAULT_SOURCE): string {
+  if (isUriReference(source)) return source;
+  throw new ConfigurationError(`${transport}: "source" must be a URI reference, for example "/orders".`);
 }

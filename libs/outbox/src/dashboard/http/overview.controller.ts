@@ -1,7 +1,7 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
 import { wallClockMs } from '../../core/support/runtime/clock.js';
 import { mergeOperations } from '../../operations/audit/merge-operations.js';
-import { relayHealthOf } from '../../wal/relay-health.js';
+import { relayHealthOf } from '../../wal/relay-state.js';
 import { readCounts } from '../dashboard-counts.js';
 import { DashboardFigures } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';

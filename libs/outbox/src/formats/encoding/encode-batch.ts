@@ -1,6 +1,5 @@
 import { runIsolated } from '../../core/support/runtime/detached.js';
-import { outcomeOfThrown } from '../../core/transport/outcome-of-thrown.js';
-import { type Dead, held, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import { type Dead, held, outcomeOfThrown, type PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 import { isDead } from './cloud-event-message.js';
 import { orderedKey } from './ordered-key.js';

@@ -7,8 +7,7 @@ import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-optio
 import { isolated } from '../../core/support/runtime/detached.js';
 import { requireWhole } from '../../core/support/runtime/require-whole.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
-import { requireSource } from '../../core/transport/source.js';
-import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { isDead } from '../../formats/encoding/cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';

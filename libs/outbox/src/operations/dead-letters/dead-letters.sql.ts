@@ -1,7 +1,7 @@
 import { DEAD, PENDING } from '../../core/database/delivery-state.js';
 import { hasCause } from '../../core/database/failure-cause.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { withRedrive } from '../../core/dispatch/queue/attempt-history.js';
+import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { operationId, recordOperation } from '../audit/record-operation.js';
 
 /**

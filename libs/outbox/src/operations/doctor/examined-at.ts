@@ -1,7 +1,6 @@
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import { applicationPoolSize } from '../../core/database/application-pool.js';
-import { DataSourceClient } from '../../core/database/data-source-client.js';
+import { applicationPoolSize, DataSourceClient } from '../../core/database/data-source-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { outboxComponent } from '../../core/schema/outbox-component.js';
 import { readVersion } from '../../core/schema/schema-guard.js';

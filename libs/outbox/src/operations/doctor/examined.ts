@@ -1,8 +1,7 @@
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { SchemaComponent } from '../../core/schema/schema-component.js';
-import type { SchemaVersion } from '../../core/schema/schema-version.js';
+import type { SchemaComponent, SchemaVersion } from '../../core/schema/schema-component.js';
 import type { RelayControl } from '../../wal/control/relay-control.js';
 import type { DestinationStore } from '../destinations/destination-store.js';
 import type { TableRecovery } from '../recovery/table-recovery.js';

@@ -1,6 +1,6 @@
 import { DONE } from '../../core/database/delivery-state.js';
+import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread } from '../../core/database/unread.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 
 // Results are text, because the caller's connection may have custom type parsers.

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { toRawMessage } from '../../brokers/shared/parking/database-failed-message-store.js';
+import { toRawMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import { rowsOf } from '../../core/database/data-source-client.js';
 import { withQuestionMarks } from '../../core/database/parameters.js';
 import type { SqlRow } from '../../core/database/sql-client.js';

@@ -1,4 +1,4 @@
-import { hasPendingDelivery, IS_FAILING } from '../../core/database/failing-receiver.js';
+import { hasPendingDelivery, IS_FAILING } from '../../core/database/delivery-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './vital-signs-store.js';
 

@@ -1,7 +1,7 @@
 import { wholeNumber } from '../../core/config/number-option.js';
 import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
 import type { RelayControl } from '../../wal/control/relay-control.js';
-import { type RelayHealth, relayHealthOf } from '../../wal/relay-health.js';
+import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog-store.js';
 import {

@@ -3,7 +3,7 @@ import type { BacklogFigures } from '../../core/telemetry/backlog-gauges.js';
 import type { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
 import type { RelayFigures } from '../../core/telemetry/relay-gauges.js';
 import type { RelayControl } from '../../wal/control/relay-control.js';
-import { relayHealthOf } from '../../wal/relay-health.js';
+import { relayHealthOf } from '../../wal/relay-state.js';
 import type { Backlog, BacklogStore } from './backlog-store.js';
 
 /** Lets the application's metrics show the backlog for as long as it runs. It is read when somebody collects, not before. */

@@ -1,7 +1,6 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { readAccess } from '../../core/scheduled/read-access.js';
-import { scheduledDestinations } from '../../core/scheduled/scheduled-destinations.js';
+import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import type { Backlog, BacklogStore, DestinationBacklog } from './backlog-store.js';
 import { readBacklogSql } from './read-backlog.sql.js';
 import { readOverdueSql } from './read-overdue.sql.js';

@@ -1,6 +1,6 @@
 import { DEAD, PENDING } from '../../core/database/delivery-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { IS_READY } from '../../core/dispatch/queue/ordered-rows.js';
+import { IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 
 const ROWS_PER_END = 10;
 /** Enough for the verdict, even if only one event fails. */

@@ -1,8 +1,7 @@
-import { DEAD, PENDING } from '../../core/database/delivery-state.js';
-import { LANES } from '../../core/database/lanes.js';
+import { DEAD, LANES, PENDING } from '../../core/database/delivery-state.js';
 import { POLL } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { headOf, IS_READY } from '../../core/dispatch/queue/ordered-rows.js';
+import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 import { failingEndpoints } from './failing-endpoints.js';
 import { queueSample } from './queue-sample.js';
 

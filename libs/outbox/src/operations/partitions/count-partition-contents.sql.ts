@@ -1,6 +1,6 @@
 import { DEAD, DONE, PENDING } from '../../core/database/delivery-state.js';
+import { isUnread, mayBeUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread, mayBeUnread } from '../../core/database/unread.js';
 
 /**
  * What of the events with ids from $1 up to $2, which are those of one partition, has to stay for $3 ms; see

@@ -1,5 +1,5 @@
+import { isUnread, mayBeUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread, mayBeUnread } from '../../core/database/unread.js';
 
 /**
  * Whether something of the events with ids from $1 up to $2 has to stay for $3 ms. To be asked under the lock: whoever

@@ -1,7 +1,7 @@
 import { DONE, PENDING } from '../../core/database/delivery-state.js';
+import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread } from '../../core/database/unread.js';
-import { withRedrive } from '../../core/dispatch/queue/attempt-history.js';
+import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 
 /**

@@ -1,4 +1,4 @@
-import { DatabaseFailedMessageStore } from '../../brokers/shared/parking/database-failed-message-store.js';
+import { DatabaseFailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';

@@ -1,7 +1,7 @@
 import { APPLICATION_CANCEL } from '../../core/database/cancellations.js';
 import { DONE } from '../../core/database/delivery-state.js';
+import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread } from '../../core/database/unread.js';
 
 // By now() and not clock_timestamp(), which may change from row to row, so that no index can serve it.
 

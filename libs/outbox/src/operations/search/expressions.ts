@@ -1,6 +1,6 @@
 import { DEAD, DONE } from '../../core/database/delivery-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { headOf } from '../../core/dispatch/queue/ordered-rows.js';
+import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 
 /** An expression: the state of the delivery `d`. A redrive keeps the last error, but has not failed yet. */
 export function queueState(names: OutboxNames): string {

@@ -8,7 +8,7 @@ import {
   type ManualChange,
   operationValues,
 } from '../../core/manual-changes/manual-change.js';
-import { readAccess } from '../../core/scheduled/read-access.js';
+import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { countPendingSql, discardPendingSql } from './discard-pending.sql.js';
 import { cancelScheduledSql, countRetryingSql, groupFailuresSql, retryNowSql } from './event-actions.sql.js';
 import type {

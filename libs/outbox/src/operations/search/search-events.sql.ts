@@ -1,9 +1,9 @@
 import { CANCELED_AGGREGATE_ID, CANCELED_EVENT_ID } from '../../core/database/cancellations.js';
 import { DONE, PENDING } from '../../core/database/delivery-state.js';
 import { hasCause } from '../../core/database/failure-cause.js';
+import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isUnread } from '../../core/database/unread.js';
-import { headOf } from '../../core/dispatch/queue/ordered-rows.js';
+import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 import { headerKey, queueState } from './expressions.js';
 
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */

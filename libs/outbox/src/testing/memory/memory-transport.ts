@@ -3,8 +3,13 @@ import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-optio
 import { isolated } from '../../core/support/runtime/detached.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
-import { isRetryControl, outcomeOfThrown } from '../../core/transport/outcome-of-thrown.js';
-import { delivered, held, type PublishOutcome } from '../../core/transport/publish-outcome.js';
+import {
+  delivered,
+  held,
+  isRetryControl,
+  outcomeOfThrown,
+  type PublishOutcome,
+} from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { orderedKey } from '../../formats/encoding/ordered-key.js';
 import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';

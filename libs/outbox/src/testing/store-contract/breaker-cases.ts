@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import type { TripRequest } from '../../core/dispatch/retry/breaker-store.js';
+import type { TripRequest } from '../../core/dispatch/retry/receiver-store.js';
 import type { ContractCase } from '../transport-contract/index.js';
-import { assertHas, assertSame } from './assertions.js';
-import { CaseList } from './case-list.js';
+import { assertHas, assertSame, CaseList } from './case-list.js';
 import {
   claimRequest,
   DESTINATION,

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Claim, Finalization } from '../../core/dispatch/queue/delivery-store.js';
 import type { ContractCase } from '../transport-contract/index.js';
-import { assertHas, assertSame } from './assertions.js';
-import { CaseList } from './case-list.js';
+import { assertHas, assertSame, CaseList } from './case-list.js';
 import { byHand, dead, finalization, idsOf, mustClaim, rescheduled, type StoreUnderTest } from './store-under-test.js';
 
 const EVERY_OUTCOME: readonly [string, (id: string) => Finalization][] = [

@@ -14,7 +14,7 @@ export type {
   ReapedDelivery,
   Rescheduled,
 } from '../../core/dispatch/queue/delivery-store.js';
-export type { BreakerStore, TripRequest } from '../../core/dispatch/retry/breaker-store.js';
+export type { BreakerStore, TripRequest } from '../../core/dispatch/retry/receiver-store.js';
 export type { ChangedDeliveries, ManualChange } from '../../core/manual-changes/manual-change.js';
 export type {
   DeadLetter,

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { ContractCase } from '../transport-contract/index.js';
-import { assertHas, assertSame } from './assertions.js';
-import { CaseList } from './case-list.js';
+import { assertHas, assertSame, CaseList } from './case-list.js';
 import {
   byHand,
   claimIn,

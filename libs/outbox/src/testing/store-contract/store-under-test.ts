@@ -6,7 +6,7 @@ import type {
   DeliveryStore,
   Finalization,
 } from '../../core/dispatch/queue/delivery-store.js';
-import type { BreakerStore } from '../../core/dispatch/retry/breaker-store.js';
+import type { BreakerStore } from '../../core/dispatch/retry/receiver-store.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter-store.js';
 

@@ -9,8 +9,7 @@ import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
 import { lsnText } from '../lsn.js';
 import type { RelaySwitchReport } from '../relay.service.js';
-import { relayHealthOf } from '../relay-health.js';
-import type { RelayState } from '../relay-state.js';
+import { type RelayState, relayHealthOf } from '../relay-state.js';
 import { WAL_ONLY_DEPRECATION } from '../wal-only-deprecation.js';
 
 interface SwitchOptions extends RecordedChangeOptions {

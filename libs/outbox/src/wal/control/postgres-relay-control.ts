@@ -10,12 +10,9 @@ import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { withConnection } from '../../core/transaction/connection/with-connection.js';
 import { sendersOf } from '../event-message.js';
 import { lsnText, parseLsn } from '../lsn.js';
-import { readRelay, readRelayForChange } from '../read-relay.js';
 import { NOTHING_QUEUED, type QueuedNow, queueUnread, queueUnreadSoFar, together } from '../reader/queue-unread.js';
 import { giveReadingBackSql, seizeReadingSql } from '../reader/take-reading.sql.js';
-import type { RelayState } from '../relay-state.js';
-import { HOLD_SENDERS_SQL } from './hold-senders.sql.js';
-import { recordRelayChangeSql } from './record-relay-change.sql.js';
+import { type RelayState, readRelay, readRelayForChange } from '../relay-state.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type {
   DestinationTally,
@@ -25,11 +22,18 @@ import type {
   RelayControl,
   RelayTallies,
 } from './relay-control.js';
+import {
+  beginReadingSql,
+  endReadingSql,
+  HOLD_SENDERS_SQL,
+  recordRelayChangeSql,
+  setRelayModeSql,
+  tallyEventsSql,
+  trustPublicationSql,
+} from './relay-control.sql.js';
 import { holdEmittersSql } from './relay-ddl.js';
-import { beginReadingSql, endReadingSql, setRelayModeSql, trustPublicationSql } from './relay-mode.sql.js';
 import { RelaySlots } from './relay-slots.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
-import { tallyEventsSql } from './tally-events.sql.js';
 
 /** Longest wait for transactions that emit, and so the longest that others wait behind it. */
 const LOCK_TIMEOUT_MS = 3000;

@@ -3,8 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { pause } from '../../core/support/runtime/wait.js';
 import { parseLsn } from '../lsn.js';
-import { readRelay } from '../read-relay.js';
-import type { RelayState } from '../relay-state.js';
+import { type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';
 
 const LOOK_EVERY_MS = 20;

@@ -5,14 +5,13 @@ import { describeError } from '../../core/support/errors/describe-error.js';
 import { RelayNotChangedError } from '../../core/support/errors/upkeep-errors.js';
 import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { pause } from '../../core/support/runtime/wait.js';
-import { findPublicationSql } from './find-publication.sql.js';
 import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
-import { replicationObstacles } from './replication-obstacles.js';
 import {
   BOUND_WAITS_SQL,
   DROP_SLOT_SQL,
   END_SENDER_SQL,
   FIND_SENDER_SQL,
+  findPublicationSql,
   NAME_SLOT_SQL,
   READ_REPLICATION_SETTINGS_SQL,
 } from './replication-slot.sql.js';
@@ -114,4 +113,31 @@ export class RelaySlots {
   async endSender(pid: number): Promise<void> {
     await this.client.query(END_SENDER_SQL, [pid]);
   }
+}
+
+/** What the server and the role say of themselves. */
+export interface ReplicationMeans {
+  readonly walLevel: string;
+  readonly mayReplicate: boolean;
+  readonly slots: number;
+  readonly maxSlots: number;
+}
+
+/** Why the WAL cannot be read, each with what to do; empty when it can. */
+export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }: ReplicationMeans): string[] {
+  return [
+    ...(walLevel === 'logical'
+      ? []
+      : [
+          `wal_level is "${walLevel}": set it to "logical" in postgresql.conf (or in the settings of the managed server), and restart the server`,
+        ]),
+    ...(mayReplicate
+      ? []
+      : [
+          "the role lacks the replication privilege: run `alter role … replication` (on a managed server, grant the provider's role, such as rds_replication)",
+        ]),
+    ...(slots < maxSlots
+      ? []
+      : [`all ${maxSlots} replication slots are taken: raise max_replication_slots, or drop an unused slot`]),
+  ];
 }

@@ -1,5 +1,6 @@
-import { MAY_REPLICATE } from '../../core/database/may-replicate.js';
-import { slotNameOf } from './relay-ddl.js';
+import { MAY_REPLICATE } from '../../core/database/relay-mode.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { publicationOf, slotNameOf } from './relay-ddl.js';
 
 /** Whether this server and role can have the WAL read; one row. */
 export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,
@@ -32,3 +33,8 @@ export const SET_MILESTONE_SQL = "select pg_logical_emit_message(false, $1, ''):
 
 /** A commit that says nothing to anybody, so that the WAL before it is written to the disk. */
 export const FLUSH_WAL_SQL = "select pg_logical_emit_message(true, 'outbox flush', '')";
+
+/** The publication $1, and whether it tells of all that is inserted into the log. No row: there is none by that name. */
+export function findPublicationSql(names: OutboxNames): string {
+  return `select ${publicationOf(names, '$1::text')} is not null as is_whole from pg_publication where pubname = $1::text`;
+}

@@ -1,9 +1,16 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/ordering-key.js';
+import { monotonicMs } from '../../core/support/runtime/clock.js';
 import type { RelayChange } from '../control/relay-control.js';
 import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.js';
-import { moveHorizonSql, queueUnreadEventsSql, READ_SNAPSHOT_SQL } from './queue-unread-events.sql.js';
+import {
+  findRestoredEventSql,
+  markRestoredEventsSql,
+  moveHorizonSql,
+  queueUnreadEventsSql,
+  READ_SNAPSHOT_SQL,
+} from './queue-unread-events.sql.js';
 
 /** What a change of the relay has put into the queue itself. */
 export type QueuedNow = Pick<Extract<RelayChange, { kind: 'changed' }>, 'queued' | 'destinations'>;
@@ -49,4 +56,38 @@ export function together(one: QueuedNow, other: QueuedNow): QueuedNow {
 function toPlace({ id, aggregatetype, aggregateid, is_ordered }: SqlRow, place: number): object {
   const key = is_ordered === true ? orderingKey(String(aggregatetype), String(aggregateid)) : undefined;
   return { place, id, ordering_key: key };
+}
+
+const BATCH_SIZE = 2000;
+const BEFORE_EVERY_ID = '00000000-0000-0000-0000-000000000000';
+
+/**
+ * An event that was restored from another server carries a transaction id of that server. It would count as unread when
+ * this server reaches the same id, so the id is removed.
+ */
+export class RestoredEvents {
+  /** Where an unfinished pass continues. */
+  private afterId: string | undefined;
+
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  /** Starts no batch after `withinMs`; the next call continues. */
+  async markRead(withinMs = Number.POSITIVE_INFINITY): Promise<{ readonly marked: number; readonly isDone: boolean }> {
+    const stopAt = monotonicMs() + withinMs;
+    if (this.afterId === undefined) {
+      const { rows } = await this.client.query(findRestoredEventSql(this.names), []);
+      if (rows.length > 0) this.afterId = BEFORE_EVERY_ID;
+    }
+    let marked = 0;
+    while (this.afterId !== undefined && monotonicMs() < stopAt) {
+      const { rows } = await this.client.query(markRestoredEventsSql(this.names), [this.afterId, BATCH_SIZE]);
+      const [row] = rows;
+      marked += Number(row?.marked);
+      this.afterId = row?.last_id == null ? undefined : String(row.last_id);
+    }
+    return { marked, isDone: this.afterId === undefined };
+  }
 }

@@ -4,7 +4,14 @@ import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { type EventMessage, readEventMessage } from '../event-message.js';
 import type { Lsn } from '../lsn.js';
-import type { QueueAnswer, ReadEvent, Reading, ReadingStore, ReadPart, ReadProgress } from './reading-store.js';
+import type {
+  QueueAnswer,
+  ReadEvent,
+  Reading,
+  ReadingStore,
+  ReadPart,
+  ReadProgress,
+} from './postgres-reading-store.js';
 import type { WalChange } from './wal-stream.js';
 
 export interface WalReaderEvents {

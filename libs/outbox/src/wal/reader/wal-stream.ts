@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
@@ -6,8 +7,6 @@ import { ConfigurationError } from '../../core/support/errors/startup-errors.js'
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
 import { type Lsn, lsnText, parseLsn } from '../lsn.js';
-import { onClientError } from './client-errors.js';
-import { type ClientOptions, walConnectionOf } from './wal-connection.js';
 
 /** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
 export type WalChange =
@@ -239,4 +238,70 @@ async function importClient(): Promise<Packet> {
 /** True for a failure of TLS or authentication. Any other error of the server shows that both succeeded. */
 function isLoginFailure(failure: unknown): boolean {
   return !(failure instanceof ConfigurationError) && (sqlStateOf(failure) ?? '28').startsWith('28');
+}
+
+/**
+ * Listens to each client of a pg-logical-replication service from its creation. The package listens only after
+ * `connect()` resolves, so an error in the last packet of the handshake would end the process. It has no hook for this,
+ * hence the accessor on its private field.
+ */
+export function onClientError(service: object, listener: (error: unknown) => void): void {
+  let current: EventEmitter | null = null;
+  Object.defineProperty(service, '_client', {
+    get: () => current,
+    set(client: EventEmitter | null) {
+      current = client;
+      client?.on('error', listener);
+    },
+  });
+}
+
+/** Options of a node-postgres client. */
+export type ClientOptions = Readonly<Record<string, unknown>>;
+
+/** What node-postgres resolves from options, a URL and the environment. `password` and `ssl.key` are not enumerable. */
+interface ConnectionParameters {
+  readonly password?: unknown;
+  readonly ssl?: boolean | string | { readonly key?: unknown };
+}
+
+interface Pool {
+  readonly options: ClientOptions;
+  readonly Client: new (options: ClientOptions) => { readonly connectionParameters: ConnectionParameters };
+}
+
+/**
+ * The options of the replication connection. A URL cannot hold a password function or an `ssl` object, so the DataSource
+ * supplies the password and the TLS settings that `url` omits.
+ *
+ * @returns as `fallback` the URL alone, for a server that does not accept what the DataSource supplied.
+ */
+function walConnectionOf(
+  dataSource: DataSource,
+  url: string | undefined,
+): { readonly preferred: ClientOptions; readonly fallback?: ClientOptions } {
+  const { options, Client } = (dataSource.driver as unknown as { master: Pool }).master; // TypeORM's pg.Pool
+  // pg-pool makes password and ssl non-enumerable, so the spread leaves them out.
+  const ofPool = { ...options, password: options.password, ssl: options.ssl };
+  const common = { application_name: `${String(options.application_name ?? 'app')}:outbox-wal`, keepAlive: true };
+  if (url === undefined) {
+    return { preferred: { ...ofPool, statement_timeout: 0, query_timeout: 0, pipeline: false, ...common } };
+  }
+  const asWritten = { connectionString: url, ...common };
+  const given = new Client(asWritten).connectionParameters;
+  const inherited = new Client(ofPool).connectionParameters;
+  const password = given.password || inherited.password;
+  const disablesTls = !given.ssl && /[?&]ssl(mode)?=/.test(url);
+  const ssl = disablesTls ? given.ssl : mergeTls(inherited.ssl, given.ssl);
+  if (password === given.password && ssl === given.ssl) return { preferred: asWritten };
+  return { preferred: { ...given, password, ssl, keepAlive: true }, fallback: asWritten };
+}
+
+function mergeTls(inherited: ConnectionParameters['ssl'], given: ConnectionParameters['ssl']): unknown {
+  if (!inherited) return given;
+  if (!given) return inherited;
+  if (typeof inherited !== 'object') return given;
+  const own = typeof given === 'object' ? given : {};
+  // A URL that asks for TLS keeps its own rule for verifying the server.
+  return { ...inherited, rejectUnauthorized: true, ...own, key: own.key ?? inherited.key };
 }

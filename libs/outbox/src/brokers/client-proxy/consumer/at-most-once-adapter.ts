@@ -1,8 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
+import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/exact-json.js';
+import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { bodyOf } from '../../../formats/body-of.js';
 import { headerTexts } from '../../../formats/header-texts.js';
 import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 import type { BrokerAdapter } from '../../shared/nest-servers/broker-adapter.js';
-import { bodyOfPacket, keepPacketTexts } from './packet-text.js';
 
 /** A member of each kind of server that provides the bytes of its messages itself: the library's, RabbitMQ's and Kafka's. */
 const OTHER_SERVERS = ['health', 'setupChannel', 'groupId'];
@@ -45,4 +48,72 @@ function natsHeaders(context: Context): RawMessage['headers'] {
   const headers = context.getHeaders?.();
   const names = [...(headers?.keys() ?? [])];
   return headerTexts(Object.fromEntries(names.map((name) => [name.toLowerCase(), headers?.get(name) ?? ''])));
+}
+
+/** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
+export interface ParsingServer {
+  deserializer?: { deserialize(value: unknown, options?: unknown): { readonly data?: unknown } | undefined };
+  parseMessage?(text: string): unknown;
+  getSocketInstance?(socket: unknown): { emitMessage(text: string): void };
+}
+
+/** A custom deserializer may read another format, or handle large numbers itself. */
+const JSON_DESERIALIZERS = ['IncomingRequestDeserializer', 'NatsRequestJSONDeserializer', 'CloudEventDeserializer'];
+
+/** Each packet as it was sent, by its parsed data. */
+const PACKETS = new WeakMap<object, unknown>();
+
+/** These servers pass on only parsed data, in which a rounded number can no longer be detected. */
+function keepPacketTexts(server: ParsingServer): void {
+  const { deserializer } = server;
+  if (deserializer === undefined || !JSON_DESERIALIZERS.includes(deserializer.constructor.name)) return;
+  // Nest deserializes a packet in the same tick in which it parses it.
+  let current: string | undefined;
+  const noting =
+    (parse: (text: string) => unknown) =>
+    (text: string): unknown => {
+      current = text;
+      return parse(text);
+    };
+  // The Redis server has the first of these, and the TCP server the second.
+  if (server.parseMessage) wrapMethod(server, 'parseMessage', noting);
+  if (server.getSocketInstance) {
+    wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (connection) => {
+      const socket = getSocketInstance(connection);
+      wrapMethod(socket, 'emitMessage', noting);
+      return socket;
+    });
+  }
+  server.deserializer = {
+    deserialize(value, options) {
+      // NATS passes the bytes, or since Nest 12 the message that holds them.
+      const sent = current ?? [value, Object(value).data].find(ArrayBuffer.isView);
+      current = undefined;
+      const packet = deserializer.deserialize(value, options);
+      PACKETS.set(Object(packet?.data), sent);
+      return packet;
+    },
+  };
+}
+
+/** The data as JSON. If parsing changed a value, the data as it was sent, so that it is read or parked intact. */
+function bodyOfPacket(data: unknown): Buffer {
+  const sent = PACKETS.get(Object(data));
+  try {
+    if (sent !== undefined) parseExactJson(bodyOf(sent).toString());
+  } catch (error) {
+    if (error instanceof InexactJsonError) return dataAsSent(bodyOf(sent), data);
+  }
+  return bodyOf(data);
+}
+
+/** Nest passes on the member `data` of a packet, and any other message whole. */
+function dataAsSent(message: Buffer, data: unknown): Buffer {
+  const text = message.toString();
+  try {
+    const member = memberText(text, 'data');
+    return member === undefined || isDeepStrictEqual(peekJson(text), data) ? message : Buffer.from(member);
+  } catch {
+    return message; // It is nested too deeply, and will be parked for that reason.
+  }
 }

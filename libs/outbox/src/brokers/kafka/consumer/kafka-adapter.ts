@@ -1,11 +1,18 @@
+import { Logger } from '@nestjs/common';
+import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { describeError } from '../../../core/support/errors/describe-error.js';
+import { logLine } from '../../../core/support/runtime/log-line.js';
+import { pause, waitFor } from '../../../core/support/runtime/wait.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/nest-servers/broker-adapter.js';
-import { failedCommitOf } from './kafka-commit.js';
-import { type KafkaContext, KafkaMessage } from './kafka-message.js';
-import { keepOriginalRecords } from './kafka-record.js';
-import type { KafkaDelivery, KafkaServer } from './kafka-server.js';
-import { KafkaSubscription } from './kafka-subscription.js';
-import { ConsumerWatch } from './kafka-watch.js';
+import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
+import {
+  type KafkaConsumer,
+  type KafkaCrash,
+  type KafkaDelivery,
+  type KafkaServer,
+  keepOriginalRecords,
+} from './kafka-server.js';
 
 /** KafkaJS's default. */
 const HEARTBEAT_INTERVAL_MS = 3000;
@@ -80,5 +87,137 @@ async function confirmMembership(delivery: KafkaDelivery, failedCommit: Error | 
   } catch (error) {
     const isResponse = !(error instanceof Error) || 'type' in error;
     throw isResponse ? error : Object.assign(error, { type: 'NOT_COORDINATOR_FOR_GROUP' });
+  }
+}
+
+const TOPIC_CREATION_DELAYS_MS = [100, 400, 1500, 4000];
+
+/**
+ * Reads the inbox's topics from their start wherever the group has no committed offset. KafkaJS's default is the end, looked
+ * up again after each restart or rebalance, which skips everything that arrives before a partition's first commit.
+ */
+class KafkaSubscription {
+  private readonly fromBeginning: boolean | undefined;
+  private readonly committedPartitions = new Set<string>();
+
+  /** @param topics of the guarded event handlers. Other topics keep the default, because nothing deduplicates them. */
+  constructor(
+    private readonly server: KafkaServer,
+    private readonly topics: ReadonlySet<unknown>,
+  ) {
+    this.fromBeginning = server.options.subscribe?.fromBeginning;
+    if (this.fromBeginning !== false) return;
+    new Logger('Inbox').warn(
+      `Kafka group "${server.groupId}" has "fromBeginning: false". Until it has received a first message from a partition, it skips events that arrive there while it is not running. Remove the option to receive every event.`,
+    );
+  }
+
+  /** Replaces `consumer.subscribe` while `bindEvents` runs. */
+  async subscribe(consumer: KafkaConsumer, bindEvents: () => Promise<void>): Promise<void> {
+    const original = consumer.subscribe;
+    wrapMethod(consumer, 'subscribe', (subscribe) => async (subscription) => {
+      await untilTopicsExist(() => subscribe(subscription));
+      const topics = subscription.topics.filter((topic) => this.topics.has(topic));
+      if (this.fromBeginning === undefined) await subscribe({ topics, fromBeginning: true });
+    });
+    try {
+      await bindEvents();
+    } finally {
+      consumer.subscribe = original;
+    }
+  }
+
+  /** An explicit `false` is respected, but a partition's position is committed before its first message is handled. */
+  async commitStartOffset({ topic, partition, message }: KafkaDelivery): Promise<void> {
+    const name = `${topic} ${partition}`;
+    if (this.fromBeginning !== false || this.committedPartitions.has(name)) return;
+    await this.server.consumer?.commitOffsets([{ topic, partition, offset: message.offset }]);
+    this.committedPartitions.add(name);
+  }
+}
+
+/** While a KRaft cluster creates a topic automatically, it responds with an error that KafkaJS does not retry. */
+async function untilTopicsExist(subscribe: () => Promise<void>): Promise<void> {
+  for (const delayMs of TOPIC_CREATION_DELAYS_MS) {
+    try {
+      return await subscribe();
+    } catch (error) {
+      if (!(error instanceof Error && 'type' in error && error.type === 'UNKNOWN_TOPIC_OR_PARTITION')) throw error;
+    }
+    await pause(delayMs);
+  }
+  return subscribe();
+}
+
+const RESTART_DELAY_MS = 2000;
+
+/** Logs and reports a crashed or stalled consumer of Nest's Kafka server, and restarts one that KafkaJS leaves stopped. */
+class ConsumerWatch {
+  state: ServerState = { state: 'down', reason: 'has not joined its group yet' };
+  private readonly logger = new Logger('Inbox');
+  private readonly stopping = new AbortController();
+  private readonly silence: NodeJS.Timeout;
+  private hasReported = false;
+
+  constructor(
+    private readonly server: KafkaServer,
+    private readonly consumer: KafkaConsumer,
+    private readonly consume: () => Promise<void>,
+  ) {
+    // KafkaJS's defaults. It sends no heartbeat during a fetch or a rebalance.
+    const {
+      sessionTimeout = 30_000,
+      rebalanceTimeout = 60_000,
+      maxWaitTimeInMs = 5000,
+    } = server.options.consumer ?? {};
+    const limitMs = Math.max(sessionTimeout, rebalanceTimeout) + maxWaitTimeInMs;
+    this.silence = setTimeout(() => this.reportDown('stalled', `no heartbeat for ${limitMs} ms`), limitMs).unref();
+    consumer.on('consumer.group_join', () => this.reportUp());
+    consumer.on('consumer.heartbeat', () => this.reportUp());
+    consumer.on('consumer.crash', ({ payload }) => this.recover(payload));
+  }
+
+  stop(): void {
+    this.stopping.abort();
+    clearTimeout(this.silence);
+  }
+
+  private reportUp(): void {
+    if (this.stopping.signal.aborted) return;
+    if (this.hasReported) this.logger.log(logLine('Kafka consumer recovered', { group: this.server.groupId }));
+    this.hasReported = false;
+    this.state = { state: 'up' };
+    this.silence.refresh();
+  }
+
+  private reportDown(what: 'crashed' | 'stalled', reason: string): void {
+    this.hasReported = true;
+    this.state = { state: 'down', reason: `${what}: ${reason}` };
+    this.logger.error(logLine(`Kafka consumer ${what}`, { group: this.server.groupId, reason }));
+  }
+
+  private async recover({ error, restart }: KafkaCrash): Promise<void> {
+    const { signal } = this.stopping;
+    // Cancels the restart that KafkaJS schedules after this event, even if the server has closed.
+    if (signal.aborted) return Promise.resolve().then(() => this.consumer.disconnect());
+    this.reportDown('crashed', describeError(error));
+    // With `restartOnFailure`, the application decides.
+    if (restart || this.server.options.consumer?.retry?.restartOnFailure !== undefined) return;
+    for (let isRunning = false; !isRunning && !signal.aborted; ) {
+      await waitFor(RESTART_DELAY_MS, signal);
+      isRunning = !signal.aborted && (await this.restart());
+    }
+    if (signal.aborted) await this.consumer.disconnect();
+  }
+
+  private async restart(): Promise<boolean> {
+    try {
+      await this.consumer.connect();
+      await this.consume();
+      return true;
+    } catch (error) {
+      this.reportDown('crashed', describeError(error));
+      return false;
+    }
   }
 }

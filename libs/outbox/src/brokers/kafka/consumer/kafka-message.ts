@@ -1,8 +1,6 @@
 import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
-import { commitOffset } from './kafka-commit.js';
-import { contentOf, type KafkaRecord } from './kafka-record.js';
-import type { KafkaConsumer, KafkaPosition } from './kafka-server.js';
+import { contentOf, type KafkaConsumer, type KafkaPosition, type KafkaRecord } from './kafka-server.js';
 
 /** The members of Nest's `KafkaContext` that are used here. */
 export interface KafkaContext {
@@ -83,4 +81,28 @@ function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPos
   const isFirst = !started.has(name);
   started.add(name);
   return isFirst;
+}
+
+/** By consumer: the error of a commit that ran out of retries since it last joined its group. */
+const FAILED_COMMITS = new WeakMap<KafkaConsumer, Error | undefined>();
+
+async function commitOffset(consumer: KafkaConsumer, position: KafkaPosition): Promise<void> {
+  try {
+    await consumer.commitOffsets([position]);
+  } catch (error) {
+    if (error instanceof Error && error.name === 'KafkaJSNumberOfRetriesExceeded') {
+      if (!FAILED_COMMITS.has(consumer))
+        consumer.on('consumer.group_join', () => FAILED_COMMITS.set(consumer, undefined));
+      FAILED_COMMITS.set(consumer, error);
+    }
+    throw error;
+  }
+}
+
+/**
+ * After a join that fails halfway, KafkaJS sends heartbeats to the new coordinator but commits to the old one, and each
+ * message waits for all retries of its commit. Only another join corrects that.
+ */
+export function failedCommitOf(consumer: KafkaConsumer | null): Error | undefined {
+  return consumer === null ? undefined : FAILED_COMMITS.get(consumer);
 }

@@ -1,4 +1,7 @@
-import type { KafkaParser } from './kafka-record.js';
+import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { bodyOf } from '../../../formats/body-of.js';
+import { headerTexts, withoutCopies } from '../../../formats/header-texts.js';
+import { SECOND_ID_HEADER } from '../../../formats/single-id.js';
 
 export interface KafkaPosition {
   readonly topic: string;
@@ -54,4 +57,46 @@ export interface KafkaServer {
   bindEvents(consumer: KafkaConsumer): Promise<void>;
   handleMessage(delivery: KafkaDelivery): Promise<unknown>;
   close(): Promise<void>;
+}
+
+export interface KafkaRecord {
+  readonly key?: unknown;
+  readonly value: unknown;
+  readonly headers?: Readonly<Record<string, unknown>>;
+}
+
+export interface KafkaParser {
+  parse(record: KafkaRecord): KafkaRecord;
+}
+
+/** By the record that Nest passes on. `parsed` is a snapshot, which shows what a custom deserializer has replaced. */
+const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; readonly parsed: KafkaRecord }>();
+
+/** Nest parses every value and header that looks like JSON, which rounds numbers and replaces invalid UTF-8. */
+export function keepOriginalRecords(parser: KafkaParser): void {
+  wrapMethod(parser, 'parse', (parse) => (original) => {
+    const parsed = parse(original);
+    ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
+    return parsed;
+  });
+}
+
+/** The headers and body as they were sent, except for those that a custom deserializer has replaced. */
+export function contentOf(record: KafkaRecord): { headers: Record<string, string>; body: Buffer } {
+  const { original = record, parsed = record } = ORIGINALS.get(record) ?? {};
+  const entries = Object.entries(record.headers ?? {}).map(([name, value]) => {
+    const sent = withoutCopies(original.headers?.[name]);
+    return [name, value === parsed.headers?.[name] && Buffer.isBuffer(sent) ? sent : value];
+  });
+  const headers = headerTexts({
+    // Debezium sends the aggregate id as the key.
+    aggregateId: record.headers?.aggregateType === undefined ? undefined : original.key,
+    [SECOND_ID_HEADER]: secondId(original.headers?.ce_id ?? original.headers?.id),
+    ...Object.fromEntries(entries),
+  });
+  return { headers, body: bodyOf(record.value === parsed.value ? original.value : record.value) };
+}
+
+function secondId(header: unknown): unknown {
+  return Array.isArray(header) ? header.find((id) => String(id) !== String(header[0])) : undefined;
 }

@@ -7,10 +7,8 @@ import {
   UserError,
 } from '@platformatic/kafka';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
-import { followLeaders } from '../follow-leaders.js';
 import { isStaleMetadata } from '../kafka-failure.js';
-import type { KafkaBatch, KafkaProducer } from '../kafka-producer.js';
-import { rotateBrokers } from '../rotate-brokers.js';
+import { followLeaders, type KafkaBatch, type KafkaProducer, rotateBrokers } from '../kafka-producer.js';
 
 type Client = Producer<string, Buffer, string, string>;
 

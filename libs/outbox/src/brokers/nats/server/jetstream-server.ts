@@ -1,6 +1,7 @@
 import { unescape as percentDecode } from 'node:querystring';
 import {
   type Consumer,
+  type ConsumerInfo,
   type ConsumerMessages,
   type JetStreamManager,
   type JsMsg,
@@ -9,17 +10,15 @@ import {
 import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
 import { DeliveryError } from '../../../core/support/errors/runtime-errors.js';
 import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
+import { monotonicMs } from '../../../core/support/runtime/clock.js';
 import { waitFor } from '../../../core/support/runtime/wait.js';
 import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
 import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
-import { MessageServer } from '../../shared/message-server/message-server.js';
+import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
-import { readParts } from '../../shared/message-server/read-parts.js';
-import type { Activity } from '../../shared/message-server/server-activities.js';
 import { Link } from '../../shared/sending/link.js';
 import { connector } from '../nats-transport-options.js';
-import { DeliveryGaps } from './delivery-gaps.js';
 import { DurableConsumer } from './durable-consumer.js';
 import { JetStreamLease } from './jetstream-lease.js';
 import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
@@ -223,4 +222,46 @@ function toConsumedMessage({ headers, data, subject, seq, info }: JsMsg): Consum
     headers: texts,
     body: Buffer.from(data),
   };
+}
+
+/**
+ * NATS delivers new messages while older ones are still assigned to a dead process or were lost with a connection. That
+ * shows as a gap in the delivery sequence. Messages are then withheld until every unacknowledged one is in this process.
+ */
+class DeliveryGaps {
+  private readonly withheld: JsMsg[] = [];
+  private nextDelivery: number | undefined;
+  private waitingSinceMs: number | undefined;
+
+  get isOpen(): boolean {
+    return this.nextDelivery === undefined;
+  }
+
+  /** Milliseconds since the first call for the current gap. */
+  waitedMs(): number {
+    this.waitingSinceMs ??= monotonicMs();
+    return monotonicMs() - this.waitingSinceMs;
+  }
+
+  /** False if the message is withheld. */
+  admit(message: JsMsg): boolean {
+    const { deliverySequence } = message.info;
+    this.nextDelivery = deliverySequence === this.nextDelivery ? deliverySequence + 1 : undefined;
+    if (this.isOpen) this.withheld.push(message);
+    return !this.isOpen;
+  }
+
+  /** Call it when no message is missing. Returns the withheld ones in stream order. */
+  close({ delivered }: ConsumerInfo): JsMsg[] {
+    const messages = this.reset();
+    this.nextDelivery = delivered.consumer_seq + 1;
+    return messages;
+  }
+
+  /** Removes and returns the withheld messages, and assumes a gap. */
+  reset(): JsMsg[] {
+    this.nextDelivery = undefined;
+    this.waitingSinceMs = undefined;
+    return this.withheld.splice(0).sort((one, other) => one.seq - other.seq);
+  }
 }

@@ -5,14 +5,15 @@ import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { describeError } from '../../../core/support/errors/describe-error.js';
 import { InboxRefusedError } from '../../../core/support/errors/inbox-errors.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
-import type { AmqpMessage } from '../../../formats/amqp-message.js';
+import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../../formats/amqp-message.js';
 import { headerTexts } from '../../../formats/header-texts.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import { AggregateQueues } from '../../shared/aggregate-queues.js';
+import type { BrokerMessage } from '../../shared/broker-message.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/nest-servers/broker-adapter.js';
 import { RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from './cloud-event-deserializer.js';
-import { type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
-import { keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
+import { type Channel, closingOf, keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
 
 interface Packet {
   readonly pattern?: unknown;
@@ -95,4 +96,59 @@ function isRoutable(server: RabbitmqServer, { pattern, data }: Packet): boolean 
 function fallbackPattern(server: RabbitmqServer, type: string | undefined): string {
   if (type === undefined) return UNREADABLE;
   return !server.getHandlerByPattern(type) && server.getHandlerByPattern(UNREADABLE) ? UNREADABLE : type;
+}
+
+/** The members of Nest's `RmqContext` that are used here. */
+export interface RabbitmqContext {
+  getMessage(): AmqpMessage;
+  getChannelRef(): Channel;
+}
+
+/** A message of Nest's RabbitMQ server with `noAck: false`. It is reserved for this process until its channel closes. */
+export class RabbitmqMessage implements BrokerMessage {
+  readonly broker = 'RabbitMQ';
+  readonly redelivers = true;
+  readonly canWait = true;
+  readonly revoked: AbortSignal | undefined;
+  private readonly message: AmqpMessage;
+  private readonly channel: Channel;
+
+  constructor(context: RabbitmqContext) {
+    this.message = context.getMessage();
+    this.channel = context.getChannelRef();
+    this.revoked = closingOf(this.channel);
+  }
+
+  get mayHaveRunBefore(): boolean {
+    return this.message.fields.redelivered === true;
+  }
+
+  get isNearDeliveryLimit(): boolean {
+    return isNearDeliveryLimit(this.message);
+  }
+
+  raw(): RawMessage {
+    return toRawMessage(this.message);
+  }
+
+  accept(): void {
+    this.channel.ack(this.message);
+  }
+
+  /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
+  deliverAgain(delayMs: number): void {
+    setTimeout(() => {
+      try {
+        this.channel.nack(this.message, false, true);
+      } catch {
+        // The channel is closed, which has returned the message to its queue.
+      }
+    }, delayMs).unref();
+  }
+
+  /** The message returns to its queue when the channel closes. An earlier return would bring it back here. */
+  handOver(delayMs: number): void {
+    // The channel of a custom server may stay open.
+    if (this.revoked === undefined) this.deliverAgain(delayMs);
+  }
 }

@@ -1,11 +1,19 @@
+import { Logger } from '@nestjs/common';
 import type { ExternalContextCreator } from '@nestjs/core';
+import { NackError } from '../../../core/inbox/discovery/golevelup-handler.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
+import type { Failure } from '../../../core/inbox/failure.js';
+import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { attachMessages } from '../../../core/inbox/nest/attached-messages.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import type { AmqpMessage } from '../../../formats/amqp-message.js';
+import { DeliveryError } from '../../../core/support/errors/runtime-errors.js';
+import { logLine } from '../../../core/support/runtime/log-line.js';
+import { pause, waitFor } from '../../../core/support/runtime/wait.js';
+import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../../formats/amqp-message.js';
+import type { RawMessage } from '../../../formats/raw-message.js';
 import { AggregateQueues } from '../../shared/aggregate-queues.js';
+import type { BrokerMessage } from '../../shared/broker-message.js';
 import { RetryLoop } from '../../shared/retry-loop.js';
-import { GolevelupMessage } from './golevelup-message.js';
 
 /** The type of golevelup's execution contexts, and its position among the arguments of `create()`. */
 const CONTEXT_TYPE = 'rmq';
@@ -38,4 +46,66 @@ export function attachToGolevelup(creator: ExternalContextCreator, handlers: Inb
       return message.toResult(await loop.run(data, (input) => callHandler(input, amqpMessage, ...others)));
     };
   });
+}
+
+/** Keeps a message that comes back during shutdown from spinning. The shutdown waits for it. */
+const HOLD_WHILE_STOPPING_MS = 1000;
+
+/**
+ * A message of golevelup, which settles it by what the handler's promise does: it acknowledges when the promise resolves,
+ * and requeues as soon as it rejects. A redelivery delay is therefore spent here.
+ */
+class GolevelupMessage implements BrokerMessage {
+  readonly broker = 'RabbitMQ';
+  readonly redelivers = true;
+  readonly canWait = true;
+  private isAccepted = false;
+  private nack: object | undefined;
+
+  constructor(
+    private readonly message: AmqpMessage,
+    private readonly shutdown: InboxShutdown,
+  ) {}
+
+  get mayHaveRunBefore(): boolean {
+    return this.message.fields.redelivered === true;
+  }
+
+  get isNearDeliveryLimit(): boolean {
+    return isNearDeliveryLimit(this.message);
+  }
+
+  raw(): RawMessage {
+    return toRawMessage(this.message);
+  }
+
+  /** `new Nack()` asks for the queue's dead-letter exchange. */
+  takesRejection({ error, handler, event }: Failure): boolean {
+    if (!(error instanceof NackError) || error.nack.requeue) return false;
+    const fields = { consumer: handler.consumer, message: event?.id };
+    new Logger('Inbox').warn(logLine('message rejected by its handler', fields));
+    this.nack = error.nack;
+    return true;
+  }
+
+  accept(): void {
+    this.isAccepted = true;
+  }
+
+  async deliverAgain(delayMs: number): Promise<void> {
+    await waitFor(delayMs, this.shutdown.signal);
+    if (this.shutdown.signal.aborted) await this.handOver();
+  }
+
+  /** Until the consumer is cancelled, a returned message comes back here, and each return counts as a delivery. */
+  async handOver(): Promise<void> {
+    await this.shutdown.untilModulesAreDestroyed();
+    await pause(HOLD_WHILE_STOPPING_MS);
+  }
+
+  /** What golevelup gets from the handler. @throws DeliveryError to make it requeue the message. */
+  toResult(handlerResult: unknown): unknown {
+    if (this.isAccepted) return this.nack ?? handlerResult;
+    throw new DeliveryError('The inbox has not processed the message, so it returns to its queue.');
+  }
 }

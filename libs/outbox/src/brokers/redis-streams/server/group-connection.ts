@@ -1,10 +1,10 @@
 import { type Cluster, Command, type Redis } from 'ioredis';
 import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
 import type { ConsumerLease } from '../../shared/message-server/active-consumer.js';
+import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { Link } from '../../shared/sending/link.js';
-import { closeClient, openClient } from '../open-client.js';
+import { closeClient, openClient } from '../redis-client.js';
 import type { ResolvedRedisStreamsServerOptions } from './redis-streams-server-options.js';
-import type { StreamEntry } from './stream-entry.js';
 
 /** How long a read waits for new entries. */
 const BLOCK_MS = 1000;
@@ -166,4 +166,24 @@ function keyPrefixOf(client: Redis | Cluster): string {
 
 function toEntries(stream: string, replies: readonly EntryReply[]): StreamEntry[] {
   return replies.flatMap((reply) => (reply?.[1] ? [{ stream, id: String(reply[0]), fields: reply[1] }] : []));
+}
+
+export interface StreamEntry {
+  readonly stream: string;
+  readonly id: string;
+  /** Names and values, alternating. */
+  readonly fields: readonly Buffer[];
+  /** Whether a consumer has had it before. */
+  readonly isRedelivered?: boolean;
+}
+
+export function toConsumedMessage({ stream, id, fields }: StreamEntry): ConsumedMessage {
+  const headers: Record<string, string> = {};
+  let body = Buffer.alloc(0);
+  for (let index = 0; index + 1 < fields.length; index += 2) {
+    const [name, value] = [String(fields[index]), fields[index + 1] ?? Buffer.alloc(0)];
+    if (name === 'data') body = Buffer.from(value);
+    else headers[name] = value.toString('utf8');
+  }
+  return { source: `Redis stream "${stream}", entry ${id}`, contentType: headers['content-type'] ?? '', headers, body };
 }

@@ -2,17 +2,20 @@ import { groupBy } from '../../../core/support/runtime/group-by.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
 import { waitFor } from '../../../core/support/runtime/wait.js';
 import { ActiveConsumer } from '../../shared/message-server/active-consumer.js';
-import { MessageServer } from '../../shared/message-server/message-server.js';
+import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
-import { readParts } from '../../shared/message-server/read-parts.js';
-import type { Activity } from '../../shared/message-server/server-activities.js';
-import { type Claimed, GroupConnection, SCAN_BOUNDARY } from './group-connection.js';
+import {
+  type Claimed,
+  GroupConnection,
+  SCAN_BOUNDARY,
+  type StreamEntry,
+  toConsumedMessage,
+} from './group-connection.js';
 import {
   type RedisStreamsServerOptions,
   type ResolvedRedisStreamsServerOptions,
   resolveRedisStreamsServerOptions,
 } from './redis-streams-server-options.js';
-import { type StreamEntry, toConsumedMessage } from './stream-entry.js';
 
 const SCANS_PER_TAKE_OVER = 3;
 

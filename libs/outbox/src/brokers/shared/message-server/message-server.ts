@@ -1,15 +1,20 @@
 import { setMaxListeners } from 'node:events';
+import type { LoggerService } from '@nestjs/common';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
+import { declaredType } from '../../../core/event/declared-type.js';
+import { peekJson } from '../../../core/event/exact-json.js';
 import { describeError } from '../../../core/support/errors/describe-error.js';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 import { runDetached } from '../../../core/support/runtime/detached.js';
+import { fullJitterMs } from '../../../core/support/runtime/full-jitter.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
+import { systemRandom } from '../../../core/support/runtime/random.js';
 import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
+import { waitFor } from '../../../core/support/runtime/wait.js';
 import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
 import type { MessageServerLimits } from './message-server-options.js';
-import { type Activity, ServerActivities } from './server-activities.js';
 import { Workload } from './workload.js';
 
 /** The redelivery delay after a handler failed without specifying one. */
@@ -197,5 +202,100 @@ export abstract class MessageServer extends Server implements CustomTransportStr
       if (this.workload.isRunning)
         this.activities.failed(PROCESSING, `no handler has finished for ${stalledAfterMs} ms`);
     }, stalledAfterMs).unref();
+  }
+}
+
+/**
+ * By which patterns a handler is looked for: the event's type, then the place that it came from; last `unreadable`, so that
+ * a message that is no event comes to somebody who parks it.
+ *
+ * @param typeHeader as the broker's headers say it.
+ */
+export function readParts(
+  { body, headers }: ConsumedMessage,
+  typeHeader: string | undefined,
+  place: string,
+): ReadMessage {
+  const type = nonBlank(typeHeader);
+  const parsed = parse(body);
+  const structured = typeOf(parsed);
+  const declared = type ?? declaredType(headers, parsed);
+  const patterns = [type, structured, place, declared].filter((one) => one !== undefined);
+  return {
+    isEvent: declared !== undefined,
+    patterns: [...patterns, 'unreadable'],
+    data: type === undefined && structured !== undefined ? dataOf(parsed) : parsed,
+  };
+}
+
+function parse(body: Buffer): unknown {
+  const text = body.toString('utf8');
+  const parsed = peekJson(text);
+  return parsed === undefined ? text : parsed; // whoever needs an event says what is wrong with it
+}
+
+function typeOf(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null || !('specversion' in value) || !('type' in value)) return undefined;
+  return nonBlank(value.type);
+}
+
+function nonBlank(type: unknown): string | undefined {
+  return typeof type === 'string' && type.trim() !== '' ? type : undefined;
+}
+
+function dataOf(event: unknown): unknown {
+  return (event as { data?: unknown }).data;
+}
+
+const RETRY_BASE_MS = 200;
+const RETRY_CAP_MS = 5000;
+
+/** Work that a server repeats for as long as it runs. */
+export interface Activity {
+  /** Unique within the server; appears in logs and health, for example `receiving from SQS queue "orders"`. */
+  readonly name: string;
+  /** @param failures how many consecutive steps have failed. */
+  step(failures: number): Promise<void>;
+  /** The pause between two steps, and the longest back-off. Omitted when the step itself waits. */
+  intervalMs?(): number;
+}
+
+/** Repeats a server's activities and tracks which of them fail. Each outage and each recovery is logged once. */
+class ServerActivities {
+  private readonly problems = new Map<string, string>();
+
+  constructor(private readonly logger: LoggerService) {}
+
+  /** Undefined when nothing is failing. */
+  get problem(): string | undefined {
+    return [...this.problems].map(([activity, error]) => `${activity}: ${error}`).join('; ') || undefined;
+  }
+
+  /** Resolves after `signal` aborts. Never rejects. */
+  async repeat({ name, step, intervalMs }: Activity, signal: AbortSignal): Promise<void> {
+    for (let failures = 0; !signal.aborted; ) {
+      try {
+        await step(failures);
+        if (signal.aborted) return;
+        failures = 0;
+        this.succeeded(name);
+        if (intervalMs !== undefined) await waitFor(intervalMs(), signal);
+      } catch (error) {
+        if (signal.aborted) return;
+        failures += 1;
+        this.failed(name, describeError(error));
+        const capMs = Math.min(RETRY_CAP_MS, intervalMs?.() ?? RETRY_CAP_MS);
+        await waitFor(fullJitterMs(failures, RETRY_BASE_MS, capMs, systemRandom), signal);
+      }
+    }
+  }
+
+  failed(activity: string, error: string): void {
+    if (!this.problems.has(activity)) this.logger.warn(logLine('consumer is down', { activity, error }));
+    this.problems.set(activity, error);
+  }
+
+  succeeded(activity: string): void {
+    if (this.problems.delete(activity)) this.logger.log(logLine('consumer recovered', { activity }));
   }
 }

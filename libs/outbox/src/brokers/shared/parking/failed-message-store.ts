@@ -1,6 +1,29 @@
 import type { EntityManager } from 'typeorm';
-import type { FailureCause } from '../../../core/database/failure-cause.js';
+import { classify, type FailureCause } from '../../../core/database/failure-cause.js';
+import { withQuestionMarks } from '../../../core/database/parameters.js';
+import { byteaText } from '../../../core/database/pg-native.js';
+import type { SqlClient, SqlRow } from '../../../core/database/sql-client.js';
+import type { InboxNames } from '../../../core/database/table-names.js';
 import type { RawMessage } from '../../../formats/raw-message.js';
+import {
+  countFailureSql,
+  deferMessageOnSqliteSql,
+  deferMessageSql,
+  forgetFailureOnSqliteSql,
+  forgetFailureSql,
+  listParkedErrorsSql,
+  listParkedKeysOnSqliteSql,
+  listParkedKeysSql,
+  listParkedOnSqliteSql,
+  listParkedSql,
+  parkMessageOnSqliteSql,
+  parkMessageSql,
+  pruneFailuresOnSqliteSql,
+  pruneFailuresSql,
+  readFailureCountSql,
+  removeParkedOnSqliteSql,
+  removeParkedSql,
+} from './failed-messages.sql.js';
 
 /** By what a message is known: for each consumer there is at most one row with the id. */
 export interface FailedMessageKey {
@@ -66,4 +89,200 @@ export interface FailedMessageStore {
   remove(filter: ParkedMessageFilter): Promise<number>;
   /** Forgets failures that are older and were not parked. @returns how many. */
   prune(olderThanMs: number, batchSize: number): Promise<number>;
+}
+
+/** What differs between the databases of an inbox. */
+interface Dialect {
+  readonly count: (names: InboxNames) => string;
+  readonly defer: (names: InboxNames) => string;
+  readonly countOf: (names: InboxNames) => string;
+  readonly forget: (names: InboxNames) => string;
+  readonly park: (names: InboxNames) => string;
+  readonly list: (names: InboxNames) => string;
+  readonly keys: (names: InboxNames) => string;
+  readonly errors: (names: InboxNames) => string;
+  readonly remove: (names: InboxNames) => string;
+  readonly prune: (names: InboxNames) => string;
+  readonly bindIds: (ids: readonly string[]) => unknown;
+  readonly bindBytes: (bytes: Buffer) => unknown;
+  readonly bindAge: (olderThanMs: number) => unknown;
+}
+
+const POSTGRES: Dialect = {
+  count: countFailureSql,
+  defer: deferMessageSql,
+  countOf: readFailureCountSql,
+  forget: forgetFailureSql,
+  park: parkMessageSql,
+  list: listParkedSql,
+  keys: listParkedKeysSql,
+  errors: listParkedErrorsSql,
+  remove: removeParkedSql,
+  prune: pruneFailuresSql,
+  bindIds: (ids) => ids,
+  bindBytes: byteaText,
+  bindAge: (olderThanMs) => olderThanMs,
+};
+
+const SQLITE: Dialect = {
+  count: (names) => withQuestionMarks(countFailureSql(names)),
+  defer: (names) => withQuestionMarks(deferMessageOnSqliteSql(names)),
+  countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
+  forget: forgetFailureOnSqliteSql,
+  park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
+  list: listParkedOnSqliteSql,
+  keys: listParkedKeysOnSqliteSql,
+  errors: (names) => withQuestionMarks(listParkedErrorsSql(names)),
+  remove: removeParkedOnSqliteSql,
+  prune: pruneFailuresOnSqliteSql,
+  bindIds: (ids) => JSON.stringify(ids),
+  bindBytes: (bytes) => bytes,
+  bindAge: (olderThanMs) => `-${olderThanMs / 1000} seconds`,
+};
+
+/** Failed messages beside the processed events, on PostgreSQL or SQLite. */
+export class DatabaseFailedMessageStore implements FailedMessageStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: InboxNames,
+    private readonly dialect: Dialect,
+  ) {}
+
+  static onPostgres(client: SqlClient, names: InboxNames): DatabaseFailedMessageStore {
+    return new DatabaseFailedMessageStore(client, names, POSTGRES);
+  }
+
+  static onSqlite(client: SqlClient, names: InboxNames): DatabaseFailedMessageStore {
+    return new DatabaseFailedMessageStore(client, names, SQLITE);
+  }
+
+  async count(failure: MessageFailure): Promise<number> {
+    const rows = await this.query(this.dialect.count(this.names), failureValues(failure));
+    return Number(rows[0]?.attempts);
+  }
+
+  async defer(failure: MessageFailure): Promise<number> {
+    const rows = await this.query(this.dialect.defer(this.names), failureValues(failure));
+    return Number(rows[0]?.age_ms);
+  }
+
+  async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
+    const rows: SqlRow[] = await manager.query(this.dialect.countOf(this.names), [consumer, messageId]);
+    return Number(rows[0]?.attempts ?? 0);
+  }
+
+  async attemptsOf({ consumer, messageId }: FailedMessageKey): Promise<number> {
+    const rows = await this.query(this.dialect.countOf(this.names), [consumer, messageId]);
+    return Number(rows[0]?.attempts ?? 0);
+  }
+
+  async forget({ consumer, messageId }: FailedMessageKey): Promise<number> {
+    return (await this.query(this.dialect.forget(this.names), [consumer, messageId])).length;
+  }
+
+  async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {
+    const values = [
+      ...failureValues(failure),
+      source,
+      contentType,
+      JSON.stringify(headers),
+      this.dialect.bindBytes(body),
+    ];
+    return (await this.query(this.dialect.park(this.names), values)).length > 0;
+  }
+
+  async list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]> {
+    const rows = await this.query(this.dialect.list(this.names), [...(await this.filterValues(filter)), limit]);
+    return rows.map(toParkedMessage);
+  }
+
+  async keys(filter: ParkedMessageFilter): Promise<readonly (FailedMessageKey & { readonly id: string })[]> {
+    const rows = await this.query(this.dialect.keys(this.names), await this.filterValues(filter));
+    return rows.map((row) => ({
+      id: String(row.id),
+      consumer: String(row.consumer_name),
+      messageId: String(row.message_id),
+    }));
+  }
+
+  async groups(): Promise<readonly ParkedGroup[]> {
+    const groups = new Map<string, ParkedGroup>();
+    for await (const row of this.parkedErrors()) {
+      const [consumer, example] = [String(row.consumer_name), String(row.last_error)];
+      const { cause, pattern } = classify(example);
+      const parkedAt = new Date(row.parked_at as string | Date); // text on SQLite
+      const { count, oldest } = groups.get(cause + consumer) ?? { count: 0, oldest: parkedAt };
+      groups.set(cause + consumer, {
+        state: 'parked',
+        consumer,
+        cause,
+        pattern,
+        example,
+        count: count + 1,
+        oldest: parkedAt < oldest ? parkedAt : oldest,
+      });
+    }
+    return [...groups.values()].sort((one, other) => other.count - one.count);
+  }
+
+  async remove(filter: ParkedMessageFilter): Promise<number> {
+    return (await this.query(this.dialect.remove(this.names), await this.filterValues(filter))).length;
+  }
+
+  async prune(olderThanMs: number, batchSize: number): Promise<number> {
+    const { prune, bindAge } = this.dialect;
+    return (await this.query(prune(this.names), [bindAge(olderThanMs), batchSize])).length;
+  }
+
+  private async query(sql: string, values: readonly unknown[]): Promise<readonly SqlRow[]> {
+    return (await this.client.query(sql, values)).rows;
+  }
+
+  private async *parkedErrors(): AsyncGenerator<SqlRow> {
+    for (let after: unknown = 0; after !== undefined; ) {
+      const rows = await this.query(this.dialect.errors(this.names), [after]);
+      yield* rows;
+      after = rows.at(-1)?.id;
+    }
+  }
+
+  private async filterValues({ consumer, ids, cause }: ParkedMessageFilter): Promise<unknown[]> {
+    const selected = cause === undefined ? ids : await this.idsWith(cause.toLowerCase(), ids);
+    return [consumer ?? null, selected === undefined ? null : this.dialect.bindIds(selected)];
+  }
+
+  private async idsWith(cause: string, among: readonly string[] | undefined): Promise<readonly string[]> {
+    const ids = new Set<string>();
+    for await (const row of this.parkedErrors()) {
+      if (classify(String(row.last_error)).cause === cause) ids.add(String(row.id));
+    }
+    return among?.filter((id) => ids.has(id)) ?? [...ids];
+  }
+}
+
+function failureValues({ consumer, messageId, eventType, error, aggregateDigest }: MessageFailure): unknown[] {
+  return [consumer, messageId, eventType ?? null, error, aggregateDigest ?? null];
+}
+
+function toParkedMessage(row: SqlRow): ParkedMessage {
+  return {
+    id: String(row.id),
+    consumer: String(row.consumer_name),
+    messageId: String(row.message_id),
+    eventType: row.event_type == null ? undefined : String(row.event_type),
+    attempts: Number(row.attempts),
+    error: String(row.last_error),
+    parkedAt: new Date(row.parked_at as string | Date),
+    ...toRawMessage(row),
+  };
+}
+
+export function toRawMessage(row: SqlRow): RawMessage {
+  const headers: unknown = typeof row.headers === 'string' ? JSON.parse(row.headers) : row.headers;
+  return {
+    source: String(row.source),
+    contentType: String(row.content_type ?? ''),
+    headers: headers as Record<string, string>, // as park() wrote them
+    body: Buffer.from(row.body as Uint8Array),
+  };
 }

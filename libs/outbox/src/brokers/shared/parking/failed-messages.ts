@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
@@ -5,7 +6,7 @@ import type { Failure, Retry } from '../../../core/inbox/failure.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import { maskReceived } from '../../../core/inbox/sensitive-fields.js';
 import { aggregateDigest } from '../../../core/inbox/store/aggregate-digest.js';
-import { describeError } from '../../../core/support/errors/describe-error.js';
+import { describeError, storableText } from '../../../core/support/errors/describe-error.js';
 import {
   InboxConflictError,
   InboxRefusedError,
@@ -23,7 +24,6 @@ import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js'
 import { canBeHeld } from '../../../formats/amqp-message.js';
 import type { RawMessage } from '../../../formats/raw-message.js';
 import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
-import { contentId, storableMessage, storableName } from './parked-identity.js';
 
 export interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
@@ -159,4 +159,31 @@ function toRow({ error, handler, event }: Failure, message: RawMessage & { messa
 
 function fieldsOf({ consumer, messageId, eventType }: MessageFailure): Record<string, string | undefined> {
   return { consumer, message: messageId, type: eventType };
+}
+
+/** The length of the `message_id` and `event_type` columns. */
+const MAX_CHARACTERS = 255;
+
+/** Headers that RabbitMQ changes between deliveries of one message. */
+const DELIVERY_HEADER = /^x-(delivery-count|acquired-count|death|(first|last)-death-.*)$/;
+
+/** The text, if the columns for an id and a type can hold it unchanged. */
+function storableName(text: string | undefined): string | undefined {
+  return text && text.length <= MAX_CHARACTERS && storableText(text) === text ? text : undefined;
+}
+
+/** An id derived from the content and its source, so that a redelivery is parked once and different messages stay apart. */
+export function contentId({ body, headers, source }: RawMessage): string {
+  const hash = createHash('sha256').update(body).update(source);
+  for (const name of Object.keys(headers).sort()) {
+    if (!DELIVERY_HEADER.test(name)) hash.update(JSON.stringify([name, headers[name]]));
+  }
+  return `sha256:${hash.digest('hex')}`;
+}
+
+/** The message with NUL and lone surrogates, which PostgreSQL rejects, replaced in its texts. The body is unchanged. */
+function storableMessage({ source, contentType, headers, body }: RawMessage): RawMessage {
+  const clean = (text: string): string => text.toWellFormed().replaceAll('\u0000', '\uFFFD');
+  const entries = Object.entries(headers).map(([name, value]) => [clean(name), clean(value)]);
+  return { source: clean(source), contentType: clean(contentType), headers: Object.fromEntries(entries), body };
 }

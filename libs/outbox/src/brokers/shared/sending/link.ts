@@ -4,6 +4,7 @@ import { runDetached } from '../../../core/support/runtime/detached.js';
 import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
 import { waitFor } from '../../../core/support/runtime/wait.js';
 import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
+import type { Retry } from '../../../core/transport/publish-outcome.js';
 import { held, type PublishOutcome, withCause } from '../../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../../core/transport/transport.js';
 
@@ -109,3 +110,9 @@ export class Link<T> {
 function isTimeout(reason: unknown): boolean {
   return reason instanceof Error && reason.name === 'TimeoutError';
 }
+
+/** For an event that was sent when its time was over, or its connection: nobody knows what became of it. */
+export const unanswered: Retry = {
+  kind: 'retry',
+  error: 'the destination did not respond in time, and may have the event.',
+};

@@ -10,14 +10,12 @@ import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-op
 import { requireWhole } from '../../../core/support/runtime/require-whole.js';
 import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
-import { MessageServer } from '../../shared/message-server/message-server.js';
+import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import {
   type MessageServerOptions,
   resolveLimits,
   SERVER_OPTION_NAMES,
 } from '../../shared/message-server/message-server-options.js';
-import { readParts } from '../../shared/message-server/read-parts.js';
-import type { Activity } from '../../shared/message-server/server-activities.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../sqs-transport-options.js';
 
 /** The queue, concurrency and polling of SqsServer. */

@@ -1,27 +1,30 @@
 import { DEAD, PENDING } from '../../database/delivery-state.js';
 import { inMs } from '../../database/sql-time.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { withFailedAttempt } from '../queue/attempt-history.js';
-import { IS_READY, IS_UNORDERED } from '../queue/ordered-rows.js';
-import { chargeGate, gate, lanes, pacing } from './claim-gate.js';
-import { LEASE_END, p } from './claim-parameters.js';
+import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
 import {
+  chargeGate,
   dueOrdered,
   dueUnordered,
   followerRoom,
   followers,
+  gate,
   HEADS,
   IS_SPENT,
   IS_SUSPECT,
   type Kinds,
+  LEASE_END,
+  lanes,
   MOST_SEEN,
+  p,
+  pacing,
   seen,
   sized,
   TAKEN,
-} from './claim-selection.js';
+} from './claim-steps.js';
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
-export const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
+const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 
 /**
  * Leases due deliveries of one destination under a new token and counts their attempt. Spent ones become dead letters.

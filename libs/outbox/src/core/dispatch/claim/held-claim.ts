@@ -1,7 +1,9 @@
+import { setMaxListeners } from 'node:events';
+import { DeliveryError } from '../../support/errors/runtime-errors.js';
+import { monotonicMs } from '../../support/runtime/clock.js';
 import type { Published } from '../finalize/settle-outcomes.js';
-import type { Claim } from '../queue/delivery-store.js';
-import type { Visit } from '../retry/visit.js';
-import type { LeaseKeeper } from './lease-keeper.js';
+import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
+import type { Visit } from '../retry/receiver-store.js';
 
 /** A claim, from its answer until its last outcome is written. */
 export interface HeldClaim {
@@ -31,4 +33,115 @@ export function chainsOf({ deliveries }: Claim): Chain[] {
     if (delivery.orderingKey !== undefined) byKey.set(delivery.orderingKey, chain);
   }
   return chains;
+}
+
+/** Why the publishes of a claim are interrupted. */
+export class LeaseLost extends DeliveryError {}
+
+/**
+ * Keeps the lease of one claim while its events are published: renews it every third of its length. A delivery that was
+ * erased or taken over stops only the later ones of its aggregate. When none is left, or no renewal succeeds in time, the
+ * lease is lost: the signal aborts and nothing more is started.
+ */
+export class LeaseKeeper {
+  private readonly interruption = new AbortController();
+  private readonly onCutOff = (): void => this.interruption.abort(this.cutOff.reason);
+  private readonly timer: NodeJS.Timeout;
+  /** The aggregates and unordered deliveries that must not start any more. */
+  private readonly lost = new Set<string>();
+  private renewals = 0;
+  private isSuspended = false;
+  private isRenewalDue = false;
+  private deadline: number;
+
+  /** @param claimedAt monotonic time from before the claim was sent, so that our deadline is never later than PostgreSQL's. */
+  constructor(
+    private readonly store: DispatchStore,
+    /** With the deliveries whose outcome is not written yet. */
+    public claim: Claim,
+    private readonly leaseMs: number,
+    claimedAt: number,
+    /** Interrupts too: the process is about to end. */
+    private readonly cutOff: AbortSignal,
+  ) {
+    // One listener for each publish that runs.
+    setMaxListeners(0, this.interruption.signal);
+    cutOff.addEventListener('abort', this.onCutOff, { once: true });
+    if (cutOff.aborted) this.onCutOff();
+    this.deadline = claimedAt + leaseMs;
+    this.timer = setInterval(() => this.startRenewal(), leaseMs / 3);
+  }
+
+  /** Aborts when the lease is lost or the process is about to end. */
+  get signal(): AbortSignal {
+    return this.interruption.signal;
+  }
+
+  /** False once the lease is lost, or may have ended without our noticing (a blocked event loop, a stopped process). */
+  isHeld(): boolean {
+    if (monotonicMs() >= this.deadline) this.lose('the lease expired before it could be renewed');
+    return !this.interruption.signal.aborted;
+  }
+
+  /** Whether the delivery can still be sent under this lease. */
+  covers(delivery: ClaimedDelivery): boolean {
+    return this.isHeld() && !this.lost.has(chainOf(delivery));
+  }
+
+  /**
+   * Starts no renewal until `resumeWithout`. A renewal beside a finalize could deadlock with it, and would take the finalized
+   * deliveries for lost. Returns false while one still runs, but not for longer than the lease.
+   */
+  suspend(): boolean {
+    this.isSuspended = true;
+    return this.renewals === 0 || !this.isHeld();
+  }
+
+  /** @param missed how many of the finalized deliveries were no longer held. */
+  resumeWithout(finalized: readonly ClaimedDelivery[], missed: number): void {
+    const gone = new Set(finalized);
+    this.claim = { ...this.claim, deliveries: this.claim.deliveries.filter((delivery) => !gone.has(delivery)) };
+    this.isSuspended = false;
+    if (missed > 0) for (const delivery of finalized) this.lost.add(chainOf(delivery));
+    if (this.claim.deliveries.length === 0) this.stop();
+    else if (this.isRenewalDue || missed > 0) this.startRenewal();
+  }
+
+  private stop(): void {
+    clearInterval(this.timer);
+    this.cutOff.removeEventListener('abort', this.onCutOff);
+  }
+
+  private startRenewal(): void {
+    this.isRenewalDue = this.isSuspended;
+    if (this.isSuspended) this.isHeld();
+    else if (!this.signal.aborted) void this.renew();
+  }
+
+  private async renew(): Promise<void> {
+    const askedAt = monotonicMs();
+    const { deliveries } = this.claim;
+    const ids = deliveries.map(({ id }) => id);
+    this.renewals += 1;
+    try {
+      const held = new Set(await this.store.renewHeld(this.claim, ids, this.leaseMs));
+      for (const delivery of deliveries) if (!held.has(delivery.id)) this.lost.add(chainOf(delivery));
+      if (held.size === 0) this.lose('another dispatcher took the deliveries over, or they were removed');
+      else this.deadline = askedAt + this.leaseMs;
+    } catch {
+      // PostgreSQL did not answer. The deadline decides: a later renewal may still come in time.
+      this.isHeld();
+    } finally {
+      this.renewals -= 1;
+    }
+  }
+
+  private lose(reason: string): void {
+    this.stop();
+    this.interruption.abort(new LeaseLost(reason));
+  }
+}
+
+function chainOf({ id, orderingKey }: ClaimedDelivery): string {
+  return orderingKey ?? `delivery ${id}`;
 }

@@ -1,6 +1,5 @@
-import type { ClaimAnswer } from '../queue/delivery-store.js';
-import type { WindowRequest } from '../queue/dispatch-store.js';
-import type { ClaimFacts } from './claim-answer.js';
+import type { ClaimAnswer, WindowRequest } from '../queue/delivery-store.js';
+import type { ClaimFacts } from './claim-rows.js';
 
 const CHAIN_LENGTH = 8;
 const SHORTEST_MEAN_LENGTH = 6;

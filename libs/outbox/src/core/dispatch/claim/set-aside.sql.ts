@@ -1,7 +1,7 @@
 import { PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/ordered-rows.js';
+import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
 
 export const SET_ASIDE = namedParameters({
   destination: 'text',

@@ -8,7 +8,7 @@ import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { runIsolated } from '../../support/runtime/detached.js';
 import { halfJitterMs } from '../../support/runtime/full-jitter.js';
 import type { Random } from '../../support/runtime/random.js';
-import type { CallOutcome } from '../publish/publish-call.js';
+import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../queue/delivery-store.js';
 import type { Postponement } from '../retry/endpoint-gate.js';
 import { deferralMs } from '../retry/retry-rule.js';
@@ -16,6 +16,12 @@ import { deferralMs } from '../retry/retry-rule.js';
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
 const POSTPONED_FALLBACK_MS = 3_600_000;
+
+/** An outcome, and whether the transport classified it or just threw. */
+export interface CallOutcome {
+  readonly outcome: PublishOutcome;
+  readonly isUnclassified: boolean;
+}
 
 /** A delivery with its outcome. */
 export interface Published extends CallOutcome {
@@ -39,7 +45,7 @@ export function waitedMs({ ageMs, redriveAgeMs }: ClaimedDelivery): number {
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */
-export function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
+function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
   return attempts - expiries;
 }
 

@@ -1,33 +1,46 @@
 import type { Completion } from '../../config/module-options.js';
-import { withAsciiFallback } from '../../database/ascii-fallback.js';
 import { bigints } from '../../database/parameters.js';
 import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../../database/sql-client.js';
-import { isInaccessible } from '../../database/sql-state.js';
+import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { type ClaimFacts, factsOf, toAnswer } from '../claim/claim-answer.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
-import { refundRateSql } from '../claim/claim-gate.js';
-import { claimValues } from '../claim/claim-parameters.js';
-import { findBusySql } from '../claim/find-busy.sql.js';
+import { type ClaimFacts, factsOf, toAnswer } from '../claim/claim-rows.js';
+import { claimValues } from '../claim/claim-steps.js';
+import { RENEW_LEASES, renewLeasesSql, SHARE_LANES, shareLanesSql } from '../claim/leases.sql.js';
 import { NarrowClaims } from '../claim/narrow-claims.js';
-import { RENEW_LEASES, renewLeasesSql } from '../claim/renew-leases.sql.js';
 import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
-import { SHARE_LANES, shareLanesSql } from '../claim/share-lanes.sql.js';
 import {
   FINALIZE_DELIVERED,
+  FINALIZE_UNDELIVERED,
   finalizeDeliveredSql,
+  finalizeUndeliveredSql,
   finalizeWithoutHistorySql,
-} from '../finalize/finalize-delivered.sql.js';
-import { FINALIZE_UNDELIVERED, finalizeUndeliveredSql } from '../finalize/finalize-undelivered.sql.js';
-import { REFUND_FOLLOWERS, refundFollowersSql } from '../finalize/refund-followers.sql.js';
-import type { Claim, ClaimAnswer, DeliveryStore, Finalization } from './delivery-store.js';
-import type { ClaimOutcomes, DispatchStore, EarlyRetries, Finalized, WindowRequest } from './dispatch-store.js';
-import { findUntriedSql } from './find-untried.sql.js';
-import { prepareDestinationSql } from './prepare-destination.sql.js';
-import { repairWaitingSql } from './repair-waiting.sql.js';
-import { RESUME_ALL, RESUME_CHOSEN, resumeAllSql, resumeChosenSql } from './resume-postponed.sql.js';
-import { RETRY_EARLY, retryEarlySql } from './retry-early.sql.js';
-import { unblockKeysSql } from './unblock-keys.sql.js';
+  REFUND_FOLLOWERS,
+  refundFollowersSql,
+  unblockKeysSql,
+} from '../finalize/finalize.sql.js';
+import type {
+  Claim,
+  ClaimAnswer,
+  ClaimOutcomes,
+  DeliveryStore,
+  DispatchStore,
+  EarlyRetries,
+  Finalization,
+  Finalized,
+  WindowRequest,
+} from './delivery-store.js';
+import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
+import {
+  findUntriedSql,
+  RESUME_ALL,
+  RESUME_CHOSEN,
+  RETRY_EARLY,
+  repairWaitingSql,
+  resumeAllSql,
+  resumeChosenSql,
+  retryEarlySql,
+} from './waiting-deliveries.sql.js';
 
 /** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
 const EXAMINED_PER_BLOCKED = 32;

@@ -1,13 +1,13 @@
 import type { EndpointReport } from '../../config/hooks.js';
+import type { ResolvedDestination } from '../../config/resolved-options.js';
 import { storableText } from '../../support/errors/describe-error.js';
 import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { halfJitterMs } from '../../support/runtime/full-jitter.js';
 import type { Endpoint } from '../../transport/transport.js';
-import { rateOf } from '../claim/rate-limit.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import type { TripRequest } from './breaker-store.js';
+import type { WindowRequest } from '../queue/delivery-store.js';
+import { destinationReceiver, type TripRequest, type Visit } from './receiver-store.js';
 import { deferralMs, type Failure } from './retry-rule.js';
-import { destinationReceiver, type Visit } from './visit.js';
 
 const MOST_REPORTED = 10_000;
 
@@ -130,4 +130,14 @@ export class Breakers {
 
 function reportOf(destination: string, { receiver }: Visit, { label, host }: Endpoint): EndpointReport {
   return { destination, endpoint: label, host, scope: receiver.kind === 'host' ? 'host' : 'endpoint' };
+}
+
+/** Unused time accumulates for this long, so that claims at a high rate take several events. */
+const LONGEST_BURST_MS = 50;
+
+/** The spacing includes the burst, so that no interval holds more than `limit` events. */
+export function rateOf({ rateLimit }: ResolvedDestination): WindowRequest['rate'] {
+  if (rateLimit === undefined) return undefined;
+  const burstMs = Math.min(LONGEST_BURST_MS, rateLimit.intervalMs / 20);
+  return { spacingMs: (rateLimit.intervalMs + burstMs) / rateLimit.limit, burstMs };
 }

@@ -1,28 +1,25 @@
-import { withAsciiFallback } from '../../database/ascii-fallback.js';
 import type { SqlSteps, Statement, Step } from '../../database/sql-client.js';
+import { withAsciiFallback } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
+import type { FailureNote, FailureStreak, ReceiverState, ReceiverStore, TripRequest } from './receiver-store.js';
 import {
+  ADD_RECEIVER,
+  addReceiverSql,
   closeBreakerSql,
   giveProbeBackSql,
+  NOTE_FAILURE,
+  noteDeliverySql,
+  noteFailureSql,
   OF_RECEIVER,
+  pruneReceiversSql,
+  READ_RECEIVERS,
+  type ReceiverTable,
+  readReceiversSql,
   TAKE_PROBE,
   TRIP_BREAKER,
   takeProbeSql,
   tripBreakerSql,
-} from './breaker.sql.js';
-import type { TripRequest } from './breaker-store.js';
-import {
-  ADD_RECEIVER,
-  addReceiverSql,
-  NOTE_FAILURE,
-  noteDeliverySql,
-  noteFailureSql,
-  pruneReceiversSql,
-  READ_RECEIVERS,
-  readReceiversSql,
-} from './failure-streak.sql.js';
-import type { ReceiverTable } from './receiver-row.js';
-import type { FailureNote, FailureStreak, ReceiverState, ReceiverStore } from './receiver-store.js';
+} from './receivers.sql.js';
 
 type MakeSql = (names: OutboxNames, table: ReceiverTable) => string;
 

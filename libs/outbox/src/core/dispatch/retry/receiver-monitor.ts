@@ -1,4 +1,4 @@
-import { FAILURES_IN_A_ROW } from '../../database/failing-receiver.js';
+import { FAILURES_IN_A_ROW } from '../../database/delivery-state.js';
 import { storableText } from '../../support/errors/describe-error.js';
 import { halfJitterMs } from '../../support/runtime/full-jitter.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
@@ -7,9 +7,8 @@ import type { DispatchParts } from '../dispatch-parts.js';
 import { type Published, waitedMs } from '../finalize/settle-outcomes.js';
 import type { Claim } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
-import type { FailureStreak } from './receiver-store.js';
+import type { FailureStreak, Visit } from './receiver-store.js';
 import { type Failure, failureOf, spendsAttempt } from './retry-rule.js';
-import type { Visit } from './visit.js';
 
 /** After a shorter outage, the retries are due soon anyway. */
 const SHORTEST_OUTAGE_MS = 60_000;

@@ -1,4 +1,4 @@
-import type { BreakerStore } from './breaker-store.js';
+import type { Endpoint } from '../../transport/transport.js';
 
 /** What can be down: a destination, or one of its endpoints or hosts. */
 export interface Receiver {
@@ -55,4 +55,62 @@ export interface ReceiverStore extends BreakerStore {
   read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]>;
   /** Leases the due probe of an endpoint or host. Returns false if another call has it. */
   takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean>;
+}
+
+/** A request to open a destination's circuit breaker. Times are in ms. */
+export interface TripRequest {
+  readonly destination: string;
+  /** The key of one of its endpoints or hosts. Default: the destination itself. */
+  readonly receiver?: string | undefined;
+  /** A failed probe extends the open period. A failure of a batch that was already in flight does not. */
+  readonly isProbe: boolean;
+  /** The circuit breaker stays open for `jitter` × min(cap, base × 2^failures). */
+  readonly baseMs: number;
+  readonly capMs: number;
+  readonly jitter: number;
+  /** The receiver asked for this pause, so it also extends an open period. */
+  readonly isRequested?: boolean;
+  readonly error: string;
+  /** The delivery whose failure `error` describes. */
+  readonly deliveryId?: string | undefined;
+}
+
+/**
+ * Circuit breaker state, shared by all dispatchers. Between `trip` and `close`, only one probe at a time may claim
+ * deliveries for the destination.
+ */
+export interface BreakerStore {
+  /**
+   * Opens the circuit breaker.
+   *
+   * @returns the delay for the failed deliveries in ms: the rest of the open period, excluding a probe's lease.
+   */
+  trip(request: TripRequest): Promise<number>;
+  /** Closes the circuit breaker. */
+  close(destination: string, receiver?: string): Promise<void>;
+  /** Releases a probe that found no delivery, so that the next claim can probe. */
+  giveProbeBack(destination: string, receiver?: string): Promise<void>;
+}
+
+/** A receiver that a call goes to, as the database described it before the call. */
+export interface Visit {
+  readonly receiver: Receiver;
+  /** Undefined for the destination itself. */
+  readonly endpoint: Endpoint | undefined;
+  /** The call has the lease on the probe of its open circuit breaker. */
+  readonly isProbe: boolean;
+  /** An acceptance would be news. It is cleared when one has been recorded. */
+  isFailing: boolean;
+}
+
+export function destinationReceiver(name: string): Receiver {
+  return { kind: 'destination', key: '', name };
+}
+
+/** The host and the endpoint itself. */
+export function receiversOf({ host, label }: Endpoint): readonly [host: Receiver, endpoint: Receiver] {
+  return [
+    { kind: 'host', key: `host:${encodeURI(host)}`, name: host },
+    { kind: 'endpoint', key: `endpoint:${encodeURI(label)}`, name: label },
+  ];
 }

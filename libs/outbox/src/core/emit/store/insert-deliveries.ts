@@ -1,4 +1,4 @@
-import { LANES } from '../../database/lanes.js';
+import { LANES } from '../../database/delivery-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 /** The SQL expression for each column of a new delivery. */

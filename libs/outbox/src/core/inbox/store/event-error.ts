@@ -1,4 +1,4 @@
-import { hasErrorCode } from '../../database/transient-error.js';
+import { hasErrorCode } from '../../database/sql-state.js';
 
 /** Serialization failure, deadlock, lock not available, a canceled statement, and SQLite's busy timeout. */
 const CONTENTION = /^(40001|40P01|55P03|57014)$|^SQLITE_(BUSY|LOCKED)/;

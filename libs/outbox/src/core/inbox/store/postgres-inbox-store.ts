@@ -1,8 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { byteaText } from '../../database/pg-native.js';
+import { isTransientError } from '../../database/sql-state.js';
 import { type Statement, statementOf } from '../../database/statement.js';
 import type { InboxNames } from '../../database/table-names.js';
-import { isTransientError } from '../../database/transient-error.js';
 import { ticketOf } from '../../transaction/connection/transaction-bound-query.js';
 import {
   type AppliedPosition,

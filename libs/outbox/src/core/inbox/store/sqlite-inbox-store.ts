@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { withQuestionMarks } from '../../database/parameters.js';
+import { isTransientError } from '../../database/sql-state.js';
 import type { InboxNames } from '../../database/table-names.js';
-import { isTransientError } from '../../database/transient-error.js';
 import {
   type AppliedPosition,
   type PositionKey,

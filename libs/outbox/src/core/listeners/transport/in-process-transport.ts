@@ -8,8 +8,13 @@ import { DestinationUnavailableError, RetryLaterError } from '../../support/erro
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
-import { requireSource } from '../../transport/source.js';
-import type { OutgoingEvent, Transport, TransportCapabilities, TransportHost } from '../../transport/transport.js';
+import {
+  type OutgoingEvent,
+  requireSource,
+  type Transport,
+  type TransportCapabilities,
+  type TransportHost,
+} from '../../transport/transport.js';
 
 /** Settings of InProcessTransport. */
 export interface InProcessTransportOptions {

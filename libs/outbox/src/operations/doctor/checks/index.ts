@@ -1,8 +1,10 @@
-import { relayConnectionCheck } from '../../../wal/checks/relay-connection.js';
-import { relayPublicationCheck } from '../../../wal/checks/relay-publication.js';
-import { relayReaderCheck } from '../../../wal/checks/relay-reader.js';
-import { relayServerCheck } from '../../../wal/checks/relay-server.js';
-import { relaySlotCheck } from '../../../wal/checks/relay-slot.js';
+import {
+  relayConnectionCheck,
+  relayPublicationCheck,
+  relayReaderCheck,
+  relayServerCheck,
+  relaySlotCheck,
+} from '../../../wal/checks/relay-checks.js';
 import type { Check } from '../finding.js';
 import { apiRolesCheck } from './api-roles.js';
 import { clockCheck } from './clock.js';

@@ -1,5 +1,4 @@
-import { latestVersion, type SchemaComponent } from '../../../core/schema/schema-component.js';
-import type { SchemaVersion } from '../../../core/schema/schema-version.js';
+import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../../core/schema/schema-component.js';
 import { ok, problem, type Verdict, warning } from '../finding.js';
 
 export function schemaVerdict(component: SchemaComponent, { version, compatibleFrom }: SchemaVersion): Verdict {

@@ -1,4 +1,4 @@
-import { MAY_REPLICATE } from '../../../core/database/may-replicate.js';
+import { MAY_REPLICATE } from '../../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../../core/database/table-names.js';
 
 /**

@@ -1,4 +1,4 @@
-import { MAY_REPLICATE } from '../../../core/database/may-replicate.js';
+import { MAY_REPLICATE } from '../../../core/database/relay-mode.js';
 
 // What PostgreSQL says of logical replication, to everybody who may connect. Locks nothing. Columns which only newer
 // versions than 14 have are read through `to_jsonb`, where one that is not there is null.

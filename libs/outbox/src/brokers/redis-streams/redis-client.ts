@@ -1,0 +1,86 @@
+import { type Cluster, type Redis, ReplyError } from 'ioredis';
+import { describeError } from '../../core/support/errors/describe-error.js';
+import { ConnectionError } from '../../core/support/errors/runtime-errors.js';
+import { withDeadline } from '../../core/support/runtime/with-deadline.js';
+import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import { unanswered } from '../shared/sending/link.js';
+
+/**
+ * Waits until a client is ready, then turns off its reconnection: ioredis would resend unanswered and queued commands on
+ * the new connection, long after their deadline. The caller replaces a client that has closed.
+ *
+ * @throws the client's last error; ioredis itself often rejects only with "Connection is closed".
+ */
+export async function openClient<T extends Redis | Cluster>(client: T, timeoutMs = 10_000): Promise<T> {
+  let reason: unknown;
+  // Without a listener, ioredis prints every error.
+  client.on('error', (error) => {
+    reason = error;
+  });
+  try {
+    await withDeadline('Redis', timeoutMs, untilReady(client));
+  } catch (error) {
+    await closeClient(client);
+    throw reason ?? error;
+  }
+  disableReconnection(client);
+  return client;
+}
+
+export async function closeClient(client: Redis | Cluster): Promise<void> {
+  disableReconnection(client);
+  if (client.status !== 'end') client.disconnect();
+}
+
+function disableReconnection(client: Redis | Cluster): void {
+  Object.assign(client.options, { [client.isCluster ? 'clusterRetryStrategy' : 'retryStrategy']: () => null });
+}
+
+async function untilReady(client: Redis | Cluster): Promise<void> {
+  if (client.status === 'wait' || client.status === 'end') await client.connect();
+  if (client.status === 'ready') return;
+  await new Promise((resolve, reject) => {
+    client.once('ready', resolve);
+    client.once('end', () => reject(new ConnectionError('The connection to Redis was closed.')));
+  });
+}
+
+// Redis has no structured errors, and 6.2 puts the script's position before the error code.
+/** Errors that persist for as long as the connection does, although a new one may succeed. */
+const STALE_CONNECTION = /\b(READONLY|MASTERDOWN|MOVED|ASK|NOAUTH)\b/;
+/** Other errors that concern the server or the account, not the event. */
+const OUTAGE =
+  /\b(WRONGPASS|NOPERM|LOADING|CLUSTERDOWN|OOM|MISCONF|NOREPLICAS|BUSY)\b|user executing the script|ACL failure/;
+
+/** @param reply of the script for one event. */
+export function replyOutcome(reply: string | undefined): PublishOutcome {
+  if (reply?.startsWith('+')) return delivered;
+  if (reply === 'held') return held;
+  return reply?.startsWith('-') ? rejection(reply.slice(1)) : unanswered;
+}
+
+/** The whole call failed: Redis rejected the script, or the connection was lost. */
+export function errorOutcome(error: unknown): PublishOutcome {
+  return withCause(classify(error), error);
+}
+
+function classify(error: unknown): PublishOutcome {
+  const text = error instanceof Error ? error.message : '';
+  if (error instanceof ReplyError) return rejection(text);
+  // A plain Error, with which ioredis reports that no node serves the slot.
+  if (text.startsWith('Too many Cluster redirections')) return { kind: 'unreachable', error: text };
+  return {
+    kind: 'retry',
+    error: `Redis may have the event, but did not respond: ${describeError(error)}`,
+    mayBeOutage: true,
+  };
+}
+
+export function needsNewConnection(outcome: PublishOutcome): boolean {
+  return outcome.kind === 'unreachable' && STALE_CONNECTION.test(outcome.error);
+}
+
+function rejection(reply: string): PublishOutcome {
+  const isOutage = STALE_CONNECTION.test(reply) || OUTAGE.test(reply);
+  return { kind: isOutage ? 'unreachable' : 'retry', error: `Redis rejected the command: ${reply}` };
+}

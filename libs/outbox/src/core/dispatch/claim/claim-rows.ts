@@ -1,0 +1,188 @@
+import { DEAD } from '../../database/delivery-state.js';
+import type { TextRow } from '../../database/sql-client.js';
+import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
+import { parseStoredJson } from '../../event/exact-json.js';
+import { splitMarks } from '../../event/sensitive/stored-marks.js';
+import { describeError } from '../../support/errors/describe-error.js';
+import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from '../queue/delivery-store.js';
+
+/** What a claim reports besides its deliveries. Empty for a destination that was never prepared. */
+export interface ClaimFacts {
+  readonly token?: string;
+  readonly nowMs?: number;
+  readonly isProbe?: boolean;
+  /** Neither an operator nor the circuit breaker kept the claim out. */
+  readonly admits?: boolean;
+  readonly isFailing?: boolean | null;
+  readonly isPaused?: boolean;
+  readonly resumeMs?: number;
+  /** Nothing was taken, because lanes must be shared first. */
+  readonly needsLanes?: boolean;
+  /** The time until the rate limit allows the next delivery. */
+  readonly throttledMs?: number | null;
+  /** How far the claim came, in µs since 1970; null if it left nothing. */
+  readonly lastUs?: number | null;
+  /** The key of each delivery that waits behind another one, and the time of the first. */
+  readonly blocked?: { readonly keys: readonly string[]; readonly fromUs: number } | null;
+  readonly nextDueMs?: number | null;
+}
+
+export function factsOf(rows: readonly TextRow[]): ClaimFacts {
+  const withFacts = rows.find((row) => row[CLAIM_COLUMNS.facts] != null);
+  return JSON.parse(withFacts?.[CLAIM_COLUMNS.facts] ?? '{}');
+}
+
+/** @param madeProgress whether a claim that met only waiting deliveries can expect the next one to get further. */
+export function toAnswer(
+  destination: string,
+  rows: readonly TextRow[],
+  facts: ClaimFacts,
+  { madeProgress }: { readonly madeProgress: boolean },
+): ClaimAnswer {
+  const found = rows.filter(isDelivery);
+  const isProbe = facts.isProbe ?? false;
+  const isFailing = facts.isFailing || undefined;
+  if (found.length > 0) {
+    const claim: Claim = {
+      token: String(facts.token),
+      destination,
+      lane: undefined,
+      isProbe,
+      isFailing,
+      atMs: facts.nowMs,
+      deliveries: found
+        .filter((row) => !isReaped(row))
+        .map(toClaimedDelivery)
+        .sort(byId),
+      reaped: found.filter(isReaped).map(toReapedDelivery).sort(byId),
+      lastUs: facts.lastUs ?? undefined,
+    };
+    return { kind: 'claimed', claim };
+  }
+  if (facts.isPaused) return { kind: 'paused-by-hand' };
+  if (facts.admits === false) return { kind: 'paused', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
+  if (facts.needsLanes || facts.blocked) return { kind: 'contended', madeProgress };
+  if (facts.throttledMs != null && facts.lastUs != null) {
+    return { kind: 'nothing', isProbe: false, isFailing, throttledMs: facts.throttledMs };
+  }
+  return { kind: 'nothing', isProbe, isFailing, nextDueMs: facts.nextDueMs ?? undefined };
+}
+
+/** 64-bit numbers without a sign, as text: the shorter is the smaller. */
+function byId(one: { readonly id: string }, other: { readonly id: string }): number {
+  return one.id.length - other.id.length || (one.id < other.id ? -1 : 1);
+}
+
+/** Columns of the claim statement, in its order. */
+export const CLAIM_COLUMNS = {
+  id: 0,
+  eventId: 1,
+  status: 2,
+  orderingKey: 3,
+  attempts: 4,
+  redrives: 5,
+  ageMs: 6,
+  loggedId: 7,
+  type: 8,
+  aggregatetype: 9,
+  aggregateid: 10,
+  payload: 11,
+  headers: 12,
+  version: 13,
+  sequence: 14,
+  createdMs: 15,
+  payloadBytes: 16,
+  expiries: 17,
+  isIsolated: 18,
+  failedAtMs: 19,
+  redriveAgeMs: 20,
+  receiver: 21,
+  facts: 22,
+} as const;
+
+const NO_HEADERS = '{}';
+/** Seconds in double precision are off by less than this; a time is cut to milliseconds, as by node-postgres. */
+const ROUNDING_MS = 0.0005;
+const REAPED = String(DEAD);
+
+export function isDelivery(row: TextRow): boolean {
+  return row[CLAIM_COLUMNS.id] !== null;
+}
+
+function isReaped(row: TextRow): boolean {
+  return row[CLAIM_COLUMNS.status] === REAPED;
+}
+
+function toReapedDelivery(row: TextRow): ReapedDelivery {
+  return {
+    id: text(row, 'id'),
+    eventId: text(row, 'eventId'),
+    attempts: Number(text(row, 'attempts')),
+    orderingKey: row[CLAIM_COLUMNS.orderingKey] ?? undefined,
+    type: row[CLAIM_COLUMNS.type] ?? undefined,
+  };
+}
+
+/** A row that cannot be read is handed on with its problem, so that it is parked alone and its batch goes on. */
+function toClaimedDelivery(row: TextRow): ClaimedDelivery {
+  const { envelope, problem, sensitivePaths } = readEnvelope(row);
+  return {
+    id: text(row, 'id'),
+    attempts: Number(text(row, 'attempts')),
+    redrives: Number(text(row, 'redrives')),
+    orderingKey: row[CLAIM_COLUMNS.orderingKey] ?? undefined,
+    ageMs: Math.round(Number(text(row, 'ageMs'))),
+    payloadBytes: Number(text(row, 'payloadBytes')),
+    expiries: Number(text(row, 'expiries')),
+    isIsolated: row[CLAIM_COLUMNS.isIsolated] === 't',
+    failedAtMs: optionalNumber(row, 'failedAtMs'),
+    redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
+    receiver: row[CLAIM_COLUMNS.receiver] || undefined,
+    ...(envelope === undefined && { eventId: text(row, 'eventId') }),
+    ...(sensitivePaths && { sensitivePaths }),
+    envelope,
+    problem,
+  };
+}
+
+function readEnvelope(row: TextRow): Pick<ClaimedDelivery, 'envelope' | 'problem' | 'sensitivePaths'> {
+  if (row[CLAIM_COLUMNS.loggedId] === null) {
+    return { envelope: undefined, problem: `event ${text(row, 'eventId')} is not in the event log any more` };
+  }
+  try {
+    const stored = toEnvelope(row);
+    const { headers, paths } = splitMarks(stored.headers);
+    return { envelope: paths ? { ...stored, headers } : stored, problem: undefined, sensitivePaths: paths };
+  } catch (error) {
+    return { envelope: undefined, problem: `event ${text(row, 'eventId')} cannot be read: ${describeError(error)}` };
+  }
+}
+
+function toEnvelope(row: TextRow): EventEnvelope {
+  const payload = row[CLAIM_COLUMNS.payload];
+  const headers = text(row, 'headers');
+  const sequence = row[CLAIM_COLUMNS.sequence];
+  return {
+    id: text(row, 'eventId'),
+    type: row[CLAIM_COLUMNS.type] ?? '',
+    aggregateType: text(row, 'aggregatetype'),
+    aggregateId: text(row, 'aggregateid'),
+    payload: payload == null ? null : parseStoredJson(payload),
+    headers: headers === NO_HEADERS ? {} : (JSON.parse(headers) as EventHeaders),
+    version: Number(text(row, 'version')),
+    sequence: sequence == null ? undefined : BigInt(sequence),
+    createdAt: new Date(Math.floor(Number(text(row, 'createdMs')) + ROUNDING_MS)),
+  };
+}
+
+function optionalNumber(row: TextRow, column: keyof typeof CLAIM_COLUMNS): number | undefined {
+  const value = row[CLAIM_COLUMNS[column]];
+  return value == null ? undefined : Number(value);
+}
+
+/** @throws TypeError for null, which no such column of a readable row is. */
+function text(row: TextRow, column: keyof typeof CLAIM_COLUMNS): string {
+  const value = row[CLAIM_COLUMNS[column]];
+  if (value == null) throw new TypeError(`${column} is null`);
+  return value;
+}

@@ -1,0 +1,115 @@
+import type { Completion } from '../../config/module-options.js';
+import { DEAD, DONE, PENDING } from '../../database/delivery-state.js';
+import { namedParameters } from '../../database/parameters.js';
+import { milliseconds } from '../../database/sql-time.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
+
+export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
+const delivered = FINALIZE_DELIVERED.placeholders;
+const OURS = `id = any (${delivered.ids}) and lease_version = ${delivered.token} and status <> ${DONE}`;
+
+/**
+ * Completes what was delivered. A success is kept even for a dead letter, if the token is still its own: it was reaped
+ * while the publish was running. A delivery that has had a failed attempt is archived with its history, unless it is kept.
+ *
+ * Uses the primary key. One row for each delivery that carried the token. An erased one counts as lost, so that the dispatcher
+ * does not start the erased events behind it.
+ */
+export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
+  if (completion === 'keep') {
+    return `with kept as (
+  update ${names.delivery} set status = ${DONE}, done_at = clock_timestamp(), holds_key = false,
+    lease_owner = null, lease_until = null, last_error = null
+  where ${OURS} returning id, is_erased
+)
+select id from kept where not is_erased`;
+  }
+  const isArchived = completion === 'archive' ? 'true' : `history @? '$[*].error'`;
+  return `with gone as (
+  delete from ${names.delivery} where ${OURS} returning id, event_id, destination, attempts, history, is_erased
+), archived as (
+  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at)
+  select id, event_id, destination, attempts, history, clock_timestamp() from gone where ${isArchived} and not is_erased
+  on conflict do nothing
+)
+select id from gone where not is_erased`;
+}
+
+/** The same for `completion: 'delete'` and a role that may not write to the archive. The history is lost. */
+export function finalizeWithoutHistorySql(names: OutboxNames): string {
+  return `with gone as (
+  delete from ${names.delivery} where ${OURS} returning id, is_erased
+)
+select id from gone where not is_erased`;
+}
+
+export const FINALIZE_UNDELIVERED = namedParameters({
+  token: 'bigint',
+  rescheduledIds: 'bigint[]',
+  /** The Rescheduled objects. */
+  rescheduled: 'json',
+  deadIds: 'bigint[]',
+  /** The DeadLettered objects. */
+  dead: 'json',
+  releasedIds: 'bigint[]',
+});
+
+/**
+ * Writes what became of the deliveries of a claim that were not delivered. A lease is needed, ended or not, so that the
+ * same outcomes written twice refund an attempt once. Attempts lost to expired leases are refunded too: this delivery did not
+ * stop its process.
+ *
+ * Uses the primary key. Returns one row, `changed`: how many deliveries carried the token.
+ */
+export function finalizeUndeliveredSql(names: OutboxNames): string {
+  const p = FINALIZE_UNDELIVERED.placeholders;
+  const isOurs = `d.lease_version = ${p.token} and d.status = ${PENDING} and d.lease_until is not null`;
+  return `with rescheduled as (
+  update ${names.delivery} d
+  set available_at = clock_timestamp() + ${milliseconds('o."delayMs"')},
+    attempts = d.attempts - d.expiries - o."refundAttempt"::int,
+    holds_key = d.lane is not null, lease_owner = null, lease_until = null,
+    last_error = case when o."isPostponed" then d.last_error else o.error end,
+    history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error')} end,
+    endpoint = coalesce(o.endpoint, d.endpoint), receiver = o.receiver, is_postponed = o."isPostponed" is true,
+    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at else coalesce(d.failed_at, now()) end
+  from json_to_recordset(${p.rescheduled}) as o(id bigint, "delayMs" float8, "refundAttempt" boolean, error text,
+    endpoint text, receiver text, "isPostponed" boolean)
+  where d.id = o.id and d.id = any (${p.rescheduledIds}) and ${isOurs}
+  returning d.id
+), dead as (
+  update ${names.delivery} d
+  set status = ${DEAD}, holds_key = d.lane is not null and o."blocksKey", lease_owner = null, lease_until = null,
+    last_error = o.error, history = ${withFailedAttempt('o.error')},
+    endpoint = coalesce(o.endpoint, d.endpoint), receiver = null, is_postponed = false
+  from json_to_recordset(${p.dead}) as o(id bigint, error text, "blocksKey" boolean, endpoint text)
+  where d.id = o.id and d.id = any (${p.deadIds}) and ${isOurs}
+  returning d.id
+), released as (
+  update ${names.delivery} d
+  set attempts = d.attempts - d.expiries - 1, lease_owner = null, lease_until = null
+  where d.id = any (${p.releasedIds}) and ${isOurs}
+  returning d.id
+)
+select ((select count(*) from rescheduled) + (select count(*) from dead) + (select count(*) from released))::int as changed`;
+}
+
+export const REFUND_FOLLOWERS = namedParameters({ destination: 'text', keys: 'bigint[]' });
+
+/**
+ * Clears the expired leases in some aggregates, and refunds their attempts: their head was what
+ * stopped the process. Uses `…_key` and skips locked rows. Zero rows mean that no follower was claimed with the head.
+ */
+export function refundFollowersSql(names: OutboxNames): string {
+  const p = REFUND_FOLLOWERS.placeholders;
+  return `update ${names.delivery} set attempts = greatest(0, attempts - expiries - 1), lease_owner = null, lease_until = null
+where id = any (array(select f.id from unnest(${p.keys}) as reaped(key) cross join lateral (
+  select k.id ${ofAggregate(names, 'reaped.key', p.destination)} and k.lease_until < now()
+  order by k.ordering_key, k.id for update skip locked) f)) and status = ${PENDING}`;
+}
+
+/** Lets the followers of the dead letters $1 (ids) pass. Locks those rows; zero rows mean that none is dead any more. */
+export function unblockKeysSql(names: OutboxNames): string {
+  return `update ${names.delivery} set holds_key = false where id = any ($1::bigint[]) and status = ${DEAD}`;
+}

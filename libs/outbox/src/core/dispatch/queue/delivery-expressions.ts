@@ -1,0 +1,50 @@
+import { PENDING } from '../../database/delivery-state.js';
+import type { OutboxNames } from '../../database/table-names.js';
+
+/** The predicate of the index `…_unordered` (destination, available_at, id), for the alias `d`. */
+export const IS_UNORDERED = `d.status = ${PENDING} and d.lane is null`;
+
+/** The predicate of the index `…_ready` (destination, available_at, id), for the alias `d`. */
+export const IS_READY = `d.status = ${PENDING} and d.ordering_key is not null and not d.is_waiting`;
+
+/**
+ * The `from` and `where` clauses for the deliveries `k` that hold an aggregate: pending ones and blocking dead letters.
+ * The key is a range so that `order by k.ordering_key, k.id` can use only `…_key`, whatever the statistics say.
+ */
+export function ofAggregate(names: OutboxNames, key: string, destination: string): string {
+  return `from ${names.delivery} k
+    where k.destination = ${destination} and k.ordering_key >= ${key} and k.ordering_key <= ${key}
+      and k.lane is not null and (k.status = ${PENDING} or k.holds_key)`;
+}
+
+/** An expression: the id of the head, which is the first delivery that holds the aggregate. */
+export function headOf(names: OutboxNames, key: string, destination: string): string {
+  return `(select k.id ${ofAggregate(names, key, destination)} order by k.ordering_key, k.id limit 1)`;
+}
+
+/** An expression: the time for a parameter in µs since 1970. Null is earlier than every time. */
+export function timeOfUs(parameter: string): string {
+  return `coalesce('epoch'::timestamptz + ${parameter} * interval '1 microsecond', '-infinity')`;
+}
+
+/** The newest entries that a delivery keeps; a row must stay small. */
+const LONGEST_HISTORY = 20;
+/** Of each error, in characters. `last_error` has all of the newest one. */
+const LONGEST_ERROR = 500;
+
+/** An expression: the history of delivery `d` with the attempt that has just failed. An attempt that is refunded is none. */
+export function withFailedAttempt(error: string): string {
+  return withEntry(
+    `jsonb_build_object('at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR}))`,
+  );
+}
+
+/** An expression: the history of delivery `d` with a person's decision to send it again. */
+export function withRedrive(by: string): string {
+  return withEntry(`jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${by})`);
+}
+
+function withEntry(entry: string): string {
+  const kept = `case when jsonb_array_length(d.history) >= ${LONGEST_HISTORY} then d.history - 0 else d.history end`;
+  return `coalesce(${kept}, '[]') || ${entry}`;
+}

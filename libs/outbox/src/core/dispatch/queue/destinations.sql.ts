@@ -1,0 +1,53 @@
+import { LANES, PENDING } from '../../database/delivery-state.js';
+import { milliseconds } from '../../database/sql-time.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { IS_UNORDERED } from './delivery-expressions.js';
+
+/** Makes destination $1 and its lanes exist. Neither locks nor waits for rows that exist; zero rows mean that they were there. */
+export function prepareDestinationSql(names: OutboxNames): string {
+  return `with known as (
+  insert into ${names.destination} (destination)
+  select $1::text where not exists (select from ${names.destination} where destination = $1::text)
+  on conflict do nothing
+)
+insert into ${names.lane} (destination, lane)
+select $1::text, lane from generate_series(0, ${LANES - 1}) as lane
+where (select count(*) from ${names.lane} where destination = $1::text) < ${LANES}
+on conflict do nothing`;
+}
+
+/** Gives $2 ms of the rate limit back to destination $1. Locks its row; zero rows mean that its circuit breaker is open. */
+export function refundRateSql(names: OutboxNames): string {
+  return `update ${names.destination} set resume_at = resume_at - ${milliseconds('$2::float8')} where destination = $1 and failures = 0`;
+}
+
+/** Those of the destinations $1 that have a pending delivery. Reads the start of `…_unordered` and `…_lane`; locks nothing. */
+export function findBusySql(names: OutboxNames): string {
+  const any = (kind: string, order: string): string =>
+    `(select d.id from ${names.delivery} d where d.destination = n.destination and ${kind} order by ${order} limit 1) is not null`;
+  return `select n.destination from unnest($1::text[]) as n(destination)
+where ${any(IS_UNORDERED, 'd.available_at, d.id')}
+  or ${any(`d.status = ${PENDING} and d.lane is not null`, 'd.lane, d.id')}`;
+}
+
+/** Adds $2 deliveries to the flow of destination $1, and says that it moves. Locks its row. */
+export function noteProgressSql(names: OutboxNames): string {
+  return `update ${names.destination} set delivered = delivered + $2, progressed_at = clock_timestamp() where destination = $1`;
+}
+
+/**
+ * Marks the unmarked destinations that are not among $1, and unmarks those that are. Locks the rows that change, and skips
+ * locked ones, which another process is serving. No rows: the marks were right.
+ */
+export function markUnconfiguredSql({ destination }: OutboxNames): string {
+  return `update ${destination} set unconfigured_at = case when unconfigured_at is null then now() end
+where destination in (
+  select destination from ${destination}
+  where (unconfigured_at is not null) = (destination = any($1::text[])) for update skip locked
+)`;
+}
+
+/** Reads the destination table and locks nothing. No rows: no starting dispatcher has lacked a destination. */
+export function listMarksSql({ destination }: OutboxNames): string {
+  return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} where unconfigured_at is not null`;
+}

@@ -1,0 +1,140 @@
+import { FAILURES_IN_A_ROW, PENDING } from '../../database/delivery-state.js';
+import { namedParameters } from '../../database/parameters.js';
+import { milliseconds } from '../../database/sql-time.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
+
+export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });
+export const RESUME_ALL = namedParameters({ destination: 'text', perReceiver: 'int' });
+
+/** Makes due what a list of Resume objects selects. Uses `…_by_receiver` and skips locked rows. */
+export function resumeChosenSql(names: OutboxNames): string {
+  const p = RESUME_CHOSEN.placeholders;
+  return `with wanted as (
+  select w.receiver, w.count, 0 as from_id
+  from json_to_recordset(${p.resumes}) as w(receiver text, count int, "ignoresBreaker" boolean)
+  where w."ignoresBreaker" or not exists (select from ${names.receiver} r
+    where r.destination = ${p.destination} and r.receiver = w.receiver and r.failures > 0)
+)
+${resumeWanted(names, p.destination)}`;
+}
+
+/**
+ * The same for every receiver with postponed deliveries. One whose circuit breaker is open gets one delivery when its probe
+ * is due: the newest or a random one, because bad events may be at the front. Reads a few index entries per receiver.
+ * Returns one row: whether any delivery was postponed.
+ */
+export function resumeAllSql(names: OutboxNames): string {
+  const p = RESUME_ALL.placeholders;
+  const nextAfter = (key: string): string =>
+    `(select d.receiver ${postponed(names, p.destination)} and d.receiver > ${key} order by d.receiver limit 1)`;
+  const end = (direction: string): string =>
+    `(select d.id ${postponed(names, p.destination)} and d.receiver >= a.receiver and d.receiver <= a.receiver
+      order by d.receiver ${direction}, d.id ${direction} limit 1)`;
+  const anywhere = `(${end('desc')} - floor(greatest(0, 2 * random() - 1) * (${end('desc')} - ${end('asc')})))::bigint`;
+  return `with recursive awaited(receiver) as (
+  select ${nextAfter("''")}
+  union all
+  select ${nextAfter('a.receiver')} from awaited a where a.receiver is not null
+), wanted as materialized (
+  select a.receiver, case when probe.is_due is null then ${p.perReceiver} else probe.is_due::int end as count,
+    case when probe.is_due then ${anywhere} else 0 end as from_id
+  from awaited a
+  left join lateral (select r.resume_at <= now() as is_due from ${names.receiver} r
+    where r.destination = ${p.destination} and r.receiver = a.receiver and r.failures > 0 limit 1) probe on true
+  where a.receiver is not null
+), resumed as (
+  ${resumeWanted(names, p.destination)}
+)
+select exists (select from wanted)`;
+}
+
+/** The key is a range so that only `…_by_receiver` can supply the order, whatever the statistics say. */
+function resumeWanted(names: OutboxNames, destination: string): string {
+  return `update ${names.delivery} set is_postponed = false, available_at = least(available_at, now())
+  where id = any (array(
+    select oldest.id from wanted w cross join lateral (
+      select d.id ${postponed(names, destination)} and d.receiver >= w.receiver and d.receiver <= w.receiver
+        and d.id >= w.from_id and d.lease_until is null
+      order by d.receiver, d.id limit w.count for update skip locked) oldest))`;
+}
+
+function postponed(names: OutboxNames, destination: string): string {
+  return `from ${names.delivery} d where d.destination = ${destination} and d.status = ${PENDING} and d.is_postponed`;
+}
+
+const AGGREGATES_PER_PASS = 200;
+
+/**
+ * Resumes each head of destination $1 that is still marked as waiting, because the trigger did not fire when its predecessor
+ * left. A pass examines a bounded run of aggregates from a random key on, so that repeated passes reach all of them without
+ * a stored position. Uses `…_waiting` and `…_key`, and skips locked rows. Zero rows are the normal case.
+ */
+export function repairWaitingSql(names: OutboxNames): string {
+  const first = (condition: string): string =>
+    `(select d.ordering_key from ${names.delivery} d
+      where d.destination = $1 and d.status = ${PENDING} and d.is_waiting and ${condition} order by d.ordering_key limit 1)`;
+  const nextInRing = (key: string): string => `coalesce(${first(`d.ordering_key > ${key}`)}, ${first('true')})`;
+  return `with recursive start(key) as materialized (
+  select ((random() - 0.5) * 1.8e19)::bigint
+), ring(key) as (
+  select ${nextInRing('s.key')} from start s
+  union
+  select ${nextInRing('r.key')} from ring r
+), heads as (
+  select ${headOf(names, 'r.key', '$1')} as id from (select key from ring limit ${AGGREGATES_PER_PASS}) r
+)
+update ${names.delivery} set is_waiting = false, has_waiters = true
+where id = any (array(
+  select h.id from ${names.delivery} h where h.id = any (array(select id from heads)) and h.is_waiting for update skip locked))`;
+}
+
+export const RETRY_EARLY = namedParameters({
+  destination: 'text',
+  receiver: 'text',
+  afterId: 'bigint',
+  attemptTimesMs: 'float8[]',
+});
+
+const RETRIES_PER_PASS = 1000;
+
+/**
+ * Makes the next retries of a receiver due, except those that are ahead of their schedule. A receiver that recovers and fails
+ * again and again therefore cannot use up the attempts. Uses `…_by_receiver` and skips locked rows. Returns one row: the last
+ * id, or null if there are no more.
+ */
+export function retryEarlySql(names: OutboxNames): string {
+  const p = RETRY_EARLY.placeholders;
+  return `with made_due as (
+  update ${names.delivery} set available_at = now()
+  where id = any (array(select d.id from ${names.delivery} d
+    where d.destination = ${p.destination} and d.status = ${PENDING} and not d.is_postponed
+      and d.receiver >= ${p.receiver} and d.receiver <= ${p.receiver} and d.id > ${p.afterId}
+      and d.available_at > now() and d.lease_until is null
+      and d.failed_at + ${milliseconds(`(${p.attemptTimesMs})[d.attempts]`)} <= now()
+    order by d.receiver, d.id limit ${RETRIES_PER_PASS} for update skip locked))
+  returning id
+)
+select case when count(*) = ${RETRIES_PER_PASS} then max(id) end from made_due`;
+}
+
+/** The search examines at most this many deliveries of each kind. */
+const MOST_EXAMINED = 5000;
+
+/**
+ * Finds the newest due delivery of destination $1 that has never failed. Uses `…_unordered` and `…_ready`; locks nothing.
+ * Returns its time in µs since 1970, or null. Zero rows mean that no run of bad events can be holding it up.
+ */
+export function findUntriedSql(names: OutboxNames): string {
+  const newest = [IS_UNORDERED, IS_READY].map(
+    (kind) => `(select s.available_at
+    from (select d.* from ${names.delivery} d where d.destination = $1 and ${kind} and d.available_at <= now()
+      order by d.available_at desc, d.id desc limit ${MOST_EXAMINED}) s
+    where s.last_error is null and s.lease_until is null and (s.lane is null or s.id = ${headOf(names, 's.ordering_key', '$1')})
+    limit 1)`,
+  );
+  return `select extract(epoch from greatest(${newest.join(', ')})) * 1000000
+from ${names.destination}
+where destination = $1 and failed_count >= ${FAILURES_IN_A_ROW} and not is_down
+  and case when failures > 0 then resume_at <= now() else failing_since < now() - interval '5 seconds' end`;
+}

@@ -1,0 +1,161 @@
+import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
+import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
+import type { Replication } from '../../operations/doctor/inspection/database-inspection.js';
+import { replicationObstacles } from '../control/relay-slots.js';
+
+const DAY_MS = 86_400_000;
+const GIB = 1_073_741_824;
+
+/** What the server lets be read, and when it stops keeping it. */
+export const relayServerCheck: Check = {
+  name: 'relay server',
+  isAtStart: true,
+  needsPrimary: true,
+  async look({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { slot } = await outbox.relay.read();
+    if (slot === undefined && (outbox.options?.relay ?? 'poll') === 'poll') return undefined;
+    const replication = await database.replication(outbox.names);
+    const { keptBytes, idleTimeoutMs, maxSlots } = replication;
+    // One of the slots is ours already; rights are those of who reads.
+    const obstacles = replicationObstacles({
+      ...replication,
+      slots: slot === undefined ? replication.slots : 0,
+      mayReplicate: replication.mayReplicate || (outbox.options?.relay ?? 'poll') === 'poll',
+    });
+    if (obstacles.length > 0) {
+      return problem(
+        `the WAL cannot be read: ${obstacles.join('; ')}`,
+        slot === undefined ? 'Events are polled until this is fixed.' : 'Events are not delivered until this is fixed.',
+      );
+    }
+    if (idleTimeoutMs !== undefined && idleTimeoutMs < DAY_MS) {
+      return warning(
+        `"idle_replication_slot_timeout" is ${durationInWords(idleTimeoutMs)}: PostgreSQL invalidates the slot after that much idle time`,
+        'Set it to 0, or to longer than your longest downtime. Replacing a lost slot briefly locks the event log.',
+      );
+    }
+    const leastKept = Math.max(GIB, outbox.options?.wal.warnRetainedBytes ?? 0);
+    if (keptBytes !== undefined && keptBytes < leastKept) {
+      return warning(
+        `"max_slot_wal_keep_size" is ${bytesInWords(keptBytes)}: PostgreSQL invalidates the slot when the reader is that far behind`,
+        `Set it to more than ${bytesInWords(leastKept)}, the warning threshold, or to -1.`,
+      );
+    }
+    return ok(
+      `the server supports logical replication; ${replication.slots} of ${maxSlots} replication slots are taken`,
+    );
+  },
+};
+
+/** At start the reader finds out by itself. */
+export const relayConnectionCheck: Check = {
+  name: 'relay connection',
+  isAtStart: false,
+  async look({ database, outbox }) {
+    const options = outbox?.options;
+    if (options === undefined || options.relay === 'poll') return undefined;
+    if (options.wal.connection !== undefined) return ok('the WAL is read through "wal.connection"');
+    if (!(await database.isPooled())) return ok('connections reach PostgreSQL directly');
+    return problem(
+      'connections go through a pooler, and the WAL cannot be read through it',
+      'Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.',
+    );
+  },
+};
+
+/** PostgreSQL passes over what a publication does not name, and says nothing of it. */
+export const relayPublicationCheck: Check = {
+  name: 'relay publication',
+  isAtStart: false,
+  async look({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { slot, lost } = await outbox.relay.read();
+    if (slot === undefined) return undefined;
+    const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
+    if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
+    return problem(
+      `the publication ${slot} is misconfigured: ${wrong}`,
+      'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
+    );
+  },
+};
+
+function wrongWith({ publication, isLogPartitioned }: Replication): string | undefined {
+  if (publication === undefined) return 'it does not exist';
+  if (!publication.hasLog) return 'it does not include the event log';
+  if (publication.hasFilter) return 'it has a row filter';
+  if (publication.hasColumns) return 'it has a column list';
+  if (!publication.inserts) return 'it does not publish inserts';
+  if (isLogPartitioned && !publication.byRoot)
+    return 'it publishes under partition names, because it lacks publish_via_partition_root';
+  return undefined;
+}
+
+/** Not asked at start: another process may be in the middle of a switch. */
+export const relaySlotCheck: Check = {
+  name: 'relay slot',
+  isAtStart: false,
+  needsPrimary: true,
+  async look({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { slot, isLeftOver } = await database.replication(outbox.names);
+    if (isLeftOver) {
+      return warning(
+        `an interrupted switch or a reset of the tables left the replication slot ${slot}, which has no reader and retains WAL`,
+        `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
+      );
+    }
+    const { relay, slot: known } = await outbox.relay.read();
+    return relay === 'poll' && known === undefined ? undefined : ok('no slot is left over');
+  },
+};
+
+/** Not asked at start: then the reader may be about to begin. */
+export const relayReaderCheck: Check = {
+  name: 'relay reader',
+  isAtStart: false,
+  async look({ outbox }) {
+    if (outbox === undefined) return undefined;
+    const { relay, slot, slotState, lost, reader, error, retainedBytes = 0, unreadBytes } = await outbox.relay.read();
+    const options = outbox.options;
+    if (slot === undefined && relay === 'poll') {
+      return options !== undefined && options.relay !== 'poll'
+        ? warning(
+            `the configuration has \`relay: '${options.relay}'\`, but the active mode is "poll"`,
+            options.relay === 'wal-only'
+              ? 'Remove the option: "wal-only" is deprecated.'
+              : 'Run `outbox relay switch wal` while the application is running. The application log shows why it did not switch automatically.',
+          )
+        : undefined;
+    }
+    if (slotState === 'lost') {
+      return problem(
+        `the replication slot ${slot ?? 'of the relay'} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread events are lost' : 'unread events remain in the event log'}`,
+        "Start an application with `relay: 'wal'`, which replaces the slot. If that fails, check the application log.",
+      );
+    }
+    if (reader === undefined) {
+      const unread = unreadBytes === undefined ? '' : `; ${bytesInWords(unreadBytes)} are unread`;
+      return problem(
+        `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}${unread}`,
+        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
+      );
+    }
+    if (error !== undefined) {
+      return problem(
+        `${reader} cannot read the WAL (${error})`,
+        'Check its replication connection and its application log.',
+      );
+    }
+    if (options !== undefined && retainedBytes >= options.wal.warnRetainedBytes) {
+      return warning(
+        `the slot ${slot} retains ${bytesInWords(retainedBytes)} of WAL`,
+        'Check whether the reader advances (`outbox relay status`), and look for long-running transactions.',
+      );
+    }
+    const hint =
+      options?.relay === 'poll' ? "; the reader uses another configuration, because this one has `relay: 'poll'`" : '';
+    return ok(`${reader} reads the WAL${hint}`);
+  },
+};

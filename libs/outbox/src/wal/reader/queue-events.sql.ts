@@ -1,0 +1,161 @@
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+import { isPublished } from '../control/relay-ddl.js';
+
+/**
+ * Queues the events of $7 (JSON: place, id, xid, ordering_key), in their order, and moves the position of the reader of
+ * epoch $1 on to $2: all transactions whose commits begin before it are in the queue. Of the one that commits at $3
+ * the first $4 events are, too. Renews the lease to $5 ms. All of it or nothing, in one commit, which waits for the disk if $6.
+ *
+ * Answers one JSON object. Not `isVisible`: the WAL was faster than the commit, which waits for a standby; nothing was done, ask
+ * again. Not `isPublished`: the publication is not the one of the slot any more, so something may have been passed over;
+ * nothing was done. Not `isHeld`: somebody else reads now; nothing was done. `gone`: ids that are in no row of the log any more.
+ *
+ * Locks the row of the relay, and nothing else that exists. Rides the primary key of the log.
+ */
+export function queueReadEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'f.id',
+    destination: 'd.destination',
+    ordering_key: 'f.ordering_key',
+    payload_bytes: 'f.payload_bytes',
+  });
+  return `with input as materialized (
+  select place, id, xid, ordering_key
+  from json_to_recordset($7::json) as t(place int, id uuid, xid xid8, ordering_key bigint)
+), ${fencedProgress(names)}, found as materialized (
+  select i.place, i.ordering_key, e.id, e.destinations, coalesce(octet_length(e.payload::text), 0) as payload_bytes
+  from input i join ${names.event} e on e.id = i.id
+  where exists (select from held)
+), queued as (
+  ${insert}
+  from found f cross join lateral unnest(f.destinations) as d(destination)
+  order by f.place
+  on conflict (event_id, destination) do nothing
+  returning destination
+)
+select json_build_object(${PROGRESS_FACTS},
+  'destinations', array(select distinct destination::text from queued),
+  'gone', case when exists (select from held) then array(select i.id::text from input i where i.id not in (select id from found)) end)`;
+}
+
+/** What a message holds, as columns. */
+const COLUMNS = `id uuid, xid xid8, created_at timestamptz, aggregatetype varchar(255), aggregateid varchar(255), type varchar(255),
+    payload jsonb, headers jsonb, version int, ordering_key bigint, payload_bytes int, destinations varchar(100)[]`;
+
+/**
+ * Stores and queues the events of the messages $7 (a JSON list), in their order, which is that of their commits; numbers
+ * those of an ordered aggregate on. As queue-read-events.sql.ts, it moves the position of epoch $1 on ($2 to $6) in the
+ * same commit, and answers `isVisible`, `isPublished`, `isHeld`, and the `destinations` that have something new.
+ *
+ * A transaction that emitted first may commit last, but consumers take a later time with a lower sequence for a restore.
+ * So an ordered event is not dated before an ordered event that committed earlier, in this batch or up to $9, the
+ * `newestAt` of the previous batch.
+ *
+ * An id that is in the log already is not stored again. Such an event, and what could not be read ($8: problem, content,
+ * in base64), is written into the record of operations, where it stays; `doubles` are those ids.
+ *
+ * The dispatcher's connections know no join but the nested loop, which is too slow for two lists of a batch. So an event finds its counter
+ * by position, and what was stored in a hashed subplan, which `is true` makes of it.
+ *
+ * Locks the row of the relay and, in key order, the counters of the aggregates. Rides the primary key of the log.
+ */
+export function queueSentEventsSql(names: OutboxNames): string {
+  const insert = insertDeliveries(names, {
+    event_id: 'n.id',
+    destination: 'd.destination',
+    ordering_key: 'n.ordering_key',
+    payload_bytes: 'coalesce(n.payload_bytes, 0)',
+  });
+  return `with input as materialized (
+  select m.place, m.message, e.*, row_number() over (partition by e.id order by m.place) as nth
+  from json_array_elements($7::json) with ordinality as m(message, place)
+    cross join lateral json_to_record(m.message) as e(${COLUMNS})
+), ${fencedProgress(names)}, fresh as materialized (
+  select i.* from input i
+  where i.nth = 1 and exists (select from held) and not exists (select from ${names.event} e where e.id = i.id)
+), counted as materialized (
+  insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
+  select f.aggregatetype, f.aggregateid, count(*)
+  from fresh f where f.ordering_key is not null
+  group by f.aggregatetype, f.aggregateid
+  order by f.aggregatetype, f.aggregateid
+  on conflict (aggregatetype, aggregateid) do update set sequence = a.sequence + excluded.sequence
+  returning a.aggregatetype, a.aggregateid, a.sequence
+), numbered as materialized (
+  select f.*, case when f.ordering_key is not null then
+    (array(select sequence from counted order by aggregatetype, aggregateid))[
+      dense_rank() over (partition by f.ordering_key is null order by f.aggregatetype, f.aggregateid)]
+    + 1 - row_number() over (partition by f.aggregatetype, f.aggregateid, f.ordering_key is null order by f.place desc)
+    end as sequence,
+    case when f.ordering_key is not null then
+      least(greatest($9::timestamptz, max(f.created_at) over (partition by f.ordering_key is null order by f.place)), now())
+    end as not_before
+  from fresh f
+  order by f.place
+), stored as (
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations, created_at)
+  select n.id, n.aggregatetype, n.aggregateid, n.type, coalesce(n.payload, 'null'), coalesce(n.headers, '{}'), n.version, n.sequence,
+    n.destinations, greatest(n.created_at, n.not_before)
+  from numbered n
+  on conflict (id) do nothing
+  returning id
+), queued as (
+  ${insert}
+  from numbered n cross join lateral unnest(n.destinations) as d(destination)
+  where (n.id in (select id from stored)) is true
+  order by n.place
+  returning destination
+), doubled as materialized (
+  select i.id, i.message from input i
+  where exists (select from held) and (i.nth > 1 or not exists (select from stored s where s.id = i.id))
+), recorded as (
+  insert into ${names.operation} (actor, action, reason, details, affected)
+  select 'the relay', 'relay-event-passed-over', p.problem, jsonb_build_object('content', p.content), 1
+  from (
+    select u.problem, u.content from json_to_recordset($8::json) as u(problem text, content text)
+    where exists (select from held)
+    union all
+    select 'its id is in the log already', encode(convert_to(d.message::text, 'UTF8'), 'base64') from doubled d
+  ) p
+)
+select json_build_object(${PROGRESS_FACTS}, 'newestAt', (select max(not_before) from numbered),
+  'destinations', array(select distinct destination::text from queued), 'doubles', array(select id::text from doubled))`;
+}
+
+/** Fails where the message $1 is one that PostgreSQL cannot take apart. */
+export const CHECK_SENT_EVENT_SQL = `select id from json_to_record($1::json) as e(${COLUMNS})`;
+
+/**
+ * Two expressions of a `with` list behind `input`, whose `xid` are transactions: `gate` tells whether others see them all and
+ * whether the publication is still the one of the slot, and
+ * `held`, which is empty for a reader that was fenced off, moves the position of epoch $1 on: everything whose commit begins
+ * before $2 is in the queue, and of the transaction that commits at $3 the first $4 events. Renews the lease to $5 ms. $6
+ * whether the commit waits for the disk.
+ *
+ * Locks the row of the relay. The horizon is a snapshot of which everything has been read: it was taken before the position
+ * that has been passed by now.
+ */
+function fencedProgress(names: OutboxNames): string {
+  return `gate as materialized (
+  select coalesce(bool_and(pg_visible_in_snapshot(xid, pg_current_snapshot())), true) as is_visible,
+    (select ${isPublished(names)} from ${names.relay} r where r.epoch = $1::bigint) as is_published
+  from input
+), held as (
+  update ${names.relay} r
+  set position = greatest($2::pg_lsn, r.position), part_lsn = $3::pg_lsn, part_taken = $4::int,
+    lease_until = clock_timestamp() + $5::float8 * interval '1 millisecond', last_error = null,
+    horizon = case when r.next_lsn <= $2::pg_lsn then r.next_horizon else r.horizon end,
+    horizon_at = case when r.next_lsn <= $2::pg_lsn then r.next_horizon_at else r.horizon_at end,
+    next_horizon = case when r.next_lsn > $2::pg_lsn then r.next_horizon else pg_current_snapshot() end,
+    next_horizon_at = case when r.next_lsn > $2::pg_lsn then r.next_horizon_at else now() end,
+    next_lsn = case when r.next_lsn > $2::pg_lsn then r.next_lsn else pg_current_wal_insert_lsn() end
+  where r.epoch = $1::bigint and (select is_visible and is_published from gate)
+  returning set_config('synchronous_commit', case when not $6::boolean then 'off'
+    else coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on') end, true) as commit
+)`;
+}
+
+/** What became of it, as members of a JSON object. */
+const PROGRESS_FACTS = `'isVisible', (select is_visible from gate), 'isPublished', (select is_published from gate),
+  'isHeld', exists (select from held)`;
