@@ -5,15 +5,15 @@ import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-p
 import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
 import type {
   Claim,
-  DeliveryStore,
   DispatchStore,
   Finalization,
   WindowRequest,
 } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
 import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { DeliveryStore } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
+import { TestDeliveryStore } from './test-delivery-store.js';
 
 export const DESTINATION = 'memory';
 export const tableNames = outboxNames('public', resolveTables());
@@ -65,7 +65,7 @@ export async function startOutboxQueue(options: OutboxAppOptions = {}): Promise<
       onIdleError: () => undefined,
     });
     pools.push(pool);
-    return Object.assign(new PostgresDeliveryStore(pool, tableNames, completion), {
+    return Object.assign(new TestDeliveryStore(pool, tableNames, completion), {
       breakers: new PostgresReceiverStore(pool, tableNames),
     });
   };

@@ -121,7 +121,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
   it("abandoning a switch to polling does not release another process's switch", async () => {
     const seized = `update outbox_delivery_relay set epoch = epoch + 1, owner = $1, lease_until = now() + $2::interval`;
     await app.database.query(seized, ['switch to polling', '1 minute']);
-    await new PostgresRelayControl(app.dataSource, tableNames).abandonEnding();
+    await new PostgresRelayControl(app.dataSource, tableNames).abandonSwitchToPoll();
     expect((await relayRow(app)).owner).toBe('switch to polling');
     await app.database.query(seized, [null, '0']);
     await isReading(app);

@@ -206,6 +206,6 @@ export type {
   TimelineStep,
 } from './operations/search/event-views.js';
 export { getOutboxToken, InjectOutbox, OutboxModule, type OutboxOptionsFactory } from './outbox.module.js';
-export type { DestinationTally, LostEvents } from './wal/control/relay-control.js';
+export type { DestinationTally, LostEvents } from './wal/control/relay-change.js';
 export { RelayService, type RelaySwitchOptions, type RelaySwitchReport } from './wal/relay.service.js';
 export type { RelayHealth, RelayState } from './wal/relay-state.js';

@@ -6,10 +6,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { runSteps } from '../../../libs/outbox/src/core/database/run-steps.js';
 import type { Step } from '../../../libs/outbox/src/core/database/sql-client.js';
-import { PostgresDeliveryStore } from '../../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { noted, startOutboxApp, step } from '../../support/outbox-app.js';
 import { mustClaim, startOutboxQueue, tableNames } from '../../support/outbox-queue.js';
+import { TestDeliveryStore } from '../../support/test-delivery-store.js';
 
 const insert = (value: number): Step => ({
   statement: { name: 'insert-one', text: 'insert into one (value) values ($1) returning value' },
@@ -109,7 +109,7 @@ describe('the rows of a claim', () => {
         execute: async (steps: readonly Step[]) =>
           (await pool.execute(steps)).map(({ rows, count: of }) => ({ rows: rows.toReversed(), count: of })),
       };
-      const store = Object.assign(new PostgresDeliveryStore(backwards, tableNames, 'delete'), {
+      const store = Object.assign(new TestDeliveryStore(backwards, tableNames, 'delete'), {
         breakers: queue.openStore().breakers,
       });
       const claim = await mustClaim(store);

@@ -4,7 +4,7 @@ import { InboxModule, InboxService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { DatabaseFailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../../../libs/outbox/src/core/database/data-source-client.js';
 import { WakeUpConnection } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-connection.js';
 import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
@@ -94,7 +94,7 @@ describe('with the client of pg-native', () => {
   });
 
   it('a parked message keeps its bytes', async () => {
-    const store = DatabaseFailedMessageStore.onPostgres(new DataSourceClient(app.dataSource), resolveInboxNames());
+    const store = FailedMessageStore.onPostgres(new DataSourceClient(app.dataSource), resolveInboxNames());
     const body = Buffer.from([0xff, 0x00, 0x5c, 0x22]);
     const failure = { consumer: 'shipping', messageId: 'm', eventType: undefined, error: 'unreadable' };
     await store.park(failure, { source: 'queue', contentType: 'application/octet-stream', headers: {}, body });

@@ -4,12 +4,12 @@ import type {
   Claim,
   ClaimAnswer,
   ClaimedDelivery,
-  DeliveryStore,
   EarlyRetries,
   Finalization,
   ReapedDelivery,
   WindowRequest,
 } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';

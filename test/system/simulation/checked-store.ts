@@ -2,7 +2,6 @@ import type {
   Claim,
   ClaimAnswer,
   ClaimOutcomes,
-  DeliveryStore,
   DispatchStore,
   Finalized,
   WindowRequest,
@@ -14,6 +13,7 @@ import type {
   ReceiverStore,
   TripRequest,
 } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import type { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkOutageCharges } from './check-outage.js';

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { DatabaseFailedMessageStore, type FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
+import { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../core/database/data-source-client.js';
 import { withQuestionMarks } from '../core/database/parameters.js';
 import { Turns } from '../core/database/turns.js';
@@ -56,7 +56,7 @@ export function inboxDatabaseOf(
       store: new PostgresInboxStore(names, statements),
       component: inboxComponent(names),
       retention: postgresProcessedEventRetention(new Turns(dataSource, `retention of ${names.processed}`), names),
-      failed: DatabaseFailedMessageStore.onPostgres(client, names),
+      failed: FailedMessageStore.onPostgres(client, names),
       audit: new InboxAuditLog(client, names),
       erasure: new MessageErasure(names, 'postgres'),
       backlog: postgresInboxBacklog(client, names),
@@ -70,7 +70,7 @@ export function inboxDatabaseOf(
       store: new SqliteInboxStore(names),
       component,
       retention: sqliteProcessedEventRetention(client, names),
-      failed: DatabaseFailedMessageStore.onSqlite(client, names),
+      failed: FailedMessageStore.onSqlite(client, names),
       audit: new InboxAuditLog(client, names, withQuestionMarks),
       erasure: new MessageErasure(names, 'sqlite'),
       backlog: sqliteInboxBacklog(client, names),

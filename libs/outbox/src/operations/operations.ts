@@ -92,7 +92,7 @@ export function createOutboxOperations(
     ),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),
     partitions,
-    relay: new RelayService(relay, relay, emitted),
+    relay: new RelayService(relay, emitted),
     replays: new ReplayService(
       new PostgresReplayStore(client, names, new BetweenErasuresClient(dataSource, names)),
       emitted,

@@ -4,16 +4,17 @@ import { byTheRelay } from '../core/manual-changes/manual-change.js';
 import { describeError } from '../core/support/errors/describe-error.js';
 import { monotonicMs } from '../core/support/runtime/clock.js';
 import { logLine } from '../core/support/runtime/log-line.js';
-import type { RelayChange, RelayControl } from './control/relay-control.js';
+import type { PostgresRelayControl } from './control/postgres-relay-control.js';
+import type { RelayChange } from './control/relay-change.js';
 import { lsnText } from './lsn.js';
 import type { RestoredEvents } from './reader/queue-unread.js';
 import type { RelayState } from './relay-state.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */
-const BEGIN_AGAIN_MS = 30_000;
+const RETRY_SWITCH_MS = 30_000;
 /** When a slot is given up, the reader may come to the end of the WAL, or what is unread is queued from the log. */
-const FIRST_CHOICE = 'initial mode from the "relay" option';
-const HOLD = { lockTimeoutMs: 3000, catchUpMs: 2000 };
+const INITIAL_MODE_REASON = 'initial mode from the "relay" option';
+const SWITCH_TIMEOUTS = { lockTimeoutMs: 3000, catchUpMs: 2000 };
 /** The reader's lease is not renewed meanwhile. */
 const MARK_RESTORED_FOR_MS = 500;
 
@@ -23,28 +24,28 @@ const MARK_RESTORED_FOR_MS = 500;
  */
 export class RelayUpkeep {
   private isWarned = false;
-  private beginAgainAt = 0;
+  private retrySwitchAt = 0;
   /** Begun by this process, which wants more: emitters write no rows once somebody reads. */
-  private isToSendOnly = false;
+  private isWalOnlyPending = false;
   /** The time of the switch after which restored events were last looked for. */
   private markedAfterMs: number | undefined;
 
   constructor(
-    private readonly control: RelayControl,
+    private readonly control: PostgresRelayControl,
     private readonly restored: RestoredEvents,
     private readonly options: Pick<ResolvedOptions, 'relay' | 'wal'>,
     private readonly logger: Logger,
     private readonly onQueued: (destinations: readonly string[]) => void,
   ) {}
 
-  async look(): Promise<void> {
+  async checkSlot(): Promise<void> {
     const state = await this.control.read();
     if (state.isEnding) return;
     if (state.slotState === 'lost') return this.replace(state);
     if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
     await this.markRestoredEvents(state);
     const { retainedBytes = 0 } = state;
-    if (this.isToSendOnly && state.reader !== undefined) await this.sendOnly();
+    if (this.isWalOnlyPending && state.reader !== undefined) await this.switchToWalOnly();
     const { warnRetainedBytes, giveUpRetainedBytes } = this.options.wal;
     const isGivenUp =
       state.relay !== 'wal-only' && giveUpRetainedBytes !== undefined && retainedBytes >= giveUpRetainedBytes;
@@ -63,30 +64,30 @@ export class RelayUpkeep {
 
   /** The events are polled meanwhile. */
   private async begin(): Promise<void> {
-    if (monotonicMs() < this.beginAgainAt) return;
-    this.beginAgainAt = monotonicMs() + BEGIN_AGAIN_MS;
+    if (monotonicMs() < this.retrySwitchAt) return;
+    this.retrySwitchAt = monotonicMs() + RETRY_SWITCH_MS;
     try {
-      const change = await this.control.beginReading(byTheRelay(FIRST_CHOICE));
+      const change = await this.control.switchToWal(byTheRelay(INITIAL_MODE_REASON));
       if (change.kind !== 'changed') {
-        this.beginAgainAt = 0;
+        this.retrySwitchAt = 0;
         return;
       }
       this.logger.log('switched to the WAL relay');
-      this.isToSendOnly = this.options.relay === 'wal-only';
+      this.isWalOnlyPending = this.options.relay === 'wal-only';
     } catch (error) {
       this.logger.error(logLine('cannot switch to the WAL relay, polling continues', { error: describeError(error) }));
     }
   }
 
-  private async sendOnly(): Promise<void> {
-    const change = await this.control.sendOnly(byTheRelay(FIRST_CHOICE), HOLD);
+  private async switchToWalOnly(): Promise<void> {
+    const change = await this.control.switchToWalOnly(byTheRelay(INITIAL_MODE_REASON), SWITCH_TIMEOUTS);
     if (change.kind === 'changed') this.logger.log('switched to wal-only mode');
-    this.isToSendOnly = change.kind !== 'changed' && change.kind !== 'it was so';
+    this.isWalOnlyPending = change.kind !== 'changed' && change.kind !== 'unchanged';
   }
 
   private async replace({ relay, slot, lost, isRestored }: RelayState): Promise<void> {
     const change = await this.control.replaceLostSlot(byTheRelay(`the replication slot was lost: ${lost}`));
-    this.tell(change, 'the replication slot was lost, possibly unread events were queued from the event log', {
+    this.reportChange(change, 'the replication slot was lost, possibly unread events were queued from the event log', {
       slot,
       lost,
     });
@@ -108,11 +109,11 @@ export class RelayUpkeep {
 
   private async giveUp({ slot, retainedBytes }: RelayState): Promise<void> {
     const reason = `the slot retained ${retainedBytes} bytes of WAL, the limit is ${this.options.wal.giveUpRetainedBytes}`;
-    const change = await this.control.endReading(byTheRelay(reason), HOLD);
-    this.tell(change, 'the replication slot was dropped, switched to polling', { slot, retainedBytes });
+    const change = await this.control.switchToPoll(byTheRelay(reason), SWITCH_TIMEOUTS);
+    this.reportChange(change, 'the replication slot was dropped, switched to polling', { slot, retainedBytes });
   }
 
-  private tell(
+  private reportChange(
     change: RelayChange,
     phrase: string,
     facts: Readonly<Record<string, string | number | undefined>>,

@@ -5,14 +5,8 @@ import { RelayNotChangedError } from '../core/support/errors/upkeep-errors.js';
 import { monotonicMs, wallClockMs } from '../core/support/runtime/clock.js';
 import type { Signal } from '../core/support/runtime/signal.js';
 import { pause } from '../core/support/runtime/wait.js';
-import type {
-  DestinationTally,
-  HoldBounds,
-  LostEvents,
-  RelayChange,
-  RelayControl,
-  RelayTallies,
-} from './control/relay-control.js';
+import type { PostgresRelayControl } from './control/postgres-relay-control.js';
+import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './control/relay-change.js';
 import type { RelayState } from './relay-state.js';
 
 /** The result of `switchTo()`. */
@@ -52,7 +46,7 @@ export interface RelaySwitchOptions {
   readonly since?: Date;
 }
 
-const LOOK_EVERY_MS = 100;
+const CHECK_EVERY_MS = 100;
 const RETRY_BASE_MS = 50;
 const HOUR_MS = 3_600_000;
 /** Times that a change is tried while transactions hold the log, or another process changes the relay. */
@@ -61,8 +55,8 @@ const ATTEMPTS = 5;
 /** Reports and switches the relay mode while applications are running. */
 export class RelayService {
   constructor(
-    private readonly control: RelayControl,
-    private readonly tallies: RelayTallies,
+    private readonly control: PostgresRelayControl,
+
     /** Told the name of a destination that has work again. */
     private readonly emitted: Signal<string>,
   ) {}
@@ -109,7 +103,7 @@ export class RelayService {
       lost: result.lost,
       reader: after.reader,
       since,
-      tallies: await this.tallies.tally(since),
+      tallies: await this.control.tally(since),
     };
   }
 
@@ -117,35 +111,35 @@ export class RelayService {
     before: RelayState,
     relay: Relay,
     change: ManualChange,
-    bounds: HoldBounds,
+    bounds: SwitchTimeouts,
     readerWithinMs: number,
   ): Promise<Changed> {
-    if (relay === 'poll') return this.endReading(change, bounds);
+    if (relay === 'poll') return this.switchToPoll(change, bounds);
     const isSent = before.relay === 'wal-only' && before.slotState !== 'lost';
     if (isSent)
-      return relay === 'wal' ? this.insistently(() => this.control.storeAgain(change, bounds)) : NOTHING_CHANGED;
-    const begun = await this.insistently(() => this.control.beginReading(change));
+      return relay === 'wal' ? this.withRetries(() => this.control.leaveWalOnly(change, bounds)) : NOTHING_CHANGED;
+    const begun = await this.withRetries(() => this.control.switchToWal(change));
     if (begun.isChanged) await this.requireReader(change, readerWithinMs, bounds.lockTimeoutMs);
     if (relay === 'wal') return begun;
-    const sent = await this.insistently(() => this.control.sendOnly(change, bounds));
+    const sent = await this.withRetries(() => this.control.switchToWalOnly(change, bounds));
     return { ...begun, isChanged: begun.isChanged || sent.isChanged, pausedMs: begun.pausedMs + sent.pausedMs };
   }
 
-  private async endReading(change: ManualChange, bounds: HoldBounds): Promise<Changed> {
+  private async switchToPoll(change: ManualChange, bounds: SwitchTimeouts): Promise<Changed> {
     try {
-      return await this.insistently(() => this.control.endReading(change, bounds));
+      return await this.withRetries(() => this.control.switchToPoll(change, bounds));
     } catch (error) {
       // Where this fails too, others read on a minute later.
-      await this.control.abandonEnding().catch(() => undefined);
+      await this.control.abandonSwitchToPoll().catch(() => undefined);
       throw error;
     }
   }
 
-  private async insistently(ask: () => Promise<RelayChange>): Promise<Changed> {
+  private async withRetries(ask: () => Promise<RelayChange>): Promise<Changed> {
     for (let attempt = 1; ; attempt += 1) {
       const change = await ask();
       if (change.kind === 'changed') return { ...change, isChanged: true };
-      if (change.kind === 'it was so') return NOTHING_CHANGED;
+      if (change.kind === 'unchanged') return NOTHING_CHANGED;
       if (attempt >= ATTEMPTS) {
         throw new RelayNotChangedError(`the relay was not changed: ${OBSTACLES[change.kind]}`);
       }
@@ -158,10 +152,10 @@ export class RelayService {
     while (monotonicMs() < giveUpAt) {
       const { reader, slotState } = await this.control.read();
       if (reader !== undefined && slotState === 'active') return;
-      await pause(LOOK_EVERY_MS);
+      await pause(CHECK_EVERY_MS);
     }
     const undo = { by: change.by, reason: 'no WAL reader started' };
-    await this.endReading(undo, { lockTimeoutMs, catchUpMs: 0 });
+    await this.switchToPoll(undo, { lockTimeoutMs, catchUpMs: 0 });
     throw new RelayNotChangedError(
       `no WAL reader started within ${withinMs} ms, so the mode was reset to polling. Start an application with \`relay: 'wal'\`, then repeat the switch. If one is already running, check its application log.`,
     );
@@ -173,9 +167,9 @@ type Changed = Omit<Extract<RelayChange, { kind: 'changed' }>, 'kind'> & { reado
 const NOTHING_CHANGED: Changed = { isChanged: false, queued: 0, destinations: [], pausedMs: 0 };
 
 const OBSTACLES = {
-  'log in use':
+  'lock-timeout':
     'an emitting transaction did not end in time. End it (pg_stat_activity shows the oldest), or try again under lower load.',
-  'another is at it': 'another process is changing it. Check `outbox relay status`, and try again.',
-  'not read to the end':
+  'switch-in-progress': 'another process is changing it. Check `outbox relay status`, and try again.',
+  'reader-behind':
     'the reader did not reach the end of the WAL in time, and unread events are stored only there. Check `outbox relay status`, or allow more time (`--catch-up`).',
 } as const;

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../core/database/table-names.js';
+import { literal, type OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.js';
 import { selectTakeover } from '../core/emit/store/event-relay.js';
 import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';
@@ -67,8 +67,4 @@ function sendIf(names: OutboxNames, emitted: EmittedInput, usableSlot: string): 
 select count(lsn)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid,
   count(lsn) = 0 and ${mayReadRelay(names)} as may_read_relay${emitted.columns}
 from sent`;
-}
-
-function literal(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`;
 }

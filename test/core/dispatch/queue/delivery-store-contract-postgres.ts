@@ -8,10 +8,10 @@ import { outboxNames } from '../../../../libs/outbox/src/core/database/table-nam
 import type {
   Claim,
   ClaimAnswer,
+  ClaimOutcomes,
   ClaimRequest,
-  Finalization,
+  DispatchStore,
 } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { PostgresDeliveryStore } from '../../../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
 import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/event-rows.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
@@ -28,6 +28,7 @@ import {
   type StoreUnderTest,
 } from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { createTestDatabase } from '../../../support/database.js';
+import { TestDeliveryStore } from '../../../support/test-delivery-store.js';
 
 /**
  * The database's clock and its dice in the hands of the test: functions that come before those of PostgreSQL on the search path.
@@ -46,7 +47,9 @@ const names = outboxNames('public', resolveTables());
 const MS = (column: string): string => `(extract(epoch from ${column}) * 1000)::float8`;
 
 /** The PostgreSQL stores, on a database of their own, under the hands of the contract suite. */
-export async function openPostgresStore(completion: Completion = 'delete'): Promise<StoreUnderTest> {
+export async function openPostgresStore(
+  completion: Completion = 'delete',
+): Promise<StoreUnderTest & { readonly deliveries: DispatchStore }> {
   const database = await createTestDatabase();
   await database.query(CLOCK_SQL);
   const pool = new pg.Pool({
@@ -82,18 +85,17 @@ export async function openPostgresStore(completion: Completion = 'delete'): Prom
       ? { ...answer, claim: { ...answer.claim, token: String(tokens.push(answer.claim.token) - 1) } }
       : answer;
   const withToken = (claim: Claim): Claim => ({ ...claim, token: tokens[Number(claim.token)] ?? '-2' });
-  class StoreWithNumberedClaims extends PostgresDeliveryStore {
+  class StoreWithNumberedClaims extends TestDeliveryStore {
     override async claim(request: ClaimRequest): Promise<ClaimAnswer> {
       return numbered(await super.claim(request));
     }
-    override renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
-      return super.renew(withToken(claim), ids, leaseMs);
+    override renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
+      return super.renewHeld(withToken(claim), ids, leaseMs);
     }
-    override finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-      return super.finalize(withToken(claim), outcomes);
-    }
-    override async finalizeAndClaim(claim: Claim, outcomes: Finalization, request: ClaimRequest) {
-      const { missed, answer } = await super.finalizeAndClaim(withToken(claim), outcomes, request);
+    override async finalizeMany(groups: readonly ClaimOutcomes[], request: ClaimRequest | undefined) {
+      const withTokens = groups.map(({ claim, outcomes }) => ({ claim: withToken(claim), outcomes }));
+      const { missed, answer } = await super.finalizeMany(withTokens, request);
+      if (request === undefined || answer === undefined) return { missed, answer };
       return { missed, answer: answer.kind === 'contended' ? await this.claim(request) : numbered(answer) };
     }
   }

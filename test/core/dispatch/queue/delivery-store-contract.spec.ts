@@ -1,6 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
 import {
+  claimIn,
+  claimRequest,
   DESTINATION,
   finalization,
   idsOf,
@@ -35,4 +37,23 @@ describe.each([
     expect(await delivered('keep')).toEqual({ rows: ['done'], archive: 0 });
     expect(await delivered('archive')).toEqual({ rows: [], archive: 1 });
   });
+});
+
+it('finalizeMany() fences each claim separately, and then claims what the outcomes have released', async () => {
+  const store = await openPostgresStore();
+  onTestFinished(() => store.close());
+  await store.deliveries.prepare(DESTINATION);
+  const ids = await store.emit({}, {});
+  const stale = await mustClaim(store, { leaseMs: 1000 });
+  await store.passTime(1001);
+  const current = await mustClaim(store);
+
+  const groups = [
+    { claim: stale, outcomes: finalization({ delivered: ids }) },
+    { claim: current, outcomes: finalization({ released: ids }) },
+  ];
+  const { missed, answer } = await store.deliveries.finalizeMany(groups, claimRequest());
+
+  expect(missed).toEqual([2, 0]);
+  expect(answer && idsOf(claimIn(answer))).toEqual(ids);
 });

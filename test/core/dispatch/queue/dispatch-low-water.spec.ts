@@ -36,12 +36,12 @@ describe('the low-water mark of claims', () => {
     const late = low.next();
     expect(late.fromUs).toBe(500);
     vi.advanceTimersByTime(1);
-    const sweep = low.next();
-    expect(sweep.fromUs).toBeUndefined();
+    const fullScan = low.next();
+    expect(fullScan.fromUs).toBeUndefined();
     expect(low.next().fromUs).toBe(500); // the others go on meanwhile
 
-    low.note(sweep, 40);
-    low.note(late, 600); // asked before the sweep
+    low.note(fullScan, 40);
+    low.note(late, 600); // requested before the full scan
     expect(low.next().fromUs).toBe(40);
   });
 });

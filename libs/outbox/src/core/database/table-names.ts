@@ -117,3 +117,8 @@ export function quoteIdentifier(name: string): string {
 function qualifier(schema: string): (name: string) => string {
   return (name) => `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`;
 }
+
+/** Quotes a text as an SQL string constant. */
+export function literal(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
+}

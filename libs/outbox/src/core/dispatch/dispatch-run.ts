@@ -155,7 +155,7 @@ export class DispatchRun {
         groups.length > 0
           ? await this.finalize(groups, planned)
           : await log.withAvailability('claim', () => store.claim(planned.request)).catch(() => undefined);
-      const next = await planner.answered(planned, answer);
+      const next = await planner.recordResult(planned, answer);
       if (answer === undefined && groups.length > 0) this.state.follow(AT_ONCE);
       else if (answer === undefined && !this.writer.isEmpty) this.state.follow(AFTER_FAILED_CLAIM);
       else if (mode === 'once' && answer?.kind === 'nothing' && answer.throttledMs !== undefined) this.state.stop();

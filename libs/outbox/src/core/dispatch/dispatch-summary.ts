@@ -30,16 +30,10 @@ export const nothingDispatched: DispatchSummary = {
   unclassified: 0,
 };
 
+const COUNTERS = Object.keys(nothingDispatched) as (keyof DispatchSummary)[]; // it has no other keys
+
 export function addSummaries(one: DispatchSummary, other: DispatchSummary): DispatchSummary {
-  return {
-    claimed: one.claimed + other.claimed,
-    delivered: one.delivered + other.delivered,
-    duplicates: one.duplicates + other.duplicates,
-    retried: one.retried + other.retried,
-    deferred: one.deferred + other.deferred,
-    dead: one.dead + other.dead,
-    released: one.released + other.released,
-    leaseLost: one.leaseLost + other.leaseLost,
-    unclassified: one.unclassified + other.unclassified,
-  };
+  const sum = { ...nothingDispatched };
+  for (const counter of COUNTERS) sum[counter] = one[counter] + other[counter];
+  return sum;
 }

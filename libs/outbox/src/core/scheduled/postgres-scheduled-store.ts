@@ -93,7 +93,8 @@ export class PostgresScheduledStore {
       const { rows } = await client.query(takeDueEventsSql(this.names), [BATCH_EVENTS, BATCH_BYTES]);
       const last = rows.at(-1);
       const busy = await client.query(readBusyAggregatesSql(this.names), [last?.dueAt, last?.place]);
-      return { ...(await this.append(client, rows)), skipped: busy.rows.map(toBusyAggregate) };
+      const skipped = busy.rows as readonly (SqlRow & BusyAggregate)[]; // the columns are named after the fields
+      return { ...(await this.append(client, rows)), skipped };
     });
   }
 
@@ -154,15 +155,6 @@ export class PostgresScheduledStore {
       `The dispatcher's database role cannot use ${this.names.scheduled} and ${this.names.dedupe}. Grant it select, insert, update and delete on both.`,
     );
   }
-}
-
-function toBusyAggregate(row: SqlRow): BusyAggregate {
-  return {
-    type: String(row.aggregatetype),
-    id: String(row.aggregateid),
-    orderingKey: String(row.ordering_key),
-    holder: String(row.holder),
-  };
 }
 
 const SHORTEST_INTERVAL_MS = 60_000;

@@ -99,7 +99,7 @@ select count(*)::int as pruned from expired`;
  * The most recently written come first, so that one long transaction with many aggregates does not hide the others.
  */
 export function readBusyAggregatesSql(names: OutboxNames): string {
-  return `select s.aggregatetype, s.aggregateid, s.ordering_key::text, a.holder
+  return `select s.aggregatetype as type, s.aggregateid as id, s.ordering_key::text as "orderingKey", a.holder
 from (
   select distinct aggregatetype, aggregateid, ordering_key from ${names.scheduled}
   where due_at <= coalesce($1::timestamptz, now()) and ($1 is null or (due_at, place) < ($1, $2::bigint))

@@ -1,4 +1,5 @@
-import { literal, type SchemaDialect, type SchemaPlace } from './schema-dialect.js';
+import { literal } from '../database/table-names.js';
+import type { SchemaDialect, SchemaPlace } from './schema-dialect.js';
 
 /**
  * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they

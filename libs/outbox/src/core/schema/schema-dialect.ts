@@ -1,3 +1,4 @@
+import { literal } from '../database/table-names.js';
 /** Where the tables are, quoted. */
 export interface SchemaPlace {
   readonly schema: string;
@@ -69,7 +70,3 @@ export const sqliteDialect: SchemaDialect = {
     `select 1 as present from sqlite_master where type = 'table' and name = ${literal(versionTable.slice(1, -1))}`,
   now: 'current_timestamp',
 };
-
-export function literal(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`;
-}

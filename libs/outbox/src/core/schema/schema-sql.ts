@@ -1,12 +1,11 @@
 import type { OutboxTableOptions } from '../config/module-options.js';
 import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
-import { outboxNames } from '../database/table-names.js';
+import { literal, type OutboxNames, outboxNames } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { concurrentBuildSql } from './build-index.js';
 import { lockTablesSql, WAIT_LIMIT_MS } from './lock-tables.js';
 import { outboxComponent } from './outbox-component.js';
 import { latestVersion, type SchemaComponent, type SchemaStep, stepUp } from './schema-component.js';
-import { literal } from './schema-dialect.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
 /** The schema and table names of the outbox. */
@@ -27,7 +26,7 @@ export interface SchemaSqlOptions {
 
 /** Returns the outbox schema as one SQL script, for other migration tools. */
 export function outboxSchemaSql(options: OutboxSchemaOptions & SchemaSqlOptions = {}): string {
-  const names = outboxNames(resolveSchema(options.schema), resolveTables(options.tables));
+  const names = resolveOutboxNames(options);
   return componentSql(outboxComponent(names), options);
 }
 
@@ -104,4 +103,8 @@ function dollarQuoted(text: string): string {
   let tag = 0;
   while (text.includes(`$q${tag}`)) tag += 1;
   return `$q${tag}$${text}$q${tag}$`;
+}
+
+export function resolveOutboxNames(options: OutboxSchemaOptions): OutboxNames {
+  return outboxNames(resolveSchema(options.schema), resolveTables(options.tables));
 }

@@ -1,11 +1,9 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
-import { outboxNames } from '../database/table-names.js';
 import { applyStep, revertStep } from './apply-step.js';
 import { outboxComponent } from './outbox-component.js';
 import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './schema-component.js';
-import type { OutboxSchemaOptions } from './schema-sql.js';
+import { type OutboxSchemaOptions, resolveOutboxNames } from './schema-sql.js';
 
 /** A migration class for the `migrations` option of a DataSource. */
 export type MigrationClass = new () => MigrationInterface;
@@ -15,9 +13,7 @@ const FIRST_TIMESTAMP = { outbox: 1_764_400_000_000, inbox: 1_764_410_000_000 } 
 
 /** Returns the outbox's TypeORM migration classes, one for each schema version. */
 export function outboxMigrations(options: OutboxSchemaOptions = {}): MigrationClass[] {
-  return componentMigrations(
-    outboxComponent(outboxNames(resolveSchema(options.schema), resolveTables(options.tables))),
-  );
+  return componentMigrations(outboxComponent(resolveOutboxNames(options)));
 }
 
 export function componentMigrations(component: SchemaComponent): MigrationClass[] {

@@ -1,7 +1,6 @@
-import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
-import { type OutboxNames, outboxNames } from '../database/table-names.js';
+import { type OutboxNames } from '../database/table-names.js';
 import { wakeUpChannel } from '../database/wake-up-channel.js';
-import type { OutboxSchemaOptions } from './schema-sql.js';
+import { type OutboxSchemaOptions, resolveOutboxNames } from './schema-sql.js';
 
 /**
  * Returns idempotent SQL for a trigger that wakes dispatchers after inserts into the delivery table. Only writers
@@ -13,7 +12,7 @@ import type { OutboxSchemaOptions } from './schema-sql.js';
  * @throws ConfigurationError for an invalid schema or table name.
  */
 export function outboxWakeUpTriggerSql(options: OutboxSchemaOptions = {}): string {
-  const names = namesOf(options);
+  const names = resolveOutboxNames(options);
   const { fn, trigger } = triggerNames(names);
   const channel = wakeUpChannel(names); // a hash in hexadecimal: nothing in it needs to be escaped
   return `begin;
@@ -34,17 +33,13 @@ commit;
 
 /** Returns idempotent SQL that removes the trigger of `outboxWakeUpTriggerSql`. */
 export function outboxWakeUpTriggerDownSql(options: OutboxSchemaOptions = {}): string {
-  const names = namesOf(options);
+  const names = resolveOutboxNames(options);
   const { fn, trigger } = triggerNames(names);
   return `begin;
 drop trigger if exists ${trigger} on ${names.delivery};
 drop function if exists ${fn}();
 commit;
 `;
-}
-
-function namesOf(options: OutboxSchemaOptions): OutboxNames {
-  return outboxNames(resolveSchema(options.schema), resolveTables(options.tables));
 }
 
 function triggerNames(names: OutboxNames): { readonly fn: string; readonly trigger: string } {

@@ -2,7 +2,7 @@ import type { FailedMessageStore } from '../../brokers/shared/parking/failed-mes
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { SchemaComponent, SchemaVersion } from '../../core/schema/schema-component.js';
-import type { RelayControl } from '../../wal/control/relay-control.js';
+import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import type { DestinationStore } from '../destinations/destination-store.js';
 import type { TableRecovery } from '../recovery/table-recovery.js';
 import type { DatabaseInspection } from './inspection/database-inspection.js';
@@ -24,7 +24,7 @@ export interface ExaminedOutbox {
   readonly names: OutboxNames;
   readonly component: SchemaComponent;
   readonly destinations: DestinationStore;
-  readonly relay: Pick<RelayControl, 'read'>;
+  readonly relay: Pick<PostgresRelayControl, 'read'>;
   readonly recovery: TableRecovery;
   /** Undefined when only the database is known. */
   readonly options?: ResolvedOptions;
@@ -40,7 +40,7 @@ export interface ExaminedInbox {
   readonly relations: readonly string[];
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema?: boolean;
-  readonly failed: FailedMessageStore;
+  readonly failed: Pick<FailedMessageStore, 'list'>;
   /** Undefined on SQLite. */
   readonly recovery?: TableRecovery | undefined;
   readonly dedupeWindowMs: number;

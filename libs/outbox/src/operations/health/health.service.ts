@@ -1,6 +1,6 @@
 import { wholeNumber } from '../../core/config/number-option.js';
 import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
-import type { RelayControl } from '../../wal/control/relay-control.js';
+import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog-store.js';
@@ -42,7 +42,7 @@ export class OutboxHealthService {
     /** Names from the configuration of this application. */
     private readonly configured: readonly string[],
     /** Asked only when events come by the WAL. */
-    private readonly relay: Pick<RelayControl, 'read'>,
+    private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly findObstacles: () => Promise<readonly Obstacle[]> = async () => [],
   ) {}
 

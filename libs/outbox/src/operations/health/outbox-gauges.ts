@@ -2,7 +2,7 @@ import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import type { BacklogFigures } from '../../core/telemetry/backlog-gauges.js';
 import type { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
 import type { RelayFigures } from '../../core/telemetry/relay-gauges.js';
-import type { RelayControl } from '../../wal/control/relay-control.js';
+import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
 import type { Backlog, BacklogStore } from './backlog-store.js';
 
@@ -15,7 +15,7 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     private readonly backlog: BacklogStore,
     /** Asked only when events come by the WAL. */
-    private readonly relay: Pick<RelayControl, 'read'>,
+    private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly destinations: readonly string[],
     private readonly telemetry: OutboxTelemetry,
   ) {}

@@ -1,5 +1,4 @@
-import type { OutboxNames } from '../../core/database/table-names.js';
-import { literal } from '../../core/schema/schema-dialect.js';
+import { literal, type OutboxNames } from '../../core/database/table-names.js';
 
 // What defines tables and locks them; it cannot be prepared, unlike the statements in ../sql.
 

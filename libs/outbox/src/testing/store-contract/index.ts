@@ -9,7 +9,6 @@ export type {
   ClaimedDelivery,
   ClaimRequest,
   DeadLettered,
-  DeliveryStore,
   Finalization,
   ReapedDelivery,
   Rescheduled,
@@ -24,4 +23,11 @@ export type {
 } from '../../operations/dead-letters/dead-letter-store.js';
 export type { ContractCase } from '../transport-contract/index.js';
 export { storeContract } from './store-contract.js';
-export type { DeliveryState, Emitted, LaneState, QueueState, StoreUnderTest } from './store-under-test.js';
+export type {
+  DeliveryState,
+  DeliveryStore,
+  Emitted,
+  LaneState,
+  QueueState,
+  StoreUnderTest,
+} from './store-under-test.js';

@@ -15,7 +15,10 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
       );
       const claim = await mustClaim(store());
       const outcomes = { delivered: [three], released: [two], dead: dead(four).dead, rescheduled: [] };
-      assert.equal(await store().deliveries.finalize(claim, { ...outcomes, ...pick(rescheduled(one, 250)) }), 0);
+      assert.equal(
+        await store().deliveries.finalize(claim, { ...outcomes, rescheduled: rescheduled(one, 250).rescheduled }),
+        0,
+      );
       const { deliveries, lanes } = await store().state();
       assertSame(
         deliveries.map(({ id, status, leaseUntil }) => [id, status, leaseUntil]),
@@ -106,7 +109,3 @@ export function outcomeCases(store: () => StoreUnderTest): readonly ContractCase
   });
   return list.cases;
 }
-
-const pick = ({ rescheduled: given }: ReturnType<typeof rescheduled>): { rescheduled: typeof given } => ({
-  rescheduled: given,
-});

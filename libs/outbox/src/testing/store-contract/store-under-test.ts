@@ -1,14 +1,33 @@
 import assert from 'node:assert/strict';
-import type {
-  Claim,
-  ClaimAnswer,
-  ClaimRequest,
-  DeliveryStore,
-  Finalization,
-} from '../../core/dispatch/queue/delivery-store.js';
+import type { Claim, ClaimAnswer, ClaimRequest, Finalization } from '../../core/dispatch/queue/delivery-store.js';
 import type { BreakerStore } from '../../core/dispatch/retry/receiver-store.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter-store.js';
+
+/**
+ * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and
+ * changes only deliveries that still carry it; two claims never hold one delivery, nor one aggregate, under valid leases.
+ *
+ * @deprecated Together with `storeContract`. The dispatcher does not use this interface.
+ */
+export interface DeliveryStore {
+  /** Makes a destination known. Called once before its first claim. */
+  prepare(destination: string): Promise<void>;
+  /** Counts the attempt of what it takes. */
+  claim(request: ClaimRequest): Promise<ClaimAnswer>;
+  /** Extends the lease of what is still held; returns how many of `ids` were. */
+  renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
+  /** Writes all outcomes and releases the lane, if there is one; returns how many were not held any more and did not change. */
+  finalize(claim: Claim, outcomes: Finalization): Promise<number>;
+  /** `finalize` and then `claim`, both or neither: one round trip and one commit for the whole step from batch to batch. */
+  finalizeAndClaim(
+    claim: Claim,
+    outcomes: Finalization,
+    request: ClaimRequest,
+  ): Promise<{ readonly missed: number; readonly answer: ClaimAnswer }>;
+  /** Unblocks the aggregates of these dead letters. */
+  unblock(ids: readonly string[]): Promise<void>;
+}
 
 /** A delivery to be written: ordered within `aggregate` when that is given. */
 export interface Emitted {

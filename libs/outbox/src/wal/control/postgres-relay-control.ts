@@ -10,28 +10,28 @@ import { monotonicMs } from '../../core/support/runtime/clock.js';
 import { withConnection } from '../../core/transaction/connection/with-connection.js';
 import { sendersOf } from '../event-message.js';
 import { lsnText, parseLsn } from '../lsn.js';
-import { NOTHING_QUEUED, type QueuedNow, queueUnread, queueUnreadSoFar, together } from '../reader/queue-unread.js';
+import {
+  addQueued,
+  NOTHING_QUEUED,
+  type QueuedBySwitch,
+  queueUnread,
+  queueUnreadSoFar,
+} from '../reader/queue-unread.js';
 import { giveReadingBackSql, seizeReadingSql } from '../reader/take-reading.sql.js';
 import { type RelayState, readRelay, readRelayForChange } from '../relay-state.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
-import type {
-  DestinationTally,
-  HoldBounds,
-  LostEvents,
-  RelayChange,
-  RelayControl,
-  RelayTallies,
-} from './relay-control.js';
+import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './relay-change.js';
 import {
+  BLOCK_MESSAGE_EMITS_SQL,
   beginReadingSql,
   endReadingSql,
-  HOLD_SENDERS_SQL,
+  RECORD_RELAY_CHANGE,
   recordRelayChangeSql,
   setRelayModeSql,
   tallyEventsSql,
   trustPublicationSql,
 } from './relay-control.sql.js';
-import { holdEmittersSql } from './relay-ddl.js';
+import { blockRowEmitsSql } from './relay-ddl.js';
 import { RelaySlots } from './relay-slots.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
 
@@ -40,14 +40,40 @@ const LOCK_TIMEOUT_MS = 3000;
 /** So few events are queued in a moment, while nobody can emit. */
 const FEW_EVENTS = 1000;
 /** Times that the rest is queued while others go on emitting. */
-const ROUNDS_AHEAD = 5;
+const MAX_ROUNDS_BEFORE_BLOCKING = 5;
 /** For how long nobody replaces a slot that a switch has given up; a round takes less, and begins that time anew. */
 const SEIZED_MS = 60_000;
 
-export class PostgresRelayControl implements RelayControl, RelayTallies {
+/**
+ * Switches the relay mode while applications run. Even if a process dies during a switch, each committed event is
+ * queued, in the order of its aggregate. Only the deliveries that `queued` counts can be duplicates, and only `wal-
+ * only` can lose events. An advisory lock allows one switch at a time.
+ *
+ * | From      | To       | Method          | Blocks emits        | Events that the reader has not read
+ * |
+ * | --------- | -------- | --------------- | ------------------- | -----------------------------------------------
+ * |
+ * | poll      | wal      | switchToWal     | no                  | there are none
+ * |
+ * | wal       | wal-only | switchToWalOnly | with a table lock   | awaited; on timeout, `reader-behind`
+ * |
+ * | wal-only  | wal      | leaveWalOnly    | with advisory lock  | awaited; on timeout, `reader-behind`
+ * |
+ * | wal       | poll     | switchToPoll    | with a table lock   | awaited; on timeout, queued from the event log
+ * |
+ * | wal-only  | poll     | switchToPoll    | with advisory lock  | awaited, or reported as `lost` with a lost slot
+ * |
+ * | wal       | wal      | replaceLostSlot | with a table lock   | queued from the event log
+ * |
+ * | wal-only  | wal-only | replaceLostSlot | with both locks     | reported as `lost`, unless they are in the log
+ * |
+ *
+ * RelayService goes from `poll` to `wal-only` in two steps.
+ */
+export class PostgresRelayControl {
   private readonly client: SqlClient;
   private readonly turns: Turns;
-  private readonly slots: RelaySlots;
+  readonly slots: RelaySlots;
   private readonly catchUp: RelayCatchUp;
   /** By a switch to polling that has not come to its end yet; it may be tried several times. */
   private queuedToPoll = NOTHING_QUEUED;
@@ -68,14 +94,15 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     return readRelay(this.client, this.names);
   }
 
-  async beginReading(change: ManualChange): Promise<RelayChange> {
+  /** @throws RelayNotChangedError if the server or the role does not allow logical replication. */
+  async switchToWal(change: ManualChange): Promise<RelayChange> {
     const state = await readRelayForChange(this.client, this.names);
     if (state.slotState === 'lost') return this.replaceLostSlot(change);
-    if (isReadOf(state)) return { kind: 'it was so' };
-    if (state.slot !== undefined) return this.goOnReading(change);
-    const result = await this.withNewSlot(isReadOf, async (client, slot) => {
+    if (isWalActive(state)) return { kind: 'unchanged' };
+    if (state.slot !== undefined) return this.resumeExistingSlot(change);
+    const result = await this.withNewSlot(isWalActive, async (client, slot) => {
       await client.query(beginReadingSql(this.names), [slot, null]);
-      await this.record(client, 'relay-wal', change, { slot }, 0);
+      await this.record(client, 'relay-wal', change, { slot });
       return { ...NOTHING_QUEUED, pausedMs: 0 };
     });
     // Only now is there somebody to leave the events to, whoever dies here.
@@ -84,74 +111,78 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   /** A change that died has left an intact slot, which may hold what nobody has read: it is read on. */
-  private goOnReading(change: ManualChange): Promise<RelayChange> {
-    return this.inTurn(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
+  private resumeExistingSlot(change: ManualChange): Promise<RelayChange> {
+    return this.withSwitchLock(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
       const { slot, slotState } = await readRelay(client, this.names);
-      if (slot === undefined || slotState === 'lost') return { kind: 'another is at it' };
-      await this.record(client, 'relay-wal', change, { slot }, 0);
+      if (slot === undefined || slotState === 'lost') return { kind: 'switch-in-progress' };
+      await this.record(client, 'relay-wal', change, { slot });
       await client.query(setRelayModeSql(this.names), [WAL]);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: 0 };
     });
   }
 
-  async sendOnly(change: ManualChange, { lockTimeoutMs, catchUpMs }: HoldBounds): Promise<RelayChange> {
-    await this.catchUp.comeNear(this.client, await this.read(), catchUpMs);
-    return this.inTurnWithFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
+  async switchToWalOnly(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
+    await this.catchUp.waitUntilNearEnd(this.client, await this.read(), catchUpMs);
+    return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
-      if (state.relay !== 'wal') return { kind: 'it was so' };
+      if (state.relay !== 'wal') return { kind: 'unchanged' };
       // A transaction that has numbered its events, and one that leaves that to the reader, must not overlap.
-      const sinceMs = await this.holdEmitters(client);
+      const blockedAtMs = await this.blockRowEmits(client);
       // Rows are told of by the publication, which nobody watches from here on.
-      if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'not read to the end' };
+      if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
       await client.query(setRelayModeSql(this.names), [WAL_ONLY]);
-      await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null }, 0);
-      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - sinceMs };
+      await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null });
+      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
     });
   }
 
-  async storeAgain(change: ManualChange, { lockTimeoutMs, catchUpMs }: HoldBounds): Promise<RelayChange> {
+  async leaveWalOnly(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
     const before = await this.read();
     if (before.slot !== undefined) await this.slots.requirePublication(before.slot);
-    await this.catchUp.comeNear(this.client, before, catchUpMs);
-    return this.inTurnWithFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
+    await this.catchUp.waitUntilNearEnd(this.client, before, catchUpMs);
+    return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
-      if (state.relay !== 'wal-only') return { kind: 'it was so' };
-      const sinceMs = await this.holdSenders(client);
+      if (state.relay !== 'wal-only') return { kind: 'unchanged' };
+      const blockedAtMs = await this.blockMessageEmits(client);
       // The reader numbers what was sent; only then may emitters number on.
-      if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'not read to the end' };
+      if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
       await client.query(trustPublicationSql(this.names), []);
       await client.query(setRelayModeSql(this.names), [WAL]);
-      await this.record(client, 'relay-wal', change, { slot: state.slot ?? null }, 0);
-      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - sinceMs };
+      await this.record(client, 'relay-wal', change, { slot: state.slot ?? null });
+      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
     });
   }
 
-  async endReading(change: ManualChange, { lockTimeoutMs, catchUpMs }: HoldBounds): Promise<RelayChange> {
+  async switchToPoll(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
     const before = await readRelayForChange(this.client, this.names);
-    if (before.relay === 'poll' && before.slot === undefined) return { kind: 'it was so' };
-    const isNear = await this.catchUp.comeNear(this.client, before, catchUpMs);
-    if (before.relay === 'wal' && !isNear) this.queuedToPoll = together(this.queuedToPoll, await this.endSlot());
-    const result = await this.inTurnWithFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
+    if (before.relay === 'poll' && before.slot === undefined) return { kind: 'unchanged' };
+    const isNear = await this.catchUp.waitUntilNearEnd(this.client, before, catchUpMs);
+    if (before.relay === 'wal' && !isNear)
+      this.queuedToPoll = addQueued(this.queuedToPoll, await this.dropSlotAndQueueUnread());
+    const result = await this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
-      const sinceMs = await this.holdAllOf(client, state);
+      const blockedAtMs = await this.blockEmits(client, state);
       const isRead = await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs);
       const lost =
-        state.relay === 'wal-only' && state.slotState === 'lost' ? await this.lose(client, state) : undefined;
-      if (state.relay === 'wal-only' && !isRead && lost === undefined) return { kind: 'not read to the end' };
+        state.relay === 'wal-only' && state.slotState === 'lost'
+          ? await this.recordLostEvents(client, state)
+          : undefined;
+      if (state.relay === 'wal-only' && !isRead && lost === undefined) return { kind: 'reader-behind' };
       const rest = isRead ? NOTHING_QUEUED : await queueUnread(client, this.names);
-      const unread = together(this.queuedToPoll, rest);
+      const unread = addQueued(this.queuedToPoll, rest);
       await client.query(endReadingSql(this.names), []);
       await client.query(setRelayModeSql(this.names), [POLL]);
       await this.record(client, 'relay-poll', change, { slot: state.slot ?? null }, unread.queued);
-      return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs: monotonicMs() - sinceMs };
+      return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs: monotonicMs() - blockedAtMs };
     });
     if (result.kind !== 'changed') return result;
     this.queuedToPoll = NOTHING_QUEUED;
-    if (before.slot !== undefined) await this.dropLeftSlot(before.slot);
+    if (before.slot !== undefined) await this.dropUnusedSlot(before.slot);
     return result;
   }
 
-  async abandonEnding(): Promise<void> {
+  /** Call it when `switchToPoll` will not be retried. A reader can then continue at once, in a new slot if necessary. */
+  async abandonSwitchToPoll(): Promise<void> {
     this.queuedToPoll = NOTHING_QUEUED;
     // Another process may be at its own switch, with another epoch.
     if (this.seizedEpoch !== undefined) await this.client.query(giveReadingBackSql(this.names), [this.seizedEpoch]);
@@ -159,29 +190,30 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
 
   async replaceLostSlot(change: ManualChange): Promise<RelayChange> {
     const lost = await readRelayForChange(this.client, this.names);
-    const ahead = await this.queueAhead();
+    const ahead = await this.queueBeforeBlocking();
     const isNotLost = (state: RelayState): boolean => state.slotState !== 'lost';
     // The new slot comes first: what is committed between it and the lock lies before the position, and is not read again.
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
-      const sinceMs = monotonicMs();
+      const blockedAtMs = monotonicMs();
       const state = await readRelay(client, this.names);
       // A transaction that found no slot numbers its own rows, and must end before the reader numbers messages again.
-      if (state.relay === 'wal-only') await this.holdSenders(client);
-      await this.holdEmitters(client);
-      const unread = together(ahead, await queueUnread(client, this.names));
+      if (state.relay === 'wal-only') await this.blockMessageEmits(client);
+      await this.blockRowEmits(client);
+      const unread = addQueued(ahead, await queueUnread(client, this.names));
       if (state.relay !== 'wal-only') {
         await client.query(beginReadingSql(this.names), [slot, null]);
         await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-        return { ...unread, pausedMs: monotonicMs() - sinceMs };
+        return { ...unread, pausedMs: monotonicMs() - blockedAtMs };
       }
       // What was sent since the new slot is in no log, and is read from the place where it begins.
-      const events = await this.lose(client, state, beginsAt);
+      const events = await this.recordLostEvents(client, state, beginsAt);
       await client.query(beginReadingSql(this.names), [slot, beginsAt]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-      return { ...unread, lost: events, pausedMs: monotonicMs() - sinceMs };
+      return { ...unread, lost: events, pausedMs: monotonicMs() - blockedAtMs };
     });
   }
 
+  /** Counts each committed event once for each of its destinations. */
   async tally(since: Date): Promise<readonly DestinationTally[]> {
     const { rows } = await this.client.query(tallyEventsSql(this.names), [since]);
     return rows.map((row) => ({
@@ -195,16 +227,15 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     }));
   }
 
-  async endSender(pid: number): Promise<void> {
-    await this.slots.endSender(pid);
-  }
-
-  private async inTurn(lockTimeoutMs: number, work: (client: SqlClient) => Promise<RelayChange>): Promise<RelayChange> {
+  private async withSwitchLock(
+    lockTimeoutMs: number,
+    work: (client: SqlClient) => Promise<RelayChange>,
+  ): Promise<RelayChange> {
     try {
       const turn = await this.turns.take(lockTimeoutMs, work);
-      return turn.isOurs ? turn.result : { kind: 'another is at it' };
+      return turn.isOurs ? turn.result : { kind: 'switch-in-progress' };
     } catch (error) {
-      if (isLockTimeout(error)) return { kind: 'log in use' };
+      if (isLockTimeout(error)) return { kind: 'lock-timeout' };
       throw error;
     }
   }
@@ -213,49 +244,49 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
    * As above, with a way to have the WAL written to the disk, because nothing else is sent, and nobody commits while nobody
    * can emit. It takes a connection beforehand: while emitters wait, they may have all the others.
    */
-  private inTurnWithFlush(
+  private withSwitchLockAndFlush(
     lockTimeoutMs: number,
     work: (client: SqlClient, flush: Flush) => Promise<RelayChange>,
   ): Promise<RelayChange> {
     return withConnection(this.dataSource, (runner) =>
-      this.inTurn(lockTimeoutMs, (client) => work(client, () => runner.query(FLUSH_WAL_SQL))),
+      this.withSwitchLock(lockTimeoutMs, (client) => work(client, () => runner.query(FLUSH_WAL_SQL))),
     );
   }
 
   /** Makes a slot, in place of one by that name that is of no use, and does `work` with it; if that fails, the slot goes. */
   private async withNewSlot(
-    isThereAlready: (state: RelayState) => boolean,
+    isUnnecessary: (state: RelayState) => boolean,
     work: (
       client: SqlClient,
       slot: string,
       beginsAt: string,
-    ) => Promise<QueuedNow & { readonly lost?: LostEvents; readonly pausedMs: number }>,
+    ) => Promise<QueuedBySwitch & { readonly lost?: LostEvents; readonly pausedMs: number }>,
   ): Promise<RelayChange> {
     const slot = await this.slots.name();
-    let isMade = false;
+    let isCreated = false;
     let isKept = false;
     try {
-      const result = await this.inTurn(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
+      const result = await this.withSwitchLock(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
         const state = await readRelay(client, this.names);
-        if (isThereAlready(state)) return { kind: 'it was so' };
+        if (isUnnecessary(state)) return { kind: 'unchanged' };
         // One that is lost may have another name, and takes the place of the new one.
         if (state.slot !== undefined) await this.slots.drop(state.slot);
         await this.slots.requirePossible();
         await this.slots.requirePublication(slot);
         await this.slots.drop(slot);
         const beginsAt = await this.slots.create(client, slot, LOCK_TIMEOUT_MS);
-        isMade = true;
+        isCreated = true;
         return { kind: 'changed', ...(await work(client, slot, beginsAt)) };
       });
       isKept = result.kind === 'changed';
       return result;
     } finally {
-      if (isMade && !isKept) await this.slots.drop(slot);
+      if (isCreated && !isKept) await this.slots.drop(slot);
     }
   }
 
   /** Gives the slot up, and queues from the log what nobody will read from it any more. */
-  private async endSlot(): Promise<QueuedNow> {
+  private async dropSlotAndQueueUnread(): Promise<QueuedBySwitch> {
     const seize = async (): Promise<void> => {
       const { rows } = await this.client.query(seizeReadingSql(this.names), [SEIZED_MS]);
       this.seizedEpoch = String(rows[0]?.epoch);
@@ -268,7 +299,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       await this.slots.drop(slot);
       return true;
     });
-    return turn.isOurs && turn.result ? this.queueAhead(seize) : NOTHING_QUEUED;
+    return turn.isOurs && turn.result ? this.queueBeforeBlocking(seize) : NOTHING_QUEUED;
   }
 
   /**
@@ -276,16 +307,16 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
    *
    * @param onRound asked after each round.
    */
-  private async queueAhead(onRound?: () => Promise<unknown>): Promise<QueuedNow> {
+  private async queueBeforeBlocking(onRound?: () => Promise<unknown>): Promise<QueuedBySwitch> {
     let sum = NOTHING_QUEUED;
-    for (let round = 1; round <= ROUNDS_AHEAD; round += 1) {
+    for (let round = 1; round <= MAX_ROUNDS_BEFORE_BLOCKING; round += 1) {
       const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
         const { slotState, isRestored } = await readRelay(client, this.names);
         // No snapshot of this server tells which events of another one were committed.
         return slotState === 'lost' && !isRestored ? queueUnreadSoFar(client, this.names) : NOTHING_QUEUED;
       });
       if (!turn.isOurs) break;
-      sum = together(sum, turn.result);
+      sum = addQueued(sum, turn.result);
       await onRound?.();
       if (turn.result.queued < FEW_EVENTS) break;
     }
@@ -293,7 +324,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   /** Unless somebody has begun to read again meanwhile, from one of the same name. */
-  private async dropLeftSlot(slot: string): Promise<void> {
+  private async dropUnusedSlot(slot: string): Promise<void> {
     await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
       const state = await readRelay(client, this.names);
       if (state.slot === undefined) await this.slots.drop(slot);
@@ -301,23 +332,23 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
   }
 
   /** @returns since when nobody can emit, as monotonic time. */
-  private async holdEmitters(client: SqlClient): Promise<number> {
-    await client.query(holdEmittersSql(this.names), []);
+  private async blockRowEmits(client: SqlClient): Promise<number> {
+    await client.query(blockRowEmitsSql(this.names), []);
     return monotonicMs();
   }
 
   /** As above, for those who write no rows; the reader can write the log meanwhile. */
-  private async holdSenders(client: SqlClient): Promise<number> {
-    await client.query(HOLD_SENDERS_SQL, [sendersOf(this.names)]);
+  private async blockMessageEmits(client: SqlClient): Promise<number> {
+    await client.query(BLOCK_MESSAGE_EMITS_SQL, [sendersOf(this.names)]);
     return monotonicMs();
   }
 
-  private holdAllOf(client: SqlClient, { relay }: RelayState): Promise<number> {
-    return relay === 'wal-only' ? this.holdSenders(client) : this.holdEmitters(client);
+  private blockEmits(client: SqlClient, { relay }: RelayState): Promise<number> {
+    return relay === 'wal-only' ? this.blockMessageEmits(client) : this.blockRowEmits(client);
   }
 
   /** Writes down from where to where (`to`, or here) events stood in the WAL alone that is gone. */
-  private async lose(client: SqlClient, state: RelayState, to?: string): Promise<LostEvents> {
+  private async recordLostEvents(client: SqlClient, state: RelayState, to?: string): Promise<LostEvents> {
     const { rows } = await client.query(READ_WAL_END_SQL, []);
     const lost = {
       fromPosition: state.position,
@@ -334,7 +365,7 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
       since: since ?? null,
       until,
     };
-    await this.record(client, 'relay-events-lost', change, details, 0);
+    await this.record(client, 'relay-events-lost', change, details);
     return lost;
   }
 
@@ -343,18 +374,14 @@ export class PostgresRelayControl implements RelayControl, RelayTallies {
     action: string,
     change: ManualChange,
     details: object,
-    affected: number,
+    affected = 0,
   ): Promise<void> {
-    await client.query(recordRelayChangeSql(this.names), [
-      change.by,
-      action,
-      change.reason,
-      JSON.stringify(details),
-      affected,
-    ]);
+    const { by, reason } = change;
+    const values = RECORD_RELAY_CHANGE.values({ by, action, reason, details: JSON.stringify(details), affected });
+    await client.query(recordRelayChangeSql(this.names), values);
   }
 }
 
-function isReadOf(state: RelayState): boolean {
+function isWalActive(state: RelayState): boolean {
   return state.relay !== 'poll' && state.slot !== undefined && state.slotState !== 'lost';
 }

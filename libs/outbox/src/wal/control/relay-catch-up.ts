@@ -6,7 +6,7 @@ import { parseLsn } from '../lsn.js';
 import { type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';
 
-const LOOK_EVERY_MS = 20;
+const CHECK_EVERY_MS = 20;
 /** A reader that comes to the end so fast is near it. */
 const NEAR_MS = 250;
 
@@ -28,7 +28,7 @@ export class RelayCatchUp {
    *
    * @returns whether it comes to the end in time, so that the hold is short.
    */
-  async comeNear(client: SqlClient, { slotState }: RelayState, withinMs: number): Promise<boolean> {
+  async waitUntilNearEnd(client: SqlClient, { slotState }: RelayState, withinMs: number): Promise<boolean> {
     if (slotState === 'lost') return false;
     const giveUpAt = monotonicMs() + withinMs;
     const flush: Flush = () => client.query(FLUSH_WAL_SQL, []);
@@ -59,7 +59,7 @@ export class RelayCatchUp {
       const { position, reader } = await readRelay(client, this.names);
       if (position !== undefined && position >= milestone) return true;
       if (reader === undefined) return false;
-      await pause(LOOK_EVERY_MS);
+      await pause(CHECK_EVERY_MS);
     }
     return false;
   }

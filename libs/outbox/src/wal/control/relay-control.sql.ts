@@ -1,9 +1,10 @@
-import type { OutboxNames } from '../../core/database/table-names.js';
+import { namedParameters } from '../../core/database/parameters.js';
+import { literal, type OutboxNames } from '../../core/database/table-names.js';
 import { publicationOf } from './relay-ddl.js';
 
 /** Lets emitters queue their events (1), leave that to the reader of the WAL (2), or the log as well (3): $1, at once and for every transaction. */
 export function setRelayModeSql(names: OutboxNames): string {
-  return `select setval('${names.relayMode.replaceAll("'", "''")}', $1)`;
+  return `select setval(${literal(names.relayMode)}, $1)`;
 }
 
 /** Lets the slot $1 be read from $2 on, or from here on where that is null; what was committed before has its way into the queue already. */
@@ -28,11 +29,21 @@ export function endReadingSql(names: OutboxNames): string {
 }
 
 /** Waits for the transactions that have sent events, and lets no other send any, until the caller's ends. $1 is `sendersOf`. */
-export const HOLD_SENDERS_SQL = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
+export const BLOCK_MESSAGE_EMITS_SQL = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 
-/** Writes a change of the relay down: who ($1), what ($2), why ($3), with its details ($4) and how many deliveries it queued ($5). */
+export const RECORD_RELAY_CHANGE = namedParameters({
+  by: 'text',
+  action: 'text',
+  reason: 'text',
+  details: 'jsonb',
+  affected: 'bigint',
+});
+
+/** Adds a relay change to the audit log. `affected` is the number of deliveries that it queued. */
 export function recordRelayChangeSql(names: OutboxNames): string {
-  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, $2, $3, $4::jsonb, $5)`;
+  const p = RECORD_RELAY_CHANGE.placeholders;
+  return `insert into ${names.operation} (actor, action, reason, details, affected)
+values (${p.by}, ${p.action}, ${p.reason}, ${p.details}, ${p.affected})`;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { WAL_ONLY } from '../../core/database/relay-mode.js';
-import { type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
+import { literal, type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 
 // What defines, locks and reads on; it cannot be prepared, unlike the statements in ../sql.
@@ -27,7 +27,7 @@ export function createSlotSql({ copiesSlots }: { readonly copiesSlots: boolean }
 }
 
 /** Waits for the transactions that emit, and lets no other begin to, until the caller's ends. */
-export function holdEmittersSql(names: OutboxNames): string {
+export function blockRowEmitsSql(names: OutboxNames): string {
   return `lock table ${names.event} in share mode`;
 }
 
@@ -51,7 +51,7 @@ export const CLOSE_UNREAD_SQL = 'close unread';
 export function publicationOf(names: OutboxNames, name: string): string {
   return `(select format('%s.%s.%s.%s', p.oid, p.xmin, t.oid, t.xmin)
     from pg_publication p join pg_publication_rel t on t.prpubid = p.oid
-    where p.pubname = ${name} and t.prrelid = to_regclass('${names.event.replaceAll("'", "''")}')
+    where p.pubname = ${name} and t.prrelid = to_regclass(${literal(names.event)})
       and p.pubinsert and p.pubviaroot and to_jsonb(t) ->> 'prqual' is null and to_jsonb(t) ->> 'prattrs' is null)`;
 }
 

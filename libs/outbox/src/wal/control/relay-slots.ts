@@ -1,5 +1,5 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
-import { sqlStateOf } from '../../core/database/sql-state.js';
+import { isCanceled } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { RelayNotChangedError } from '../../core/support/errors/upkeep-errors.js';
@@ -19,8 +19,7 @@ import {
 /** Longest wait for the transactions that had written when a slot was asked for. */
 const SLOT_TIMEOUT_MS = 60_000;
 const SENDER_ENDS_WITHIN_MS = 5000;
-const LOOK_EVERY_MS = 20;
-const QUERY_CANCELED = '57014';
+const CHECK_EVERY_MS = 20;
 
 /** Makes and drops what the WAL is read by: a replication slot, and a publication of the same name. */
 export class RelaySlots {
@@ -83,7 +82,7 @@ export class RelaySlots {
       await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, `${lockTimeoutMs}ms`]);
       return String(rows[0]?.lsn);
     } catch (error) {
-      if (sqlStateOf(error) !== QUERY_CANCELED) throw error;
+      if (!isCanceled(error)) throw error;
       throw new RelayNotChangedError(
         `the replication slot ${slot} was not created within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for all open write transactions in every database of the server. End the oldest one (pg_stat_activity, pg_prepared_xacts) and try again. Nothing was changed.`,
         error,
@@ -105,7 +104,7 @@ export class RelaySlots {
           `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: select pg_drop_replication_slot('${slot}').`,
         );
       }
-      if (pid != null) await pause(LOOK_EVERY_MS);
+      if (pid != null) await pause(CHECK_EVERY_MS);
     }
   }
 
@@ -116,7 +115,7 @@ export class RelaySlots {
 }
 
 /** What the server and the role say of themselves. */
-export interface ReplicationMeans {
+export interface ReplicationSettings {
   readonly walLevel: string;
   readonly mayReplicate: boolean;
   readonly slots: number;
@@ -124,7 +123,7 @@ export interface ReplicationMeans {
 }
 
 /** Why the WAL cannot be read, each with what to do; empty when it can. */
-export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }: ReplicationMeans): string[] {
+export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }: ReplicationSettings): string[] {
   return [
     ...(walLevel === 'logical'
       ? []

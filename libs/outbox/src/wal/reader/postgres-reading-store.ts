@@ -4,7 +4,13 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { describeError, storableText } from '../../core/support/errors/describe-error.js';
 import type { EventMessage } from '../event-message.js';
 import { type Lsn, lsnText, parseLsn } from '../lsn.js';
-import { CHECK_SENT_EVENT_SQL, queueReadEventsSql, queueSentEventsSql } from './queue-events.sql.js';
+import {
+  CHECK_SENT_EVENT_SQL,
+  QUEUE_READ_EVENTS,
+  QUEUE_SENT_EVENTS,
+  queueReadEventsSql,
+  queueSentEventsSql,
+} from './queue-events.sql.js';
 import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from './take-reading.sql.js';
 
 /** A turn at reading the WAL, and where it goes on. */
@@ -42,10 +48,10 @@ export interface ReadProgress {
   readonly position: Lsn | undefined;
   readonly part: ReadPart | undefined;
   /** Whether it is on the disk when it is answered. Else a crash of the server may undo it, and the position with it. */
-  readonly isForGood: boolean;
+  readonly isDurable: boolean;
 }
 
-export type QueueAnswer =
+export type QueueResult =
   | {
       readonly kind: 'queued';
       readonly destinations: readonly string[];
@@ -59,23 +65,6 @@ export type QueueAnswer =
   | { readonly kind: 'publication changed' }
   /** Somebody else reads now. */
   | { readonly kind: 'fenced off' };
-
-/**
- * Contract: at most one reading is current; progress of an older one changes nothing. What was queued and how far has been
- * read are committed together, so each event is queued once, whoever dies.
- */
-export interface ReadingStore {
-  /** @returns undefined when somebody else reads, or nothing is to be read. */
-  begin(owner: string): Promise<Reading | undefined>;
-  queue(reading: Reading, progress: ReadProgress): Promise<QueueAnswer>;
-  /**
-   * Notes what keeps the reading from going on; it is forgotten with the next progress.
-   *
-   * @returns false when the reading is not current any more, and had to end.
-   */
-  noteError(reading: Reading, error: string): Promise<boolean>;
-  giveBack(reading: Reading): Promise<void>;
-}
 
 /** How long a reader may be without a connection to its slot before another takes its place. */
 const LONGEST_UNCONNECTED_MS = 5000;
@@ -91,7 +80,11 @@ interface ProgressFacts {
   readonly newestAt?: string | null;
 }
 
-export class PostgresReadingStore implements ReadingStore {
+/**
+ * Stores the progress of the WAL reader. Only the newest epoch can write. Events are queued in the same commit that
+ * advances the position, so each is queued once, even after a crash.
+ */
+export class PostgresReadingStore {
   private readonly queueingRead: Statement;
   private readonly queueingSent: Statement;
   /** The time of the last ordered event that was stored from a message. */
@@ -107,6 +100,7 @@ export class PostgresReadingStore implements ReadingStore {
     this.queueingSent = { name: 'outbox-queue-sent', text: queueSentEventsSql(names) };
   }
 
+  /** Takes the lease. Returns undefined if another process holds it, or if there is no slot. */
   async begin(owner: string): Promise<Reading | undefined> {
     const values = [owner, this.leaseMs, Math.min(LONGEST_UNCONNECTED_MS, this.leaseMs)];
     const { rows } = await this.client.query(takeReadingSql(this.names), values);
@@ -123,7 +117,7 @@ export class PostgresReadingStore implements ReadingStore {
     };
   }
 
-  async queue(reading: Reading, progress: ReadProgress): Promise<QueueAnswer> {
+  async queue(reading: Reading, progress: ReadProgress): Promise<QueueResult> {
     if (progress.messages.length > 0) return this.queueSent(reading, progress);
     const rows = progress.events.map(({ id, xid, orderingKey }, place) => ({
       place,
@@ -131,26 +125,32 @@ export class PostgresReadingStore implements ReadingStore {
       xid,
       ordering_key: orderingKey,
     }));
-    return toAnswer(await this.progress(this.queueingRead, reading, progress, [JSON.stringify(rows)]), []);
+    const values = QUEUE_READ_EVENTS.values({
+      ...this.progressValues(reading, progress),
+      events: JSON.stringify(rows),
+    });
+    return toQueueResult(await this.execute(this.queueingRead, values), []);
   }
 
-  private async queueSent(reading: Reading, progress: ReadProgress): Promise<QueueAnswer> {
+  private async queueSent(reading: Reading, progress: ReadProgress): Promise<QueueResult> {
     const { messages } = progress;
     const sent = messages.flatMap((message) => (message.kind === 'sent' ? [message.text] : []));
     const unreadable = messages.flatMap((message) => (message.kind === 'unreadable' ? [message] : []));
     try {
-      const facts = await this.progress(this.queueingSent, reading, progress, [
-        `[${sent.join(',')}]`,
-        JSON.stringify(
+      const values = QUEUE_SENT_EVENTS.values({
+        ...this.progressValues(reading, progress),
+        events: `[${sent.join(',')}]`,
+        unreadable: JSON.stringify(
           unreadable.map(({ problem, content }) => ({ problem, content: Buffer.from(content).toString('base64') })),
         ),
-        this.newestAt,
-      ]);
+        newestAt: this.newestAt,
+      });
+      const facts = await this.execute(this.queueingSent, values);
       this.newestAt = facts.newestAt ?? this.newestAt;
       const problems = unreadable.map(({ problem }) => problem);
-      return toAnswer(facts, problems);
+      return toQueueResult(facts, problems);
     } catch (error) {
-      if (!isOfItsData(error)) throw error;
+      if (!isDataError(error)) throw error;
       const checked = await Promise.all(messages.map((message) => this.check(message)));
       if (checked.every((message, place) => message === messages[place])) throw error;
       return this.queueSent(reading, { ...progress, messages: checked });
@@ -163,30 +163,28 @@ export class PostgresReadingStore implements ReadingStore {
       await this.client.query(CHECK_SENT_EVENT_SQL, [message.text]);
       return message;
     } catch (error) {
-      if (!isOfItsData(error)) throw error;
+      if (!isDataError(error)) throw error;
       return { kind: 'unreadable', problem: storableText(describeError(error)), content: Buffer.from(message.text) };
     }
   }
 
-  private async progress(
-    statement: Statement,
-    { epoch }: Reading,
-    { position, part, isForGood }: ReadProgress,
-    content: readonly string[],
-  ): Promise<ProgressFacts> {
-    const values = [
+  private progressValues({ epoch }: Reading, { position, part, isDurable }: ReadProgress) {
+    return {
       epoch,
-      position === undefined ? null : lsnText(position),
-      part === undefined ? null : lsnText(part.commitLsn),
-      part?.taken ?? 0,
-      this.leaseMs,
-      isForGood,
-      ...content,
-    ];
+      position: position === undefined ? null : lsnText(position),
+      partLsn: part === undefined ? null : lsnText(part.commitLsn),
+      partTaken: part?.taken ?? 0,
+      leaseMs: this.leaseMs,
+      isDurable,
+    };
+  }
+
+  private async execute(statement: Statement, values: readonly unknown[]): Promise<ProgressFacts> {
     const [result] = await this.client.execute([{ statement, values }]);
     return JSON.parse(result?.rows[0]?.[0] ?? '{}') as ProgressFacts;
   }
 
+  /** Records why reading failed, until the next progress. Returns false if this reader has been fenced off. */
   async noteError({ epoch }: Reading, error: string): Promise<boolean> {
     const { rows } = await this.client.query(noteReadingErrorSql(this.names), [epoch, error]);
     return rows.length > 0;
@@ -197,7 +195,7 @@ export class PostgresReadingStore implements ReadingStore {
   }
 }
 
-function toAnswer(facts: ProgressFacts, problems: readonly string[]): QueueAnswer {
+function toQueueResult(facts: ProgressFacts, problems: readonly string[]): QueueResult {
   if (!facts.isVisible) return { kind: 'not visible yet' };
   if (facts.isPublished === false) return { kind: 'publication changed' };
   if (!facts.isHeld) return { kind: 'fenced off' };
@@ -211,6 +209,6 @@ function toAnswer(facts: ProgressFacts, problems: readonly string[]): QueueAnswe
 }
 
 /** Classes 22 and 54 of the SQLSTATEs: a value that cannot be what it is to be, or is too deep or too large for it. */
-function isOfItsData(error: unknown): boolean {
+function isDataError(error: unknown): boolean {
   return /^(22|54)/.test(sqlStateOf(error) ?? '');
 }

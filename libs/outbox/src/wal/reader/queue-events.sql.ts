@@ -1,6 +1,24 @@
+import { namedParameters } from '../../core/database/parameters.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 import { isPublished } from '../control/relay-ddl.js';
+
+const SHARED_PARAMETERS = {
+  epoch: 'bigint',
+  /** Every transaction whose commit begins before this position is queued. */
+  position: 'pg_lsn',
+  /** The first `partTaken` events of the transaction that commits at `partLsn` are queued too. */
+  partLsn: 'pg_lsn',
+  partTaken: 'int',
+  leaseMs: 'float8',
+  /** Whether the commit waits for the disk. */
+  isDurable: 'boolean',
+  events: 'json',
+};
+export const QUEUE_READ_EVENTS = namedParameters(SHARED_PARAMETERS);
+export const QUEUE_SENT_EVENTS = namedParameters({ ...SHARED_PARAMETERS, unreadable: 'json', newestAt: 'timestamptz' });
+/** The shared parameters come first, so they have the same placeholders in both statements. */
+const p = QUEUE_SENT_EVENTS.placeholders;
 
 /**
  * Queues the events of $7 (JSON: place, id, xid, ordering_key), in their order, and moves the position of the reader of
@@ -22,7 +40,7 @@ export function queueReadEventsSql(names: OutboxNames): string {
   });
   return `with input as materialized (
   select place, id, xid, ordering_key
-  from json_to_recordset($7::json) as t(place int, id uuid, xid xid8, ordering_key bigint)
+  from json_to_recordset(${p.events}) as t(place int, id uuid, xid xid8, ordering_key bigint)
 ), ${fencedProgress(names)}, found as materialized (
   select i.place, i.ordering_key, e.id, e.destinations, coalesce(octet_length(e.payload::text), 0) as payload_bytes
   from input i join ${names.event} e on e.id = i.id
@@ -69,7 +87,7 @@ export function queueSentEventsSql(names: OutboxNames): string {
   });
   return `with input as materialized (
   select m.place, m.message, e.*, row_number() over (partition by e.id order by m.place) as nth
-  from json_array_elements($7::json) with ordinality as m(message, place)
+  from json_array_elements(${p.events}) with ordinality as m(message, place)
     cross join lateral json_to_record(m.message) as e(${COLUMNS})
 ), ${fencedProgress(names)}, fresh as materialized (
   select i.* from input i
@@ -89,7 +107,7 @@ export function queueSentEventsSql(names: OutboxNames): string {
     + 1 - row_number() over (partition by f.aggregatetype, f.aggregateid, f.ordering_key is null order by f.place desc)
     end as sequence,
     case when f.ordering_key is not null then
-      least(greatest($9::timestamptz, max(f.created_at) over (partition by f.ordering_key is null order by f.place)), now())
+      least(greatest(${p.newestAt}, max(f.created_at) over (partition by f.ordering_key is null order by f.place)), now())
     end as not_before
   from fresh f
   order by f.place
@@ -113,7 +131,7 @@ export function queueSentEventsSql(names: OutboxNames): string {
   insert into ${names.operation} (actor, action, reason, details, affected)
   select 'the relay', 'relay-event-passed-over', p.problem, jsonb_build_object('content', p.content), 1
   from (
-    select u.problem, u.content from json_to_recordset($8::json) as u(problem text, content text)
+    select u.problem, u.content from json_to_recordset(${p.unreadable}) as u(problem text, content text)
     where exists (select from held)
     union all
     select 'its id is in the log already', encode(convert_to(d.message::text, 'UTF8'), 'base64') from doubled d
@@ -124,7 +142,7 @@ select json_build_object(${PROGRESS_FACTS}, 'newestAt', (select max(not_before) 
 }
 
 /** Fails where the message $1 is one that PostgreSQL cannot take apart. */
-export const CHECK_SENT_EVENT_SQL = `select id from json_to_record($1::json) as e(${COLUMNS})`;
+export const CHECK_SENT_EVENT_SQL = `select id from json_to_record(${p.epoch}) as e(${COLUMNS})`;
 
 /**
  * Two expressions of a `with` list behind `input`, whose `xid` are transactions: `gate` tells whether others see them all and
@@ -139,19 +157,19 @@ export const CHECK_SENT_EVENT_SQL = `select id from json_to_record($1::json) as 
 function fencedProgress(names: OutboxNames): string {
   return `gate as materialized (
   select coalesce(bool_and(pg_visible_in_snapshot(xid, pg_current_snapshot())), true) as is_visible,
-    (select ${isPublished(names)} from ${names.relay} r where r.epoch = $1::bigint) as is_published
+    (select ${isPublished(names)} from ${names.relay} r where r.epoch = ${p.epoch}) as is_published
   from input
 ), held as (
   update ${names.relay} r
-  set position = greatest($2::pg_lsn, r.position), part_lsn = $3::pg_lsn, part_taken = $4::int,
-    lease_until = clock_timestamp() + $5::float8 * interval '1 millisecond', last_error = null,
-    horizon = case when r.next_lsn <= $2::pg_lsn then r.next_horizon else r.horizon end,
-    horizon_at = case when r.next_lsn <= $2::pg_lsn then r.next_horizon_at else r.horizon_at end,
-    next_horizon = case when r.next_lsn > $2::pg_lsn then r.next_horizon else pg_current_snapshot() end,
-    next_horizon_at = case when r.next_lsn > $2::pg_lsn then r.next_horizon_at else now() end,
-    next_lsn = case when r.next_lsn > $2::pg_lsn then r.next_lsn else pg_current_wal_insert_lsn() end
-  where r.epoch = $1::bigint and (select is_visible and is_published from gate)
-  returning set_config('synchronous_commit', case when not $6::boolean then 'off'
+  set position = greatest(${p.position}, r.position), part_lsn = ${p.partLsn}, part_taken = ${p.partTaken},
+    lease_until = clock_timestamp() + ${p.leaseMs} * interval '1 millisecond', last_error = null,
+    horizon = case when r.next_lsn <= ${p.position} then r.next_horizon else r.horizon end,
+    horizon_at = case when r.next_lsn <= ${p.position} then r.next_horizon_at else r.horizon_at end,
+    next_horizon = case when r.next_lsn > ${p.position} then r.next_horizon else pg_current_snapshot() end,
+    next_horizon_at = case when r.next_lsn > ${p.position} then r.next_horizon_at else now() end,
+    next_lsn = case when r.next_lsn > ${p.position} then r.next_lsn else pg_current_wal_insert_lsn() end
+  where r.epoch = ${p.epoch} and (select is_visible and is_published from gate)
+  returning set_config('synchronous_commit', case when not ${p.isDurable} then 'off'
     else coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on') end, true) as commit
 )`;
 }

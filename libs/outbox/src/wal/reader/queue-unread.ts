@@ -2,7 +2,7 @@ import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/ordering-key.js';
 import { monotonicMs } from '../../core/support/runtime/clock.js';
-import type { RelayChange } from '../control/relay-control.js';
+import type { RelayChange } from '../control/relay-change.js';
 import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.js';
 import {
   findRestoredEventSql,
@@ -13,22 +13,22 @@ import {
 } from './queue-unread-events.sql.js';
 
 /** What a change of the relay has put into the queue itself. */
-export type QueuedNow = Pick<Extract<RelayChange, { kind: 'changed' }>, 'queued' | 'destinations'>;
+export type QueuedBySwitch = Pick<Extract<RelayChange, { kind: 'changed' }>, 'queued' | 'destinations'>;
 
-export const NOTHING_QUEUED: QueuedNow = { queued: 0, destinations: [] };
+export const NOTHING_QUEUED: QueuedBySwitch = { queued: 0, destinations: [] };
 
 /**
  * Everything in the log that nobody can be sure of is put into the queue, unless it is there; in pieces, so memory is bounded.
  * In a transaction, while nobody emits; or with a snapshot, which leaves out what it does not show.
  */
-export async function queueUnread(client: SqlClient, names: OutboxNames, snapshot?: string): Promise<QueuedNow> {
+export async function queueUnread(client: SqlClient, names: OutboxNames, snapshot?: string): Promise<QueuedBySwitch> {
   await client.query(openUnreadSql(names), [snapshot ?? null]);
   let sum = NOTHING_QUEUED;
   for (;;) {
     const { rows } = await client.query(NEXT_UNREAD_SQL, []);
     if (rows.length === 0) break;
     const { rows: queued } = await client.query(queueUnreadEventsSql(names), [JSON.stringify(rows.map(toPlace))]);
-    sum = together(sum, {
+    sum = addQueued(sum, {
       queued: queued.reduce((count, row) => count + Number(row.count), 0),
       destinations: queued.map(({ destination }) => String(destination)),
     });
@@ -38,7 +38,7 @@ export async function queueUnread(client: SqlClient, names: OutboxNames, snapsho
 }
 
 /** The same for what is committed by now, while others emit. It counts as read when the transaction ends. Only when nobody reads. */
-export async function queueUnreadSoFar(client: SqlClient, names: OutboxNames): Promise<QueuedNow> {
+export async function queueUnreadSoFar(client: SqlClient, names: OutboxNames): Promise<QueuedBySwitch> {
   const { rows } = await client.query(READ_SNAPSHOT_SQL, []);
   const snapshot = String(rows[0]?.snapshot);
   const queued = await queueUnread(client, names, snapshot);
@@ -46,7 +46,7 @@ export async function queueUnreadSoFar(client: SqlClient, names: OutboxNames): P
   return queued;
 }
 
-export function together(one: QueuedNow, other: QueuedNow): QueuedNow {
+export function addQueued(one: QueuedBySwitch, other: QueuedBySwitch): QueuedBySwitch {
   return {
     queued: one.queued + other.queued,
     destinations: [...new Set([...one.destinations, ...other.destinations])],

@@ -5,10 +5,10 @@ import { waitFor } from '../../core/support/runtime/wait.js';
 import { type EventMessage, readEventMessage } from '../event-message.js';
 import type { Lsn } from '../lsn.js';
 import type {
-  QueueAnswer,
+  PostgresReadingStore,
+  QueueResult,
   ReadEvent,
   Reading,
-  ReadingStore,
   ReadPart,
   ReadProgress,
 } from './postgres-reading-store.js';
@@ -20,7 +20,7 @@ export interface WalReaderEvents {
   /** Events that stand in no row of the log any more: somebody has removed them. */
   readonly onGone: (ids: readonly string[]) => void;
   /** What is wrong with messages that were passed over, one by one. */
-  readonly onPassedOver: (problems: readonly string[]) => void;
+  readonly onSkipped: (problems: readonly string[]) => void;
   /** The server may forget the WAL up to here. */
   readonly onProgress: (position: Lsn) => void;
   /** Something could not be queued, and nothing is after it; told once. */
@@ -57,7 +57,7 @@ export class WalReader {
   private confirmed: Lsn;
   private part: ReadPart | undefined;
   private transaction:
-    | { readonly commitLsn: Lsn; readonly isKnown: boolean; readonly passOver: number; seen: number }
+    | { readonly commitLsn: Lsn; readonly isKnown: boolean; readonly alreadyQueued: number; seen: number }
     | undefined;
   /** Rows of the log, or messages in their place; never both. */
   private batch: ReadEvent[] = [];
@@ -73,7 +73,7 @@ export class WalReader {
 
   constructor(
     private readonly reading: Reading,
-    private readonly store: ReadingStore,
+    private readonly store: PostgresReadingStore,
     private readonly prefixes: WalPrefixes,
     private readonly events: WalReaderEvents,
     private readonly stopped: AbortSignal,
@@ -89,20 +89,20 @@ export class WalReader {
    * @param isLast whether nothing else has come in yet.
    */
   async read(change: WalChange, { isLast }: { readonly isLast: boolean }): Promise<void> {
-    const isAsked = change.kind === 'message' && change.prefix === this.prefixes.milestone;
+    const isMilestone = change.kind === 'message' && change.prefix === this.prefixes.milestone;
     if (change.kind === 'begin') this.begin(change.commitLsn);
     else if (change.kind === 'insert') await this.takeRow(change.row);
     else if (change.kind === 'commit') this.end(change.commitLsn, change.endLsn);
-    else if (isAsked) this.passBy(change.lsn);
+    else if (isMilestone) this.advanceTo(change.lsn);
     else if (change.prefix === this.prefixes.event) await this.takeMessage(change.content);
-    if (isAsked) return this.queue();
+    if (isMilestone) return this.queue();
     const isFull = this.waiting >= BATCH_SIZE || this.messageBytes >= BATCH_BYTES;
     if (isFull) await this.queueBehind();
     else if (isLast && this.waiting > 0 && !this.isQueueing) void this.queue();
   }
 
   /** All commits that begin before `lsn` have been read. */
-  passBy(lsn: Lsn): void {
+  advanceTo(lsn: Lsn): void {
     if (this.transaction === undefined && lsn > this.position) this.position = lsn;
   }
 
@@ -150,26 +150,26 @@ export class WalReader {
   }
 
   /** Never rejects. */
-  private async write(progress: Omit<ReadProgress, 'isForGood'>): Promise<void> {
+  private async write(progress: Omit<ReadProgress, 'isDurable'>): Promise<void> {
     if (this.hasFailed) return;
     try {
-      await this.writeDown(progress);
+      await this.commitProgress(progress);
     } catch (error) {
       this.hasFailed = true;
       this.events.onFailed(error);
     }
   }
 
-  private async writeDown(progress: Omit<ReadProgress, 'isForGood'>): Promise<void> {
+  private async commitProgress(progress: Omit<ReadProgress, 'isDurable'>): Promise<void> {
     const count = progress.events.length + progress.messages.length;
-    const isForGood = count === 0 || monotonicMs() - (this.unconfirmedSinceMs ?? Infinity) >= CONFIRM_WITHIN_MS;
-    const answer = await this.queueWhenVisible({ ...progress, isForGood });
+    const isDurable = count === 0 || monotonicMs() - (this.unconfirmedSinceMs ?? Infinity) >= CONFIRM_WITHIN_MS;
+    const answer = await this.queueWhenVisible({ ...progress, isDurable });
     this.notedAtMs = monotonicMs();
     if (answer === undefined) return;
     if (answer.gone.length > 0) this.events.onGone(answer.gone);
-    if (answer.problems.length > 0) this.events.onPassedOver(answer.problems);
+    if (answer.problems.length > 0) this.events.onSkipped(answer.problems);
     this.events.onQueued(answer.destinations, count);
-    if (!isForGood) {
+    if (!isDurable) {
       this.unconfirmedSinceMs ??= monotonicMs();
       return;
     }
@@ -183,7 +183,7 @@ export class WalReader {
     this.transaction = {
       commitLsn,
       isKnown: commitLsn < this.position,
-      passOver: isPart ? (this.part?.taken ?? 0) : 0,
+      alreadyQueued: isPart ? (this.part?.taken ?? 0) : 0,
       seen: 0,
     };
   }
@@ -215,7 +215,7 @@ export class WalReader {
     const { transaction } = this;
     if (transaction === undefined || transaction.isKnown) return false;
     transaction.seen += 1;
-    return transaction.seen > transaction.passOver;
+    return transaction.seen > transaction.alreadyQueued;
   }
 
   private noteTaken(): void {
@@ -232,7 +232,7 @@ export class WalReader {
   /** The WAL can be faster than the commit that it tells of: one that waits for a standby is seen by nobody yet. */
   private async queueWhenVisible(
     progress: ReadProgress,
-  ): Promise<Extract<QueueAnswer, { kind: 'queued' }> | undefined> {
+  ): Promise<Extract<QueueResult, { kind: 'queued' }> | undefined> {
     let waitMs = FIRST_VISIBILITY_WAIT_MS;
     while (!this.stopped.aborted) {
       const answer = await this.store.queue(this.reading, progress);

@@ -15,7 +15,7 @@ import { PostgresRelayControl } from '../control/postgres-relay-control.js';
 import { milestoneOf } from '../control/relay-catch-up.js';
 import { eventPrefixOf } from '../event-message.js';
 import { RelayUpkeep } from '../relay-upkeep.js';
-import { PostgresReadingStore, type Reading, type ReadingStore } from './postgres-reading-store.js';
+import { PostgresReadingStore, type Reading } from './postgres-reading-store.js';
 import { RestoredEvents } from './queue-unread.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 import { WalStream } from './wal-stream.js';
@@ -32,7 +32,7 @@ export interface WalRelayParts {
 }
 
 /** How often it is looked whether somebody has to read. */
-const LOOK_EVERY_MS = 2000;
+const CHECK_EVERY_MS = 2000;
 /** Full jitter after failure n: uniform in 0 to min(cap, base × 2^n). */
 const RETRY_BASE_MS = 200;
 const RETRY_CAP_MS = 10_000;
@@ -71,9 +71,9 @@ export class WalRelay {
     const { signal } = this.stopped;
     while (!signal.aborted) {
       try {
-        await this.upkeep.look();
+        await this.upkeep.checkSlot();
         const reading = await this.store.begin(this.parts.options.dispatcher.instanceName);
-        if (reading === undefined) await waitFor(LOOK_EVERY_MS, signal);
+        if (reading === undefined) await waitFor(CHECK_EVERY_MS, signal);
         else await this.read(reading);
       } catch (error) {
         this.report(error);
@@ -88,7 +88,7 @@ export class WalRelay {
     try {
       const state = await this.control.read();
       // That of a reader which hung, and was fenced off when its lease had ended.
-      if (state.senderPid !== undefined) await this.control.endSender(state.senderPid);
+      if (state.senderPid !== undefined) await this.control.slots.endSender(state.senderPid);
       await new WalReading(reading, {
         dataSource,
         store: this.store,
@@ -98,7 +98,7 @@ export class WalRelay {
         logger,
         onQueued,
         onRead: () => this.recover(),
-        look: () => this.upkeep.look(),
+        checkSlot: () => this.upkeep.checkSlot(),
       }).run(this.stopped.signal);
     } catch (error) {
       // A switch ends the connection of the reader, which is no failure.
@@ -129,7 +129,7 @@ export class WalRelay {
 
 export interface WalReadingParts {
   readonly dataSource: DataSource;
-  readonly store: ReadingStore;
+  readonly store: PostgresReadingStore;
   readonly connection: string | undefined;
   readonly leaseMs: number;
   readonly prefixes: WalPrefixes;
@@ -138,7 +138,7 @@ export interface WalReadingParts {
   /** Told when something was read, or the server has said that there is nothing. */
   readonly onRead: () => void;
   /** Looks after the slot; asked now and then. */
-  readonly look: () => Promise<void>;
+  readonly checkSlot: () => Promise<void>;
 }
 
 /** How long it is quiet before the position is noted, so that it becomes known what has been read. */
@@ -174,7 +174,7 @@ class WalReading {
           parts.logger.error(
             logLine('events were deleted from the event log before they were read', { ids: ids.join(',') }),
           ),
-        onPassedOver: (problems) => {
+        onSkipped: (problems) => {
           for (const problem of problems) {
             parts.logger.error(
               logLine('an event in the WAL was skipped; its content is in the audit log', { problem }),
@@ -202,13 +202,13 @@ class WalReading {
         {
           onChange: (change, state) => this.inTurn(() => this.reader.read(change, state)),
           onIdle: (lsn) => {
-            this.reader.passBy(lsn);
+            this.reader.advanceTo(lsn);
             this.parts.onRead();
           },
         },
       );
       void this.stream.ended.then((reason) => this.fail(reason));
-      await this.lookAfter();
+      await this.keepLease();
     } finally {
       stop.removeEventListener('abort', end);
       unregister();
@@ -221,8 +221,8 @@ class WalReading {
   }
 
   /** Renews the lease and notes the position while nothing comes, until the reading ends. */
-  private async lookAfter(): Promise<void> {
-    let lookedMsAgo = CHECK_SLOT_EVERY_MS; // soon after the beginning: a first start may have something left to do
+  private async keepLease(): Promise<void> {
+    let checkedMsAgo = CHECK_SLOT_EVERY_MS; // soon after the beginning: a first start may have something left to do
     while (!this.ended.signal.aborted) {
       await waitFor(QUIET_MS, this.ended.signal);
       await this.inTurn(async () => {
@@ -231,10 +231,10 @@ class WalReading {
         await this.reader.queue();
         this.notesLeft -= 1;
       });
-      lookedMsAgo += QUIET_MS;
-      if (lookedMsAgo < CHECK_SLOT_EVERY_MS) continue;
-      lookedMsAgo = 0;
-      await this.parts.look();
+      checkedMsAgo += QUIET_MS;
+      if (checkedMsAgo < CHECK_SLOT_EVERY_MS) continue;
+      checkedMsAgo = 0;
+      await this.parts.checkSlot();
     }
   }
 

@@ -32,8 +32,8 @@ export interface WalStreamOptions {
   readonly timeoutMs: number;
 }
 
-type Packet = typeof import('pg-logical-replication');
-type Service = InstanceType<Packet['LogicalReplicationService']>;
+type ClientPackage = typeof import('pg-logical-replication');
+type Service = InstanceType<ClientPackage['LogicalReplicationService']>;
 
 /** Each ping requests a reply, so a working connection is never silent for long. */
 const PING_EVERY_MS = 5000;
@@ -182,7 +182,7 @@ export class WalStream {
   }
 }
 
-type Message = ReturnType<InstanceType<Packet['PgoutputPlugin']>['parse']>;
+type Message = ReturnType<InstanceType<ClientPackage['PgoutputPlugin']>['parse']>;
 
 function changeIn(message: Message): WalChange | undefined {
   switch (message.tag) {
@@ -224,7 +224,7 @@ function explained(failure: unknown, slot: string): unknown {
   }
 }
 
-async function importClient(): Promise<Packet> {
+async function importClient(): Promise<ClientPackage> {
   try {
     return await import('pg-logical-replication');
   } catch (error) {

@@ -62,53 +62,10 @@ export interface ParkedGroup extends FailureCause {
   readonly consumer: string;
 }
 
-/**
- * Messages that a consumer could not process. Contract: every call is a transaction of its own, outside of the one that
- * failed; a message that is parked a second time stays one row, with what was said last.
- */
-export interface FailedMessageStore {
-  /** Counts one more failure. @returns how many there are. */
-  count(failure: MessageFailure): Promise<number>;
-  /** Notes a deferral without counting it. @returns the ms since the first deferral, or since the last failure. */
-  defer(failure: MessageFailure): Promise<number>;
-  /** How many failures were counted. Unlike the other calls, it uses the handler's connection. */
-  countOf(manager: EntityManager, key: FailedMessageKey): Promise<number>;
-  /** The same outside a handler. */
-  attemptsOf(key: FailedMessageKey): Promise<number>;
-  /** Removes the count of a message that is not parked. @returns 1, or 0 if there was none. */
-  forget(key: FailedMessageKey): Promise<number>;
-  /** Keeps the message. @returns false, and changes nothing, when another body is parked under its id. */
-  park(failure: MessageFailure, message: RawMessage): Promise<boolean>;
-  /** Oldest first. */
-  list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]>;
-  /** All matches, without their bodies. */
-  keys(filter: ParkedMessageFilter): Promise<readonly (FailedMessageKey & { readonly id: string })[]>;
-  /** Largest first. */
-  groups(): Promise<readonly ParkedGroup[]>;
-  /** @returns how many parked messages were removed. */
-  remove(filter: ParkedMessageFilter): Promise<number>;
-  /** Forgets failures that are older and were not parked. @returns how many. */
-  prune(olderThanMs: number, batchSize: number): Promise<number>;
-}
-
 /** What differs between the databases of an inbox. */
-interface Dialect {
-  readonly count: (names: InboxNames) => string;
-  readonly defer: (names: InboxNames) => string;
-  readonly countOf: (names: InboxNames) => string;
-  readonly forget: (names: InboxNames) => string;
-  readonly park: (names: InboxNames) => string;
-  readonly list: (names: InboxNames) => string;
-  readonly keys: (names: InboxNames) => string;
-  readonly errors: (names: InboxNames) => string;
-  readonly remove: (names: InboxNames) => string;
-  readonly prune: (names: InboxNames) => string;
-  readonly bindIds: (ids: readonly string[]) => unknown;
-  readonly bindBytes: (bytes: Buffer) => unknown;
-  readonly bindAge: (olderThanMs: number) => unknown;
-}
+type Dialect = typeof POSTGRES;
 
-const POSTGRES: Dialect = {
+const POSTGRES = {
   count: countFailureSql,
   defer: deferMessageSql,
   countOf: readFailureCountSql,
@@ -119,9 +76,9 @@ const POSTGRES: Dialect = {
   errors: listParkedErrorsSql,
   remove: removeParkedSql,
   prune: pruneFailuresSql,
-  bindIds: (ids) => ids,
-  bindBytes: byteaText,
-  bindAge: (olderThanMs) => olderThanMs,
+  bindIds: (ids: readonly string[]): unknown => ids,
+  bindBytes: (bytes: Buffer): unknown => byteaText(bytes),
+  bindAge: (olderThanMs: number): unknown => olderThanMs,
 };
 
 const SQLITE: Dialect = {
@@ -141,45 +98,51 @@ const SQLITE: Dialect = {
 };
 
 /** Failed messages beside the processed events, on PostgreSQL or SQLite. */
-export class DatabaseFailedMessageStore implements FailedMessageStore {
+export class FailedMessageStore {
   constructor(
     private readonly client: SqlClient,
     private readonly names: InboxNames,
     private readonly dialect: Dialect,
   ) {}
 
-  static onPostgres(client: SqlClient, names: InboxNames): DatabaseFailedMessageStore {
-    return new DatabaseFailedMessageStore(client, names, POSTGRES);
+  static onPostgres(client: SqlClient, names: InboxNames): FailedMessageStore {
+    return new FailedMessageStore(client, names, POSTGRES);
   }
 
-  static onSqlite(client: SqlClient, names: InboxNames): DatabaseFailedMessageStore {
-    return new DatabaseFailedMessageStore(client, names, SQLITE);
+  static onSqlite(client: SqlClient, names: InboxNames): FailedMessageStore {
+    return new FailedMessageStore(client, names, SQLITE);
   }
 
+  /** Counts one more failure and returns the total. */
   async count(failure: MessageFailure): Promise<number> {
     const rows = await this.query(this.dialect.count(this.names), failureValues(failure));
     return Number(rows[0]?.attempts);
   }
 
+  /** Records a deferral without counting it. Returns the ms since the first deferral, or since the last failure. */
   async defer(failure: MessageFailure): Promise<number> {
     const rows = await this.query(this.dialect.defer(this.names), failureValues(failure));
     return Number(rows[0]?.age_ms);
   }
 
+  /** Returns the number of failures. Unlike the other methods, it uses the handler's connection. */
   async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
     const rows: SqlRow[] = await manager.query(this.dialect.countOf(this.names), [consumer, messageId]);
     return Number(rows[0]?.attempts ?? 0);
   }
 
+  /** Like `countOf`, for use outside a handler. */
   async attemptsOf({ consumer, messageId }: FailedMessageKey): Promise<number> {
     const rows = await this.query(this.dialect.countOf(this.names), [consumer, messageId]);
     return Number(rows[0]?.attempts ?? 0);
   }
 
+  /** Removes the count of a message that is not parked. Returns 1, or 0 if there was none. */
   async forget({ consumer, messageId }: FailedMessageKey): Promise<number> {
     return (await this.query(this.dialect.forget(this.names), [consumer, messageId])).length;
   }
 
+  /** Returns false, and changes nothing, if another body is parked under the same id. */
   async park(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): Promise<boolean> {
     const values = [
       ...failureValues(failure),
@@ -229,6 +192,7 @@ export class DatabaseFailedMessageStore implements FailedMessageStore {
     return (await this.query(this.dialect.remove(this.names), await this.filterValues(filter))).length;
   }
 
+  /** Deletes old failures of messages that were not parked, and returns their number. */
   async prune(olderThanMs: number, batchSize: number): Promise<number> {
     const { prune, bindAge } = this.dialect;
     return (await this.query(prune(this.names), [bindAge(olderThanMs), batchSize])).length;

@@ -1,8 +1,9 @@
 import { DEAD, PENDING } from '../../database/delivery-state.js';
 import { inMs } from '../../database/sql-time.js';
-import type { OutboxNames } from '../../database/table-names.js';
+import { literal, type OutboxNames } from '../../database/table-names.js';
 import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
 import {
+  type ClaimVariant,
   chargeGate,
   dueOrdered,
   dueUnordered,
@@ -12,7 +13,6 @@ import {
   HEADS,
   IS_SPENT,
   IS_SUSPECT,
-  type Kinds,
   LEASE_END,
   lanes,
   MOST_SEEN,
@@ -36,25 +36,25 @@ const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (pr
  * One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step that no other
  * step reads, and inlines one that is read once.
  */
-export function claimDeliveriesSql(names: OutboxNames, kinds: Kinds = 'all'): string {
+export function claimDeliveriesSql(names: OutboxNames, variant: ClaimVariant = 'all'): string {
   return `with
 token as materialized (${newToken(names)}),
 
 -- 1. How much may be taken?
 pacing as (${pacing(names)}),
-lanes as (${lanes(names, kinds)}),
+lanes as (${lanes(names, variant)}),
 gate as materialized (${gate(names)}),
 
 -- 2. What is due?
 due_unordered as (${dueUnordered(names)}),
 due_ordered as (${dueOrdered(names)}),
-seen as materialized (${seen(names, kinds)}),
+seen as materialized (${seen(names, variant)}),
 
 -- 3. Which of it forms chains and fits?
 heads as materialized (${HEADS}),
-follower_room as materialized (${followerRoom(kinds)}),
-followers as (${followers(names, kinds)}),
-sized as (${sized(kinds)}),
+follower_room as materialized (${followerRoom(variant)}),
+followers as (${followers(names, variant)}),
+sized as (${sized(variant)}),
 taken as materialized (${TAKEN}),
 
 -- 4. Take it.
@@ -65,14 +65,14 @@ select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
   ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
-  case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, kinds)} end as facts
+  case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, variant)} end as facts
 from (select) as always
 left join claimed c on true
 left join ${names.event} e on e.id = c.event_id`;
 }
 
 function newToken(names: OutboxNames): string {
-  return `select (nextval('${names.token.replaceAll("'", "''")}') << 20) | floor(random() * 1048576)::bigint as value,
+  return `select (nextval(${literal(names.token)}) << 20) | floor(random() * 1048576)::bigint as value,
     case when ${p.commitsAsynchronously} then set_config('synchronous_commit', 'off', true) end as commit`;
 }
 
@@ -104,7 +104,7 @@ const BLOCKED = `(select json_build_object(
     from seen where not is_head and ordering_key not in (select ordering_key from seen where is_head and behind > 0)
     having count(*) > 0)`;
 
-function facts(names: OutboxNames, kinds: Kinds): string {
+function facts(names: OutboxNames, variant: ClaimVariant): string {
   const nextDue = (kind: string): string =>
     `(select d.available_at from ${names.delivery} d
       where d.destination = ${p.destination} and ${kind} and d.available_at > now() order by d.available_at, d.id limit 1)`;
@@ -119,7 +119,7 @@ function facts(names: OutboxNames, kinds: Kinds): string {
     'needsLanes', g.needs_lanes,
     'throttledMs', case when g.allowance = 0 then ${inMs('g.rate_at - now()')} end,
     'lastUs', ${LAST_US},
-    'blocked', ${kinds === 'unordered' ? 'null' : BLOCKED},
+    'blocked', ${variant === 'unordered' ? 'null' : BLOCKED},
     'nextDueMs', case when c.id is null then ${inMs(`least(${nextDue(IS_UNORDERED)}, ${nextDue(IS_READY)}) - now()`)} end)
   from gate g)`;
 }

@@ -5,24 +5,22 @@ import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '
 import { type Breakers, rateOf } from '../retry/breakers.js';
 import type { EndpointGate } from '../retry/endpoint-gate.js';
 import { destinationReceiver } from '../retry/receiver-store.js';
-import { AT_ONCE, type NextClaim, WHEN_WOKEN } from './claim-state.js';
+import { type NextClaim, nextClaim, WHEN_WOKEN } from './claim-state.js';
 
-/** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms, up to 20 times. */
-const CONTENTION_WAIT_MS = 5;
+/** A claim that meets the locks of another dispatcher is tried this many times in a row. */
 const CONTENTION_ROUNDS = 20;
 /** The bounds of the time between sweeps while deliveries are postponed. Within them it is `pauseBaseMs`. */
 const SHORTEST_SWEEP_MS = 50;
 const LONGEST_SWEEP_MS = 1000;
 /** While a destination fails with a backlog, a claim starts at its newest untried event this often. */
 const SKIP_AHEAD_EVERY_MS = 1000;
-const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
 export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
 
 export interface PlannedClaim {
   readonly request: WindowRequest;
-  readonly reach: Reach;
+  readonly scanStart: ScanStart;
   /** Monotonic time from before it was sent. */
   readonly askedAt: number;
   /** The counts of Breakers at that time. */
@@ -64,7 +62,7 @@ export class ClaimPlanner {
     this.sweepAt = monotonicMs();
   }
 
-  /** Every plan must be followed by `answered`. */
+  /** Every plan must be followed by `recordResult`. */
   async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
     const { destination, owner } = this.parts;
     const { name, batchSize, leaseMs, maxAttempts } = destination;
@@ -75,57 +73,34 @@ export class ClaimPlanner {
     const mayIsolate = !this.isIsolating;
     this.isIsolating = true;
     if (this.expectsProbe) this.lowWater.reset();
-    const reach = this.lowWater.next();
+    const scanStart = this.lowWater.next();
     const { openings, closings } = this.breakers;
-    const fromUs = (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? reach.fromUs;
+    const fromUs = (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? scanStart.fromUs;
     const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
     const resumes = this.endpoints?.takeResumes();
     const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
-    return { request, reach, askedAt: monotonicMs(), openings, closings };
+    return { request, scanStart, askedAt: monotonicMs(), openings, closings };
   }
 
-  /** @param answer undefined if the claim failed. */
-  async answered(planned: PlannedClaim, answer: ClaimAnswer | undefined): Promise<NextClaim> {
-    const { request, reach } = planned;
-    const claim = answer?.kind === 'claimed' ? answer.claim : undefined;
+  /**
+   * Remembers what the result shows about the queue, and returns when to claim next.
+   *
+   * @param result undefined if the claim failed.
+   */
+  async recordResult(planned: PlannedClaim, result: ClaimAnswer | undefined): Promise<NextClaim> {
+    const { request } = planned;
+    const claim = result?.kind === 'claimed' ? result.claim : undefined;
     if (request.mayIsolate && !claim?.deliveries.some(({ isIsolated }) => isIsolated)) this.isIsolating = false;
-    if (answer === undefined) return WHEN_WOKEN;
-    this.parts.log.notePausedByOperator(answer.kind === 'paused-by-hand');
-    const isStuck = answer.kind === 'contended' && !answer.madeProgress;
-    this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
-    switch (answer.kind) {
-      case 'claimed': {
-        const { isProbe, lastUs, deliveries, reaped } = answer.claim;
-        this.lowWater.note(reach, isProbe || request.fromUs !== reach.fromUs ? undefined : lastUs);
-        this.isBacklogFailing = answer.claim.isFailing === true && lastUs !== undefined;
-        this.noteBreaker(planned, answer.claim);
-        if (isProbe && deliveries.length === 0) await this.giveProbeBack();
-        if (isProbe) return WHEN_WOKEN;
-        if (lastUs !== undefined) return { kind: 'backlog' };
-        const mayHaveMissed = request.fromUs !== undefined || this.nextDueAt === undefined || reaped.length > 0;
-        return mayHaveMissed ? AT_ONCE : WHEN_WOKEN;
-      }
-      case 'nothing':
-        this.noteBreaker(planned, answer);
-        if (answer.throttledMs !== undefined) {
-          return planned.askedAt <= this.refundedAt ? AT_ONCE : { kind: 'back-off', ms: answer.throttledMs };
-        }
-        this.lowWater.note(reach, undefined);
-        this.expectWorkIn(answer.nextDueMs ?? Number.POSITIVE_INFINITY);
-        if (answer.isProbe) await this.giveProbeBack();
-        if (request.fromUs === undefined) return WHEN_WOKEN;
-        return answer.isProbe ? UNTIL_CHECKED : AT_ONCE;
-      case 'paused':
-        if (planned.closings !== this.breakers.closings) return AT_ONCE;
-        this.expectsProbe = true;
-        return { kind: 'pause', ms: answer.resumeMs };
-      case 'contended':
-        if (answer.madeProgress) return AT_ONCE;
-        if (this.contentions === 0) return WHEN_WOKEN;
-        return { kind: 'back-off', ms: 1 + this.parts.random() * CONTENTION_WAIT_MS };
-      case 'paused-by-hand':
-        return UNTIL_CHECKED;
-    }
+    if (result === undefined) return WHEN_WOKEN;
+    this.remember(planned, result);
+    if (hasUnusedProbe(result)) await this.giveProbeBack();
+    return nextClaim(result, {
+      wasFullScan: request.fromUs === undefined,
+      knowsNextRetry: this.nextDueAt !== undefined,
+      wasRateRefunded: planned.askedAt <= this.refundedAt,
+      hasProbeEnded: planned.closings !== this.breakers.closings,
+      contentionJitter: this.contentions > 0 ? this.parts.random() : undefined,
+    });
   }
 
   /** This process has opened the destination's circuit breaker. */
@@ -162,7 +137,28 @@ export class ClaimPlanner {
     this.lowWater.reset();
   }
 
-  /** A claim without a bound is the caller's only one, so the sweep resumes a batch for it. Otherwise one is a start. */
+  private remember(planned: PlannedClaim, result: ClaimAnswer): void {
+    const { request, scanStart } = planned;
+    this.parts.log.notePausedByOperator(result.kind === 'paused-by-hand');
+    const isStuck = result.kind === 'contended' && !result.madeProgress;
+    this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
+    if (result.kind === 'claimed') {
+      const { isProbe, isFailing, lastUs } = result.claim;
+      const hasSkippedAhead = request.fromUs !== scanStart.fromUs;
+      this.lowWater.note(scanStart, isProbe || hasSkippedAhead ? undefined : lastUs);
+      this.isBacklogFailing = isFailing === true && lastUs !== undefined;
+      this.noteBreaker(planned, result.claim);
+    } else if (result.kind === 'nothing') {
+      this.noteBreaker(planned, result);
+      if (result.throttledMs !== undefined) return;
+      this.lowWater.note(scanStart, undefined);
+      this.expectWorkIn(result.nextDueMs ?? Number.POSITIVE_INFINITY);
+    } else if (result.kind === 'paused' && planned.closings === this.breakers.closings) {
+      this.expectsProbe = true;
+    }
+  }
+
+  /** Resumes one delivery per receiver, whose call then resumes more. `dispatchOnce()` claims only once, so it gets a batch. */
   private async sweep({ maxChains }: ClaimCapacity): Promise<void> {
     const { store, destination, log } = this.parts;
     this.sweepAt = Number.POSITIVE_INFINITY;
@@ -219,14 +215,21 @@ export class ClaimPlanner {
   }
 }
 
+/** Whether the claim leased the probe of an open circuit breaker, but got no delivery to send. */
+function hasUnusedProbe(result: ClaimAnswer): boolean {
+  if (result.kind === 'claimed') return result.claim.isProbe && result.claim.deliveries.length === 0;
+  return result.kind === 'nothing' && result.isProbe && result.throttledMs === undefined;
+}
+
 /** The whole index is looked at this often at least: for late committers, ended leases and retries that became due. */
-const SWEEP_INTERVAL_MS = 1000;
+const FULL_SCAN_INTERVAL_MS = 1000;
 
 /** Where one claim starts to look. */
-export interface Reach {
+export interface ScanStart {
   /** µs since 1970; undefined to look at everything. */
   readonly fromUs: number | undefined;
-  readonly sweep: number;
+  /** Increases with each full scan and each reset. */
+  readonly generation: number;
 }
 
 /**
@@ -236,30 +239,30 @@ export interface Reach {
  */
 export class LowWater {
   private markUs: number | undefined;
-  private sweep = 0;
-  private sweptAt = Number.NEGATIVE_INFINITY;
+  private generation = 0;
+  private fullScanAt = Number.NEGATIVE_INFINITY;
 
   /** For the next claim. Several may be under way. */
-  next(): Reach {
-    const isDue = monotonicMs() - this.sweptAt >= SWEEP_INTERVAL_MS;
-    if (this.markUs !== undefined && !isDue) return { fromUs: this.markUs, sweep: this.sweep };
-    this.sweptAt = monotonicMs();
-    this.sweep += 1;
-    return { fromUs: undefined, sweep: this.sweep };
+  next(): ScanStart {
+    const isDue = monotonicMs() - this.fullScanAt >= FULL_SCAN_INTERVAL_MS;
+    if (this.markUs !== undefined && !isDue) return { fromUs: this.markUs, generation: this.generation };
+    this.fullScanAt = monotonicMs();
+    this.generation += 1;
+    return { fromUs: undefined, generation: this.generation };
   }
 
   /** The next claim looks at everything. */
   reset(): void {
     this.markUs = undefined;
-    this.sweep += 1;
+    this.generation += 1;
   }
 
   /**
    * @param lastUs of a claim that took as much as it might, so that what is left lies behind; undefined for any other.
    */
-  note({ fromUs, sweep }: Reach, lastUs: number | undefined): void {
+  note({ fromUs, generation }: ScanStart, lastUs: number | undefined): void {
     // What a newer look at everything finds counts more than how far an older one had come.
-    if (sweep !== this.sweep) return;
+    if (generation !== this.generation) return;
     if (lastUs === undefined) this.markUs = undefined;
     else this.markUs = fromUs === undefined ? lastUs : Math.max(this.markUs ?? lastUs, lastUs);
   }

@@ -1,4 +1,5 @@
 import { monotonicMs } from '../../support/runtime/clock.js';
+import type { ClaimAnswer } from '../queue/delivery-store.js';
 
 /** A pause is checked this often at least, because another process or an operator may have ended it. */
 const LONGEST_PAUSE_MS = 1000;
@@ -18,6 +19,49 @@ export type NextClaim =
 export const WHEN_WOKEN: NextClaim = { kind: 'when-woken' };
 export const AT_ONCE: NextClaim = { kind: 'at-once' };
 export const RESUME: NextClaim = { kind: 'resume' };
+const UNTIL_CHECKED: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
+/** A claim that met the locks of another dispatcher is repeated after 1 to 6 ms. */
+const CONTENTION_WAIT_MS = 5;
+
+/** What ClaimPlanner knows when the result of a claim arrives. */
+export interface ClaimContext {
+  /** The claim started at the front of the queue, so it cannot have skipped a due delivery. */
+  readonly wasFullScan: boolean;
+  /** The time of the next retry is known. Only a claim that finds nothing reports it. */
+  readonly knowsNextRetry: boolean;
+  /** This process has refunded part of the rate limit since it sent the claim. */
+  readonly wasRateRefunded: boolean;
+  /** This process has closed the circuit breaker or released its probe since it sent the claim. */
+  readonly hasProbeEnded: boolean;
+  /** A random number from 0 to 1 if a contended claim may be repeated; undefined after too many in a row. */
+  readonly contentionJitter: number | undefined;
+}
+
+/** Decides from the result of a claim when the next one follows. next-claim.spec.ts lists every case in a table. */
+export function nextClaim(result: ClaimAnswer, context: ClaimContext): NextClaim {
+  switch (result.kind) {
+    case 'claimed': {
+      const { isProbe, lastUs, reaped } = result.claim;
+      if (isProbe) return WHEN_WOKEN;
+      if (lastUs !== undefined) return { kind: 'backlog' };
+      return context.wasFullScan && context.knowsNextRetry && reaped.length === 0 ? WHEN_WOKEN : AT_ONCE;
+    }
+    case 'nothing':
+      if (result.throttledMs !== undefined) {
+        return context.wasRateRefunded ? AT_ONCE : { kind: 'back-off', ms: result.throttledMs };
+      }
+      if (context.wasFullScan) return WHEN_WOKEN;
+      return result.isProbe ? UNTIL_CHECKED : AT_ONCE;
+    case 'paused':
+      return context.hasProbeEnded ? AT_ONCE : { kind: 'pause', ms: result.resumeMs };
+    case 'contended':
+      if (result.madeProgress) return AT_ONCE;
+      if (context.contentionJitter === undefined) return WHEN_WOKEN;
+      return { kind: 'back-off', ms: 1 + context.contentionJitter * CONTENTION_WAIT_MS };
+    case 'paused-by-hand':
+      return UNTIL_CHECKED;
+  }
+}
 
 type State = 'idle' | 'woken' | 'filling' | 'gathering' | 'backing-off' | 'paused' | 'stopped';
 

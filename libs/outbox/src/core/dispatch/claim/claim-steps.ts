@@ -63,9 +63,9 @@ export function pacing(names: OutboxNames): string {
 }
 
 /** One row: the bit mask of the lanes that current dispatchers share, and whether more must be shared first. */
-export function lanes(names: OutboxNames, kinds: Kinds): string {
+export function lanes(names: OutboxNames, variant: ClaimVariant): string {
   const hasOrdered = `(select d.id ${oldestDue(names, IS_READY)} limit 1) is not null`;
-  if (kinds === 'unordered') return `select null::bigint as shared, ${hasOrdered} as needs_lanes`;
+  if (variant === 'unordered') return `select null::bigint as shared, ${hasOrdered} as needs_lanes`;
   const isShared = `l.lease_version = ${SHARED_LANE}`;
   return `select bit_or(1::bigint << l.lane) filter (where ${isShared} and l.lease_until >= ${LEASE_END}) as shared,
     bool_or(l.lease_until is null or l.lease_until < case when ${isShared} then ${LEASE_END} else now() end) as needs_lanes
@@ -104,7 +104,7 @@ export function chargeGate(names: OutboxNames): string {
  * With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an ordered delivery is due. With
  * `narrow`, it looks for the followers of every head, and not only of those that are known to have some.
  */
-export type Kinds = 'all' | 'narrow' | 'unordered';
+export type ClaimVariant = 'all' | 'narrow' | 'unordered';
 
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
 
@@ -120,8 +120,8 @@ export const IS_SUSPECT = `(${p.isolatesSuspects} and d.lease_until is not null 
 export const MOST_SEEN = `least(${p.batchSize}, ${p.maxChains})`;
 
 /** Of a row of `heads`: whether to look for its followers. */
-function leadsChain(kinds: Kinds): string {
-  const mayHaveFollowers = kinds === 'narrow' ? 'ordering_key is not null' : '(has_waiters or behind > 0)';
+function leadsChain(variant: ClaimVariant): string {
+  const mayHaveFollowers = variant === 'narrow' ? 'ordering_key is not null' : '(has_waiters or behind > 0)';
   return `${mayHaveFollowers} and not is_suspect and not is_spent`;
 }
 
@@ -159,10 +159,10 @@ function lockOldest(names: OutboxNames, kind: string): string {
   limit ${MOST_SEEN} for update skip locked`;
 }
 
-/** Both kinds, with whether each can start a chain, and how many others of its aggregate were seen. */
-export function seen(names: OutboxNames, kinds: Kinds): string {
+/** Both variant, with whether each can start a chain, and how many others of its aggregate were seen. */
+export function seen(names: OutboxNames, variant: ClaimVariant): string {
   const unordered = 'select u.*, true as is_head, 0::bigint as behind from due_unordered u';
-  if (kinds === 'unordered') return unordered;
+  if (variant === 'unordered') return unordered;
   return `${unordered}
   union all
   select o.*,
@@ -177,14 +177,14 @@ export const HEADS = `select * from seen
   order by available_at, id limit ${p.maxChains}`;
 
 /** How many followers fit, and how many chains share them. */
-export function followerRoom(kinds: Kinds): string {
+export function followerRoom(variant: ClaimVariant): string {
   return `select least(${p.batchSize} - count(ordering_key), ${p.maxFollowers}) as followers,
-    count(*) filter (where ${leadsChain(kinds)}) as chains
+    count(*) filter (where ${leadsChain(variant)}) as chains
   from heads`;
 }
 
 /** Locks the deliveries behind each head, up to the first that cannot be taken. */
-export function followers(names: OutboxNames, kinds: Kinds): string {
+export function followers(names: OutboxNames, variant: ClaimVariant): string {
   const isLocked = `(select true from ${names.delivery} d
       where d.id = next.id and d.status = ${PENDING} and ${IS_FREE} and (d.available_at <= now() or not d.holds_key)
         and not ${IS_SUSPECT} and not ${IS_SPENT}
@@ -197,17 +197,17 @@ export function followers(names: OutboxNames, kinds: Kinds): string {
       order by k.ordering_key, k.id
       limit (select greatest(h.behind, (followers + chains - 1) / chains) from follower_room)) next
   ) f
-  where ${leadsChain(kinds)} and f.is_unbroken
+  where ${leadsChain(variant)} and f.is_unbroken
   order by f.id limit (select followers from follower_room)`;
 }
 
 /** Heads and followers with the bytes before each. Followers sort last and by id, so every limit leaves a prefix of a chain. */
-export function sized(kinds: Kinds): string {
+export function sized(variant: ClaimVariant): string {
   const heads = 'select id, ordering_key, payload_bytes, available_at from heads';
   return `select id, available_at,
     sum(payload_bytes) over (partition by ordering_key is null order by available_at, id rows unbounded preceding)
       - payload_bytes as bytes_before
-  from (${kinds === 'unordered' ? heads : `${heads} union all select * from followers`}) chained`;
+  from (${variant === 'unordered' ? heads : `${heads} union all select * from followers`}) chained`;
 }
 
 /** One row: the ids that fit the byte limit and the gate's allowance. */

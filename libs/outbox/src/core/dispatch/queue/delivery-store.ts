@@ -139,29 +139,6 @@ export interface Finalization {
   readonly released: readonly string[];
 }
 
-/**
- * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and
- * changes only deliveries that still carry it; two claims never hold one delivery, nor one aggregate, under valid leases.
- */
-export interface DeliveryStore {
-  /** Makes a destination known. Called once before its first claim. */
-  prepare(destination: string): Promise<void>;
-  /** Counts the attempt of what it takes. */
-  claim(request: ClaimRequest): Promise<ClaimAnswer>;
-  /** Extends the lease of what is still held; returns how many of `ids` were. */
-  renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
-  /** Writes all outcomes and releases the lane, if there is one; returns how many were not held any more and did not change. */
-  finalize(claim: Claim, outcomes: Finalization): Promise<number>;
-  /** `finalize` and then `claim`, both or neither: one round trip and one commit for the whole step from batch to batch. */
-  finalizeAndClaim(
-    claim: Claim,
-    outcomes: Finalization,
-    request: ClaimRequest,
-  ): Promise<{ readonly missed: number; readonly answer: ClaimAnswer }>;
-  /** Unblocks the aggregates of these dead letters. */
-  unblock(ids: readonly string[]): Promise<void>;
-}
-
 /** A claim for the free part of a window. A chain is one unordered delivery, or a head with its followers. */
 export interface WindowRequest extends ClaimRequest {
   readonly maxChains?: number | undefined;
@@ -206,8 +183,16 @@ export interface Finalized {
   readonly answer: ClaimAnswer | undefined;
 }
 
-/** What the dispatcher needs beyond the public store contract. */
-export interface DispatchStore extends Pick<DeliveryStore, 'prepare' | 'unblock'> {
+/**
+ * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and
+ * changes only deliveries that still carry it; two claims never hold one delivery, nor one aggregate, under valid leases.
+ */
+export interface DispatchStore {
+  /** Registers a destination before its first claim. */
+  prepare(destination: string): Promise<void>;
+  /** Unblocks the aggregates of these dead letters. */
+  unblock(ids: readonly string[]): Promise<void>;
+  /** Leases due deliveries and counts their attempt. */
   claim(request: WindowRequest): Promise<ClaimAnswer>;
   /** Extends the leases, and returns the ids of the deliveries that are still held. */
   renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]>;

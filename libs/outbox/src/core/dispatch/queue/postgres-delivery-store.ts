@@ -23,7 +23,6 @@ import type {
   Claim,
   ClaimAnswer,
   ClaimOutcomes,
-  DeliveryStore,
   DispatchStore,
   EarlyRetries,
   Finalization,
@@ -72,7 +71,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
   };
 }
 
-export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
+export class PostgresDeliveryStore implements DispatchStore {
   private readonly sql: ReturnType<typeof statementsOf>;
   /** By destination: what was in the way of the last claim. The next claim clears it first. */
   private readonly obstacles = new Map<string, ClaimFacts>();
@@ -107,10 +106,6 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
     }
   }
 
-  async renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number> {
-    return (await this.renewHeld(claim, ids, leaseMs)).length;
-  }
-
   async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
     const { token, destination } = claim;
     const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs, destination });
@@ -119,19 +114,6 @@ export class PostgresDeliveryStore implements DeliveryStore, DispatchStore {
       steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     }
     return (await this.client.execute(steps)).at(-1)?.rows.flatMap(([id]) => id ?? []) ?? [];
-  }
-
-  async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-    return (await this.finalizeMany([{ claim, outcomes }], undefined)).missed[0] ?? 0;
-  }
-
-  async finalizeAndClaim(
-    claim: Claim,
-    outcomes: Finalization,
-    request: WindowRequest,
-  ): Promise<{ missed: number; answer: ClaimAnswer }> {
-    const { missed, answer = { kind: 'contended' } } = await this.finalizeMany([{ claim, outcomes }], request);
-    return { missed: missed[0] ?? 0, answer };
   }
 
   finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {

@@ -1,6 +1,5 @@
-import type { OutboxNames } from '../../database/table-names.js';
+import { literal, type OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../schema-component.js';
-import { literal } from '../schema-dialect.js';
 
 /**
  * Leases per aggregate and isolation after expired leases (docs/decisions/0001).

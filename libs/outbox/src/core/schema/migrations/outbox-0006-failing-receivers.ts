@@ -1,6 +1,5 @@
-import type { OutboxNames } from '../../database/table-names.js';
+import { literal, type OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../schema-component.js';
-import { literal } from '../schema-dialect.js';
 
 /** What a receiver has done lately. The destination's row and each row of the receiver table have these columns. */
 const EVIDENCE_COLUMNS = {

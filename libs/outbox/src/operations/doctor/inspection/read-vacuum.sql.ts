@@ -1,5 +1,4 @@
-import type { OutboxNames } from '../../../core/database/table-names.js';
-import { literal } from '../../../core/schema/schema-dialect.js';
+import { literal, type OutboxNames } from '../../../core/database/table-names.js';
 
 /**
  * Whether dead rows of the queue are cleared away, and what keeps them: the age in ms of the oldest transaction of this
