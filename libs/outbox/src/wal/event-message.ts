@@ -1,6 +1,6 @@
 import type { OutboxNames } from '../core/database/table-names.js';
 
-/** What a message in the WAL is written in. Raised when a reader of this version would not understand it. */
+/** The version of the message format. Increase it if older readers could not read the new format. */
 export const MESSAGE_FORMAT = 1;
 
 /** Prefix of the messages in the WAL that are events of this outbox. */
@@ -8,21 +8,21 @@ export function eventPrefixOf(names: OutboxNames): string {
   return `${names.event} event`;
 }
 
-/** Key of the advisory lock that each transaction with such a message shares to its end, and a switch takes for itself. */
+/** The key of an advisory lock. Each `wal-only` emit holds it in shared mode, and a switch takes it exclusively. */
 export function sendersOf(names: OutboxNames): string {
   return `senders of ${names.event}`;
 }
 
-/** An event as its message tells of it; the text goes to PostgreSQL as it is, because its numbers are wider than JavaScript's. */
+/** An event read from a WAL message. Its JSON stays text, because JavaScript would round large numbers. */
 export type EventMessage =
   | { readonly kind: 'sent'; readonly text: string }
-  /** It stands nowhere else, so its content is kept with what is wrong. */
+  /** The message is the only copy of the event, so its content is kept. */
   | { readonly kind: 'unreadable'; readonly problem: string; readonly content: Uint8Array };
 
 const DECODER = new TextDecoder('utf-8', { fatal: true });
 const TEXTS = ['id', 'xid', 'created_at', 'aggregatetype', 'aggregateid', 'type'];
 
-/** Whether a message is one that `send-events.sql.ts` has written, as far as can be told without PostgreSQL. */
+/** Checks that a message has the format that `send-events.sql.ts` writes. PostgreSQL checks the values later. */
 export function readEventMessage(content: Uint8Array): EventMessage {
   try {
     const text = DECODER.decode(content);

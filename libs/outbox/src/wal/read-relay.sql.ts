@@ -2,9 +2,9 @@ import type { OutboxNames } from '../core/database/table-names.js';
 import { isPublished } from './control/relay-ddl.js';
 
 /**
- * How events get into the queue, who reads the WAL and how far, and what its slot holds. One row, also for an empty table. `retained_bytes` is the
- * WAL that the server keeps for the slot, `unread_bytes` what was written since the position; both null without a slot.
- * Reads the statistics of nobody: it is cheap.
+ * Reads the relay mode, the reader's lease and position, and the state of the slot. One row, also for an empty table.
+ * `retained_bytes` is the WAL that the server keeps for the slot, `unread_bytes` what was written since the position;
+ * both null without a slot. It reads no statistics views, so it is cheap.
  *
  * WAL functions are called only for a slot on this server: they fail on a standby, and on Aurora unless `wal_level` is
  * `logical`. A standby cannot see the slots of its primary.

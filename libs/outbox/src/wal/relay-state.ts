@@ -38,7 +38,6 @@ export interface RelayState {
   readonly error: string | undefined;
 }
 
-/** From the row of read-relay.sql.ts. */
 function toRelayState(row: SqlRow): RelayState {
   const isSeized = row.owner === SWITCH_TO_POLLING;
   const isHeld = row.owner !== null && Number(row.lease_ms) > 0;
@@ -75,7 +74,7 @@ function lostBecause(row: SqlRow): string | undefined {
   if (row.is_same_server !== true) return 'the tables and the slot are on different servers';
   if (row.has_slot !== true && row.is_standby !== true) return 'the server has no slot by that name';
   if (row.wal_status === 'lost') return 'the server has removed the WAL that it needs';
-  // The server gives the WAL back only up to what the tables have noted; so they were taken back, and the queue with them.
+  // The reader confirms only positions that the tables have recorded, so the tables must have lost commits.
   if (row.is_ahead === true) return 'it is ahead of the tables, as after a failover to a standby that lagged';
   if (row.is_published !== true) return 'its publication was changed or dropped, so events may have been skipped';
   return undefined;

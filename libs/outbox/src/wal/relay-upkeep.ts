@@ -12,20 +12,19 @@ import type { RelayState } from './relay-state.js';
 
 /** How often a switch to the WAL that the server did not allow is tried again. */
 const RETRY_SWITCH_MS = 30_000;
-/** When a slot is given up, the reader may come to the end of the WAL, or what is unread is queued from the log. */
 const INITIAL_MODE_REASON = 'initial mode from the "relay" option';
 const SWITCH_TIMEOUTS = { lockTimeoutMs: 3000, catchUpMs: 2000 };
-/** The reader's lease is not renewed meanwhile. */
+/** Kept short, because the reader's lease is not renewed while restored events are marked. */
 const MARK_RESTORED_FOR_MS = 500;
 
 /**
- * Sees to it that there is something to read from: begins where nobody ever chose, replaces a slot that is lost, warns of one that
- * holds much WAL back, and gives it up at the limit.
+ * Maintains the replication slot. It creates one if no mode was ever chosen, replaces a lost one, warns if the slot
+ * retains much WAL, and switches to polling at `giveUpRetainedBytes`.
  */
 export class RelayUpkeep {
   private isWarned = false;
   private retrySwitchAt = 0;
-  /** Begun by this process, which wants more: emitters write no rows once somebody reads. */
+  /** This process has made the initial switch to `wal`, and continues to `wal-only` once a reader is active. */
   private isWalOnlyPending = false;
   /** The time of the switch after which restored events were last looked for. */
   private markedAfterMs: number | undefined;
@@ -62,7 +61,7 @@ export class RelayUpkeep {
     this.isWarned = retainedBytes >= warnRetainedBytes;
   }
 
-  /** The events are polled meanwhile. */
+  /** Makes the initial switch to `wal`. Events are polled until it succeeds. */
   private async begin(): Promise<void> {
     if (monotonicMs() < this.retrySwitchAt) return;
     this.retrySwitchAt = monotonicMs() + RETRY_SWITCH_MS;

@@ -49,7 +49,7 @@ export interface RelaySwitchOptions {
 const CHECK_EVERY_MS = 100;
 const RETRY_BASE_MS = 50;
 const HOUR_MS = 3_600_000;
-/** Times that a change is tried while transactions hold the log, or another process changes the relay. */
+/** How often a switch is tried while emitting transactions or another switch block it. */
 const ATTEMPTS = 5;
 
 /** Reports and switches the relay mode while applications are running. */
@@ -57,7 +57,7 @@ export class RelayService {
   constructor(
     private readonly control: PostgresRelayControl,
 
-    /** Told the name of a destination that has work again. */
+    /** Announces each destination that has new deliveries. */
     private readonly emitted: Signal<string>,
   ) {}
 
@@ -129,15 +129,15 @@ export class RelayService {
     try {
       return await this.withRetries(() => this.control.switchToPoll(change, bounds));
     } catch (error) {
-      // Where this fails too, others read on a minute later.
+      // If this fails too, the switch's lease expires after a minute, and a reader continues.
       await this.control.abandonSwitchToPoll().catch(() => undefined);
       throw error;
     }
   }
 
-  private async withRetries(ask: () => Promise<RelayChange>): Promise<Changed> {
+  private async withRetries(trySwitch: () => Promise<RelayChange>): Promise<Changed> {
     for (let attempt = 1; ; attempt += 1) {
-      const change = await ask();
+      const change = await trySwitch();
       if (change.kind === 'changed') return { ...change, isChanged: true };
       if (change.kind === 'unchanged') return NOTHING_CHANGED;
       if (attempt >= ATTEMPTS) {

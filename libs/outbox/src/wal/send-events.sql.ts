@@ -9,14 +9,14 @@ import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
 const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
 
 /**
- * Writes no row: each of the events (as insert-events.sql.ts takes them) becomes a message of the transaction in the WAL,
- * for the reader to store and queue. They go through the types of the columns here, so that what PostgreSQL cannot store
- * is refused now and not when it is read. The content is UTF-8 whatever the database's encoding is.
+ * Writes each event as a transactional WAL message instead of a row, for the reader to store and queue. The values are
+ * cast to the column types here, so that what PostgreSQL cannot store is refused now and not when it is read. The
+ * content is UTF-8 whatever the database's encoding is.
  *
- * Shares the lock of the senders to the end of the transaction, and looks at the mode only then: who has the lock for
- * himself can change it between two emitters.
+ * Takes the `sendersOf` lock in shared mode before it reads the relay mode, so no switch can happen until the
+ * transaction ends.
  *
- * Answers one row. `stored`: how many events were sent, either all or none. `takeover`: only `events` sends any.
+ * Returns one row. `stored`: how many events were sent, either all or none. `takeover`: only `events` sends any.
  *
  * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
  * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LookPacer, WakeUpNotifier } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up.js';
+import { WakeUpNotifier, WakeUpPacer } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up.js';
 import { RecordingLogger } from '../../../support/bare-dispatcher.js';
 
 describe('the wake-up notifications of a process', () => {
@@ -110,11 +110,11 @@ describe('the wake-up notifications of a process', () => {
 
 describe('the pacing of wake-ups', () => {
   let looks: string[];
-  let pacer: LookPacer;
+  let pacer: WakeUpPacer;
   beforeEach(() => {
     vi.useFakeTimers();
     looks = [];
-    pacer = new LookPacer(new Set(['a', 'b']), (destination) => looks.push(destination));
+    pacer = new WakeUpPacer(new Set(['a', 'b']), (destination) => looks.push(destination));
   });
   afterEach(() => {
     pacer.stop();

@@ -138,7 +138,7 @@ export class ClientProxyTransport implements Transport {
 
   async #send(pattern: unknown, message: unknown): Promise<PublishOutcome> {
     try {
-      // An answer without a value is an answer.
+      // An empty response also counts as success.
       await lastValueFrom(this.#client[this.#method](pattern, message), { defaultValue: undefined });
       return delivered;
     } catch (error) {
@@ -175,7 +175,7 @@ interface KafkaClientOptions {
   readonly producerOnlyMode?: boolean;
 }
 
-/** What is used of Nest's `ClientKafka`. */
+/** The used members of Nest's `ClientKafka`. */
 export interface KafkaClient {
   readonly options?: KafkaClientOptions;
   close(): Promise<void>;

@@ -30,7 +30,8 @@ export class KafkaTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: KafkaTransportOptions) {
     this.#options = resolveKafkaOptions(options);
-    // Within a topic a batch is taken or refused for each partition as a whole; only the default brings an aggregate there.
+    // Kafka accepts or rejects a batch per partition. Only the default topic is sure to keep an aggregate in one
+    // partition.
     this.capabilities = { batch: true, keepsOrderPerKey: options.topic === undefined, deduplicates: false };
     this.#link = new Link({ open: () => this.#open(), close: (session) => session.end() });
   }

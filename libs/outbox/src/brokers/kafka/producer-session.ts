@@ -183,7 +183,7 @@ function rejectsSendOptions(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === INVALID_ARGUMENT;
 }
 
-/** Its `acks` are fixed when the producer is created, so the transport cannot raise them. */
+/** The `acks` of Confluent's client are fixed when the producer is created, so the transport cannot raise them. */
 function warnAboutWeakAcks(producer: ConfluentProducer): void {
   const config = producer._getInternalClient?.()?.globalConfig;
   const acks = String(config?.acks ?? config?.['request.required.acks']);

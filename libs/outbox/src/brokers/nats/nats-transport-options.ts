@@ -55,7 +55,7 @@ export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsO
 /** @throws ConfigurationError */
 export function connector(user: string, nats: NatsTransportOptions['nats']): () => Promise<NatsConnection> {
   if (typeof nats === 'function') return nats;
-  // What waits for a reconnect would be sent after its time was over; the dispatcher decides when to try again.
+  // Reconnecting is off, because buffered messages would be sent after their timeout. The dispatcher retries instead.
   if (typeof nats === 'string' || Array.isArray(nats))
     return () => connect({ servers: nats as string[], reconnect: false });
   if (typeof nats === 'object' && nats !== null)

@@ -18,7 +18,7 @@ import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
 
-/** Of the CloudEvents binding for NATS, binary mode. */
+/** Defined by the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
 
 interface NatsMessage extends CloudEventMessage {
@@ -65,7 +65,7 @@ export class NatsTransport implements Transport {
         if (outcome !== undefined) outcomes.set(event, outcome);
       });
       await untilAborted(Promise.all(publishing), signal, () => undefined);
-      // Of a network that is gone nobody tells; the client itself would notice it minutes later.
+      // Silence may mean a lost network, which the client would notice only minutes later.
       if (isSilent(encodedBatch)) this.#link.discard(link);
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
@@ -89,7 +89,7 @@ export class NatsTransport implements Transport {
     return isDead(message) ? message : { ...message, subject };
   }
 
-  /** Undefined when the stream did not answer in time. Never rejects. */
+  /** Undefined when the stream did not respond in time. Never rejects. */
   async #publishOne(
     link: JetStreamLink,
     event: OutgoingEvent,
@@ -200,7 +200,7 @@ function deniedOperation(error: unknown): 'publish' | 'subscription' | undefined
   return error instanceof Error ? deniedOperation(error.cause) : undefined;
 }
 
-/** Nobody answers for a subject: JetStream says so, with an error of its own around it. */
+/** Whether nothing subscribes to the subject. JetStream wraps that error in its own. */
 function hasNoResponders(error: unknown): boolean {
   for (let current = error; current instanceof Error; current = current.cause) {
     if (current instanceof errors.NoRespondersError || current.name === 'JetStreamNotEnabled') return true;

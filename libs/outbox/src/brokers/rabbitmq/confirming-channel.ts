@@ -2,7 +2,7 @@ import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'a
 import { within } from '../../core/support/runtime/within.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
-/** How long RabbitMQ may take to answer that a connection is closed; one that is dead would take as long as its heartbeat. */
+/** Limits the wait for a graceful close. On a dead connection it would last until the heartbeat timeout. */
 const CLOSE_TIMEOUT_MS = 1000;
 
 const ACCESS_REFUSED = 403;
@@ -10,7 +10,7 @@ const ACCESS_REFUSED = 403;
 /** Declaring a topology takes many round trips, so it gets a multiple of the connection timeout. */
 const SETUP_TIMEOUT_FACTOR = 6;
 
-/** What RabbitMQ said of one message. */
+/** RabbitMQ's response to one message. */
 export type Confirmation =
   | { readonly kind: 'accepted' }
   /** No queue took it; `reply` is RabbitMQ's own text. */
@@ -19,7 +19,7 @@ export type Confirmation =
   | { readonly kind: 'refused' }
   /** The user has no permission to publish, and RabbitMQ closed the channel. */
   | { readonly kind: 'forbidden'; readonly error: unknown }
-  /** The channel was lost before it said anything. */
+  /** The channel was lost before a confirmation arrived. */
   | { readonly kind: 'unknown'; readonly error: unknown };
 
 /**
@@ -41,7 +41,7 @@ export class ConfirmingChannel {
     // amqplib hands these on to Node, whose sockets end with the signal.
     const socketOptions = { ...options.socketOptions, signal: severing.signal };
     const connection = await connect(options.url, socketOptions);
-    connection.on('error', () => undefined); // 'close' follows, and who waits is told
+    connection.on('error', () => undefined); // 'close' follows and fails the pending calls
     try {
       const timeoutMs = SETUP_TIMEOUT_FACTOR * (socketOptions.timeout || CONNECT_TIMEOUT_MS);
       const complaint = `RabbitMQ did not declare the topology and open a channel within ${timeoutMs} ms.`;
@@ -62,11 +62,11 @@ export class ConfirmingChannel {
     channel.on('error', (error: Error & { code?: number }) => {
       this.failure = { kind: error.code === ACCESS_REFUSED ? 'forbidden' : 'unknown', error }; // 'close' follows
     });
-    // Before amqplib's own, which answers for everything that was not confirmed.
+    // Runs before amqplib's listener, which fails all unconfirmed messages.
     channel.prependListener('close', () => {
       this.isOpen = false;
       onLost(this);
-      // A new connection comes with a new channel; this one would stay open without one.
+      // The next publish opens a new connection, so this one would leak.
       void this.close();
     });
     channel.on('return', ({ fields, properties }) => {
@@ -97,7 +97,7 @@ export class ConfirmingChannel {
   ): Promise<Confirmation> {
     if (this.failure !== undefined) return Promise.resolve(this.failure);
     return new Promise((resolve) => {
-      const answer = (error: unknown): void => {
+      const onConfirm = (error: unknown): void => {
         const reply = this.returned.get(messageId);
         this.returned.delete(messageId);
         if (reply !== undefined) resolve({ kind: 'unroutable', reply });
@@ -105,7 +105,7 @@ export class ConfirmingChannel {
         else resolve(this.isOpen ? { kind: 'refused' } : (this.failure ?? { kind: 'unknown', error }));
       };
       try {
-        this.channel.publish(exchange, routingKey, body, { ...properties, messageId, mandatory: true }, answer);
+        this.channel.publish(exchange, routingKey, body, { ...properties, messageId, mandatory: true }, onConfirm);
       } catch (error) {
         // amqplib 0.10 has queued the callback already, and would give later messages each other's confirmations.
         this.failure = { kind: 'unknown', error };
@@ -131,7 +131,7 @@ async function setUp(connection: ChannelModel, options: ResolvedRabbitmqOptions)
   return connection.createConfirmChannel();
 }
 
-/** Leaves no connection behind, whether RabbitMQ answers or not. Never rejects. */
+/** Leaves no connection behind, whether RabbitMQ responds or not. Never rejects. */
 async function close(connection: ChannelModel, severing: AbortController): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<void>((resolve) => {

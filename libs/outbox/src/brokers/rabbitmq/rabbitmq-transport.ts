@@ -25,7 +25,7 @@ import {
   resolveRabbitmqOptions,
 } from './rabbitmq-transport-options.js';
 
-/** Of the CloudEvents binding for AMQP 1.0, which is what others use with RabbitMQ's own protocol as well. */
+/** Defined by the CloudEvents binding for AMQP 1.0, and commonly used with AMQP 0-9-1 too. */
 const ATTRIBUTE_PREFIX = 'cloudEvents_';
 
 /** amqplib encodes the properties of a message in a buffer of 64 KiB. */
@@ -74,9 +74,9 @@ export class RabbitmqTransport implements Transport {
         outcomes.set(event, this.#outcomeOf(await this.#send(channel, event, message), message.routingKey));
       });
       await untilAborted(Promise.all(confirming), signal, () => undefined);
-      // RabbitMQ says that it blocks only when it is sent something, and reads that when it blocks no more.
+      // RabbitMQ reports a block only after a publish, and still processes that message when the block ends.
       const isBlocked = channel.blockReason !== undefined;
-      // Of a network that is gone nobody tells; the heartbeat would notice it a minute later.
+      // Silence may mean a lost network, which the heartbeat would notice only a minute later.
       if (!isBlocked && isSilent(encodedBatch)) {
         this.#link.drop(channel);
         void channel.close();
@@ -155,7 +155,7 @@ export class RabbitmqTransport implements Transport {
   }
 }
 
-/** It would confirm nothing before its alarm is over. No attempt of an event is spent meanwhile. */
+/** RabbitMQ confirms nothing during a resource alarm. That counts as an outage, which spends no attempt. */
 function blocked(reason: string): Unreachable {
   return { kind: 'unreachable', error: `RabbitMQ blocks publishers: ${reason}.` };
 }

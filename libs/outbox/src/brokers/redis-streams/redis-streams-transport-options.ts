@@ -65,15 +65,15 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
 /** @throws ConfigurationError */
 export function clientFactory(user: string, redis: RedisStreamsTransportOptions['redis']): () => Redis | Cluster {
   if (typeof redis === 'function') return redis;
-  if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...OURS });
-  if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, OURS);
+  if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
+  if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, WITHOUT_RETRIES);
   throw new ConfigurationError(
     `${user}: "redis" must be a URL (redis:// or rediss://), ioredis options, or a function that creates a client.`,
   );
 }
 
-/** The dispatcher decides when to try again, and what waits in a queue here would be sent after its time was over. */
-const OURS: RedisOptions = {
+/** Turns off ioredis's retries and offline queue, which would send commands after their timeout. */
+const WITHOUT_RETRIES: RedisOptions = {
   lazyConnect: true,
   enableOfflineQueue: false,
   retryStrategy: () => null,

@@ -30,7 +30,7 @@ interface StreamMessage extends CloudEventMessage {
 
 type ScriptArgument = string | number | Buffer;
 
-/** A client that knows the script by its name. */
+/** A client on which the script is defined as a command. */
 type StreamClient = (Redis | Cluster) & {
   appendEvents(stream: string, ...values: ScriptArgument[]): Promise<string[]>;
 };
@@ -53,7 +53,7 @@ export class RedisStreamsTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RedisStreamsTransportOptions) {
     this.#options = resolveRedisStreamsOptions(options);
-    // Only the default is known to bring an aggregate into one stream.
+    // Only the default `stream` function is sure to keep an aggregate in one stream.
     this.capabilities = { batch: true, keepsOrderPerKey: options.stream === undefined, deduplicates: false };
     this.#link = new Link<StreamClient>({ open: () => this.#open(), close: closeClient });
   }
@@ -72,7 +72,7 @@ export class RedisStreamsTransport implements Transport {
       const appending = [...groupBy(encoded, ({ message }) => message.stream)].map(([name, entries]) =>
         this.#append(client, name, entries, outcomes),
       );
-      // What is still under way would be sent after the time is over, so the connection is given up.
+      // Discard the connection on abort, or its pending commands would be sent after their timeout.
       await untilAborted(Promise.all(appending), signal, () => this.#link.discard(client));
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
@@ -83,7 +83,7 @@ export class RedisStreamsTransport implements Transport {
   }
 
   async #open(): Promise<StreamClient> {
-    const client = this.#options.createClient() as StreamClient; // knows the script by the next line
+    const client = this.#options.createClient() as StreamClient; // the next line defines the command
     client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
     client.on('close', () => this.#link.discard(client));
     await openClient(client);
@@ -170,7 +170,7 @@ async function warnAboutLoss(client: Redis | Cluster, options: ResolvedRedisStre
  * aggregate back, which a pipeline of XADD could not do.
  *
  * ARGV[1] is about how many entries the stream keeps, 0 for all. Then, for each event: the key of its aggregate (empty
- * for unordered events), the number of its fields and values, and these. Answers a text for each: `+` and the id of the
+ * for unordered events), the number of its fields and values, and these. Returns a text for each: `+` and the id of the
  * entry, `-` and the error, or `held`.
  */
 const APPEND_EVENTS_LUA = `

@@ -62,7 +62,7 @@ export class CrashWatch {
     };
     this.marking = key && !guard.isStopping ? this.addMark(key) : undefined;
     await guard.inOrder(this.marking);
-    return key && this.judge();
+    return key && this.reasonToPark();
   }
 
   async end(): Promise<void> {
@@ -114,7 +114,7 @@ export class CrashWatch {
     if (removed && this.crashes) await this.addMark(key);
   }
 
-  private judge(): NonRetryableError | undefined {
+  private reasonToPark(): NonRetryableError | undefined {
     if ((this.crashes ?? 0) >= MAX_MARKS) {
       return new NonRetryableError(
         'The process ended repeatedly while it handled this message. Fix the cause before you redrive it.',

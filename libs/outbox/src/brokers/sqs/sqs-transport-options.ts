@@ -52,7 +52,7 @@ export function resolveSqsOptions(user: string, options: SqsTransportOptions): R
   return {
     queueUrl,
     isFifo: queueUrl.endsWith('.fifo'),
-    // The dispatcher tries again by itself, with a delay that is written down.
+    // The SDK's retries are off, because the dispatcher retries with a stored backoff.
     createClient: () => (isOwn ? new SQSClient({ maxAttempts: 1, ...sqs }) : sqs),
     closesClient: isOwn,
     groupId: options.groupId ?? (({ envelope }) => `${envelope.aggregateType}:${envelope.aggregateId}`),

@@ -54,7 +54,7 @@ export class SqsTransport implements Transport {
   constructor(options: SqsTransportOptions) {
     warnAboutUnknownOptions('SqsTransport', options, OPTION_NAMES);
     this.#options = resolveSqsOptions('SqsTransport', options);
-    // Of one request some messages may be stored and others not, so an aggregate's next one waits for the answer.
+    // Messages can fail independently, so the next event of an aggregate waits for the acknowledgement.
     this.capabilities = { batch: true, keepsOrderPerKey: false, deduplicates: this.#options.isFifo };
   }
 
@@ -169,7 +169,7 @@ export function bytesOf({ body, attributes }: SqsContent): number {
 /** What Amazon allows in a message group id (SQS API Reference, "SendMessageBatchRequestEntry"). */
 const ALLOWED = /^[\w!"#$%&'()*+,./:;<=>?@[\\\]^`{|}~-]{1,128}$/;
 
-/** The text itself where SQS takes it as the id of a group, else its SHA-256: equal texts stay in one group. */
+/** Returns the text if it is a valid group id, and otherwise its SHA-256, so equal texts stay in one group. */
 function toGroupId(text: string): string {
   return ALLOWED.test(text) ? text : createHash('sha256').update(text).digest('hex');
 }
@@ -198,7 +198,7 @@ export function chunksOf<T>(items: readonly T[], { items: maxItems, bytes: maxBy
   return current.length === 0 ? chunks : [...chunks, current];
 }
 
-/** About the queue or the account as a whole. Some servers put the name of the service before it. */
+/** Errors that concern the whole queue or account. Some servers prefix them with the service name. */
 const QUEUE_REFUSES =
   /(^|\.)(QueueDoesNotExist|NonExistentQueue|AccessDenied\w*|InvalidClientTokenId|UnrecognizedClientException|SignatureDoesNotMatch|ExpiredToken\w*|InvalidAddress|InvalidSecurity|CredentialsProviderError|Kms\w+)$/;
 

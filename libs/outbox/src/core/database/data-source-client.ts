@@ -20,7 +20,7 @@ export class DataSourceClient implements SqlClient {
   }
 }
 
-/** TypeORM answers rows, but `[rows, count]` for UPDATE and DELETE. */
+/** TypeORM returns rows, but `[rows, count]` for UPDATE and DELETE. */
 export function rowsOf(raw: unknown): SqlRow[] {
   if (!Array.isArray(raw)) return [];
   const [first] = raw;
@@ -32,8 +32,8 @@ interface PgClient {
 }
 
 /**
- * Single statements on the application's pool, past TypeORM: for wake-ups, where its work on a statement would be a
- * good part of the latency. Nothing of the caller's transaction takes part.
+ * Runs single statements on the application's pool, outside the caller's transaction. It bypasses TypeORM's query
+ * handling, which would add noticeably to the latency of a wake-up.
  */
 export class ApplicationPool implements SqlClient {
   constructor(private readonly dataSource: DataSource) {}
@@ -47,7 +47,7 @@ export class ApplicationPool implements SqlClient {
   }
 }
 
-/** What pg-pool takes when nobody says otherwise. */
+/** The default of pg-pool. */
 const DEFAULT_POOL_SIZE = 10;
 
 /** Most connections that the application's own pool opens. */

@@ -7,11 +7,11 @@ import { destroyedError, onDestroy } from './on-destroy.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
 import {
   AS_TEXT,
+  type DriverResult,
   inBoundedTransaction,
   PLANNER_OFF,
   runSteps,
   STATEMENT_TIMEOUT_MS,
-  type StepAnswer,
   type StepClient,
   type StepQuery,
 } from './run-steps.js';
@@ -21,7 +21,7 @@ import type { SqlClient, SqlRow, SqlSteps, Step, StepResult } from './sql-client
 interface PooledClient extends PostgresConnection, StepClient {
   query(
     config: string | StepQuery | { text: string; values: unknown[]; types: object },
-  ): Promise<StepAnswer & FieldsAndRows>;
+  ): Promise<DriverResult & FieldsAndRows>;
   release(destroy?: boolean): void;
   end(): Promise<void>;
   on(event: 'error', listener: () => void): unknown;
@@ -49,18 +49,17 @@ interface DispatcherPoolOptions {
   readonly size: number;
   /** The shortest lease of any destination. */
   readonly leaseMs?: number;
-  /** Whether a connection that reaches PostgreSQL itself is taken for a session that keeps what was prepared. */
+  /** Whether direct connections to PostgreSQL use prepared statements and session settings. */
   readonly preparesStatements: boolean;
   /** Whether statements are sent without waiting for the previous result, where the client can; default true. */
   readonly pipelines?: boolean;
-  /** Told when an idle connection is lost; without a listener the process would end. */
+  /** Called when an idle connection is lost; without a listener the process would end. */
   readonly onIdleError: (error: Error) => void;
 }
 
 /**
- * Every statement of the dispatcher finds its rows by an index, whatever the statistics say: they are of a queue that
- * was empty a moment ago, or full. So plans are made once per connection, and joins or scans of whole tables are not
- * among them. The claim relies on the snapshot that READ COMMITTED takes for each statement.
+ * Forces index scans, with one plan per connection. The queue's size changes too fast for its statistics to be useful.
+ * The claim relies on the snapshot that READ COMMITTED takes for each statement.
  */
 export const SESSION_SETTINGS = `set plan_cache_mode = force_generic_plan; ${PLANNER_OFF.map((name) => `set ${name} = off;`).join(' ')}
 set default_transaction_isolation = 'read committed'`;
@@ -81,8 +80,8 @@ const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local
 set local statement_timeout = ${STATEMENT_TIMEOUT_MS}; set local idle_in_transaction_session_timeout = 10000`;
 
 /**
- * A small pool of the dispatcher's own, so that a busy application cannot keep events from leaving, nor the dispatcher
- * the application from its connections. Built from the options that TypeORM gave to its own pool, with its own pg.
+ * A small separate pool, so that the application and the dispatcher cannot starve each other of connections. Built from
+ * the options that TypeORM gave to its own pool, with its own pg.
  *
  * It adds no startup parameter, because poolers reject them. A direct connection gets its settings once, for the
  * session. On any other connection each transaction sets them locally, so that no other client inherits them.
@@ -90,7 +89,7 @@ set local statement_timeout = ${STATEMENT_TIMEOUT_MS}; set local idle_in_transac
 export class DispatcherPool implements SqlClient, SqlSteps {
   private readonly pool: PgPool;
   private readonly isNative: boolean;
-  /** Connections to PostgreSQL itself: there, and not behind a pooler, a session keeps what was prepared and set. */
+  /** The connections without a pooler. Only they keep prepared statements and session settings. */
   private readonly direct = new WeakSet<PooledClient>();
   private readonly unregister: () => void;
 
@@ -122,11 +121,11 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       pipeline: pipelines && !this.isNative,
       ...(this.isNative && { types: AS_TEXT }),
       keepAlive: true,
-      // An older pg-pool does not call it; everything works without, only slower.
+      // Older versions of pg-pool ignore this hook, which only makes the statements slower.
       onConnect: async (client) => {
         await source.onConnect?.(client);
         // With pg-native a pooler cannot be detected, and session settings would reach its other clients.
-        if (preparesStatements && !this.isNative) await this.settle(client);
+        if (preparesStatements && !this.isNative) await this.configureSession(client);
       },
     });
     this.pool.on('error', onIdleError);
@@ -140,8 +139,8 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     return this.withClient(async (client) => {
       const send = (): Promise<FieldsAndRows> => this.queryOn(client, text, values);
       if (this.direct.has(client)) return send();
-      const answers = await inBoundedTransaction(client, [send], { leaseMs: this.options.leaseMs });
-      return { rows: answers.flatMap(({ rows }) => rows) };
+      const results = await inBoundedTransaction(client, [send], { leaseMs: this.options.leaseMs });
+      return { rows: results.flatMap(({ rows }) => rows) };
     });
   }
 
@@ -194,7 +193,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
       return results;
     } finally {
       signal?.removeEventListener('abort', close);
-      // After a failure nobody knows what state the connection is in; a new one costs little.
+      // After a failure the state of the connection is unknown, so it is discarded.
       client.release(hasFailed || this.isDestroyed);
     }
   }
@@ -213,7 +212,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     while (this.pool.idleCount > 0) (await this.pool.connect()).release(true);
   }
 
-  private async settle(client: PooledClient): Promise<void> {
+  private async configureSession(client: PooledClient): Promise<void> {
     if (await detectPooler(client)) return;
     await client.query(`${SESSION_SETTINGS}; ${SESSION_DEADLINES}`);
     this.direct.add(client);

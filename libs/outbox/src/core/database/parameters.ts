@@ -21,7 +21,7 @@ export function bigints(ids: readonly string[]): string {
   return `{${ids.join(',')}}`;
 }
 
-/** For statements that name each parameter once and in order. */
+/** Converts placeholders for SQLite. The statement must use each parameter once and in order. */
 export function withQuestionMarks(sql: string): string {
   return sql.replaceAll(/\$\d+/g, '?');
 }

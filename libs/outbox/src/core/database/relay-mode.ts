@@ -13,10 +13,9 @@ export function relayOfMode(mode: number): Relay {
 }
 
 /**
- * A condition on a row `alias` of the event log: it travels by the WAL, and nobody can be sure that it has been read from there.
- * Everything that the horizon's snapshot saw has; so has nothing that was written later. What lies between the horizon
- * and the position is in doubt, and counts as unread. Written so that it also holds in a copy of the database, whose
- * transaction ids start elsewhere.
+ * A condition on a row `alias` of the event log: the event was left to the WAL reader, and may not have been read. The
+ * horizon is a snapshot whose events have all been read; every later event counts as unread. The time is compared too,
+ * because a copy of the database has different transaction ids.
  */
 export function isUnread(names: OutboxNames, alias: string): string {
   return `(${alias}.wal_xid is not null and not coalesce((
@@ -32,7 +31,7 @@ export function isRestored(alias: string): string {
   return `(${alias}.wal_xid >= pg_snapshot_xmax(pg_current_snapshot()) and ${alias}.created_at <= r.switched_at)`;
 }
 
-/** A condition that says at once that nothing is unread, where the WAL is not read: a look at each row is spared then. */
+/** A cheap condition that is false if the WAL relay is not in use, which saves checking each row. */
 export function mayBeUnread(names: OutboxNames): string {
   // Either can be lost alone: the row by a truncation, the sequence by logical replication.
   return `((select last_value > ${POLL} from ${names.relayMode}) or exists (select from ${names.relay} r where r.slot is not null))`;

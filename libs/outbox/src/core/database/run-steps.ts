@@ -2,9 +2,9 @@ import type { Step, StepResult, TextRow } from './sql-client.js';
 
 /** The part of a node-postgres client that is used here. */
 export interface StepClient {
-  /** True where statements are sent without waiting for the answer to the one before (node-postgres 8.23). */
+  /** True where statements are sent without waiting for the previous result (node-postgres 8.23). */
   readonly pipeline?: boolean;
-  query(config: string | StepQuery): Promise<StepAnswer>;
+  query(config: string | StepQuery): Promise<DriverResult>;
 }
 
 export interface StepQuery {
@@ -16,7 +16,7 @@ export interface StepQuery {
   readonly types: { getTypeParser(): (text: string) => string };
 }
 
-export interface StepAnswer {
+export interface DriverResult {
   readonly rows: readonly unknown[];
   readonly rowCount: number | null;
 }
@@ -52,12 +52,12 @@ export async function runSteps(
     return { name, text: statement.text, values: [...values], rowMode: 'array', types: AS_TEXT };
   });
   const sends = queries.map((query) => () => client.query(query));
-  const answers =
+  const results =
     isPrepared && sends.length === 1
-      ? await inTurn(sends)
+      ? await sendInSequence(sends)
       : await inBoundedTransaction(client, sends, { leaseMs, settings: isPrepared ? '' : LOCAL_SETTINGS });
-  return answers.map(({ rows, rowCount }) => ({
-    rows: rows as readonly TextRow[], // by its mode and types above
+  return results.map(({ rows, rowCount }) => ({
+    rows: rows as readonly TextRow[], // follows from `rowMode` and `types` above
     count: rowCount ?? 0,
   }));
 }
@@ -68,34 +68,34 @@ export async function runSteps(
  * @param sends each sends one statement on `client`.
  * @param settings further `set local` commands, each preceded by a semicolon.
  */
-export async function inBoundedTransaction<Answer>(
+export async function inBoundedTransaction<Result>(
   client: StepClient,
-  sends: readonly (() => Promise<Answer>)[],
+  sends: readonly (() => Promise<Result>)[],
   { leaseMs = LONGEST_IDLE_MS, settings = '' }: { readonly leaseMs?: number; readonly settings?: string },
-): Promise<readonly Answer[]> {
+): Promise<readonly Result[]> {
   const begin = `begin isolation level read committed; set local statement_timeout = ${STATEMENT_TIMEOUT_MS};
 set local idle_in_transaction_session_timeout = ${Math.min(leaseMs, LONGEST_IDLE_MS)}${settings}`;
   if (client.pipeline !== true) {
     await client.query(begin);
-    const answers = await inTurn(sends);
+    const results = await sendInSequence(sends);
     await client.query('commit');
-    return answers;
+    return results;
   }
   const begun = client.query(begin);
-  const answers = sends.map((send) => send());
-  await allOf([begun, ...answers, client.query('commit')]);
-  return Promise.all(answers);
+  const results = sends.map((send) => send());
+  await allOf([begun, ...results, client.query('commit')]);
+  return Promise.all(results);
 }
 
-async function inTurn<Answer>(sends: readonly (() => Promise<Answer>)[]): Promise<readonly Answer[]> {
-  const answers: Answer[] = [];
-  for (const send of sends) answers.push(await send());
-  return answers;
+async function sendInSequence<Result>(sends: readonly (() => Promise<Result>)[]): Promise<readonly Result[]> {
+  const results: Result[] = [];
+  for (const send of sends) results.push(await send());
+  return results;
 }
 
-/** Waits for every answer, also behind the first failure: all have been sent. */
-async function allOf(answers: readonly Promise<unknown>[]): Promise<void> {
-  for (const answer of await Promise.allSettled(answers)) {
-    if (answer.status === 'rejected') throw answer.reason;
+/** Waits for every query before it throws the first error, because all of them have been sent. */
+async function allOf(results: readonly Promise<unknown>[]): Promise<void> {
+  for (const result of await Promise.allSettled(results)) {
+    if (result.status === 'rejected') throw result.reason;
   }
 }

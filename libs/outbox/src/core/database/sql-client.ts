@@ -1,4 +1,4 @@
-/** Something that runs one statement on a connection of its own choice, outside every transaction of the application. */
+/** Runs one statement on any connection, outside the application's transactions. */
 export interface SqlClient {
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }>;
 }
@@ -29,6 +29,6 @@ export interface StepResult {
 
 /** Runs several statements as one: all of them or none, in one round trip and with one commit. */
 export interface SqlSteps {
-  /** @throws the error of the first step that failed; then none was done. */
+  /** @throws the error of the first step that failed; all steps are then rolled back. */
   execute(steps: readonly Step[]): Promise<readonly StepResult[]>;
 }

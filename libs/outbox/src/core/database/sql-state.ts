@@ -8,7 +8,7 @@ export function sqlStateOf(error: unknown): string | undefined {
   return driverError === error ? undefined : sqlStateOf(driverError);
 }
 
-/** True when a lock was not to be had within the time given, or not without a deadlock: the same may work later. */
+/** True for a lock timeout or a deadlock. A retry may succeed. */
 export function isLockTimeout(error: unknown): boolean {
   return ['55P03', '40P01'].includes(sqlStateOf(error) ?? '');
 }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 /** A statement that is run often on the application's own connections. */
 export interface Statement {
   readonly text: string;
-  /** Under which it stays prepared; undefined where it must not. */
+  /** The name of the prepared statement; undefined if it must not be prepared. */
   readonly name: string | undefined;
 }
 

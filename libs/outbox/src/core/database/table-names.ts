@@ -10,13 +10,13 @@ export interface OutboxNames {
   readonly destination: string;
   /** The endpoints and hosts that have failed. */
   readonly receiver: string;
-  /** Finished deliveries with completion `archive`, and what was discarded by hand. */
+  /** Finished deliveries with completion `archive`, and discarded ones. */
   readonly archive: string;
-  /** What people changed by hand, and why. */
+  /** The audit log. */
   readonly operation: string;
-  /** Who reads the WAL, and how far: one row. */
+  /** One row with the WAL reader's lease and position. */
   readonly relay: string;
-  /** Sequence whose value says how events get into the queue: 1 `poll`, 2 `wal`, 3 `wal-only`. */
+  /** The sequence that stores the relay mode: 1 `poll`, 2 `wal`, 3 `wal-only`. */
   readonly relayMode: string;
   /** Events that enter the log when they are due. */
   readonly scheduled: string;
@@ -24,18 +24,18 @@ export interface OutboxNames {
   readonly dedupe: string;
   /** Sequence of the fencing tokens. */
   readonly token: string;
-  /** View for people: a line for each event and destination. */
+  /** A view for operators, with one row for each event and destination. */
   readonly status: string;
   readonly version: string;
   /** Quoted name of an index of a table; indexes live in the schema of their table. */
   index(table: keyof OutboxTableOptions, suffix: string): string;
-  /** Bare name of a table that is made for a part of the event log. */
+  /** The unquoted name of a partition of the event log. */
   partition(suffix: string): string;
   /** Qualified name of a table in the schema. */
   table(name: string): string;
 }
 
-/** By which the names of an outbox are found in an application (`outboxToken`). */
+/** The name that `outboxToken` turns into the injection token of an outbox's OutboxNames. */
 export const OUTBOX_NAMES = 'OutboxNames';
 
 export interface InboxNames {

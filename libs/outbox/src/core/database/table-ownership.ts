@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 
-/** Which tables are in use by a module of this process; it belongs to the DataSource and goes with it. */
+/** For each DataSource, the tables that a module of this process uses. */
 const owned = new WeakMap<DataSource, Set<string>>();
 
 /**
@@ -9,7 +9,7 @@ const owned = new WeakMap<DataSource, Set<string>>();
  * dispatchers, and Nest makes two instances of two `forRoot()` calls.
  *
  * @param tables text that names the tables.
- * @returns gives them up again, at the end of the application.
+ * @returns a function that releases the tables at shutdown.
  * @throws ConfigurationError when they are taken.
  */
 export function ownTables(dataSource: DataSource, moduleName: string, tables: string): () => void {

@@ -1,7 +1,7 @@
 /**
- * Takes the turn named $1 to the end of the transaction, if nobody else has it (`is_mine`), and bounds its waits for
- * locks to $2. The lock is one of the transaction, so that it holds behind a pooler in transaction mode as well. Where
- * the process could stop between two statements, what it holds must not outlive it by more than ten seconds.
+ * Tries to take the advisory lock named $1 (`is_mine`), and sets `lock_timeout` to $2. The lock belongs to the
+ * transaction, so it also works behind a transaction pooler. If the process stalls, the server releases it after ten
+ * seconds.
  */
 export const TAKE_TURN_SQL = `select set_config('lock_timeout', $2, true),
   set_config('idle_in_transaction_session_timeout', '10s', true),

@@ -11,7 +11,7 @@ export function wakeUpChannel(names: OutboxNames): string {
   return `outbox_${createHash('sha256').update(names.delivery).digest('hex').slice(0, 32)}`;
 }
 
-/** Where a listener proves that notifications arrive. Beside the channel, because a destination may have any name. */
+/** The channel for probe notifications. It is separate because any payload could be the name of a destination. */
 export function probeChannel(channel: string): string {
   return `${channel}_probe`;
 }

@@ -6,12 +6,12 @@ import type { Claim } from './queue/delivery-store.js';
 import type { Receiver } from './retry/receiver-store.js';
 import type { Failure } from './retry/retry-rule.js';
 
-/** What the dispatcher says: fixed phrases with fields, one line for an outage however long it lasts. */
+/** Writes the log lines of one destination. An outage is logged once, however long it lasts. */
 export class DispatchLog {
-  /** As far as the last answer or failure shows. */
+  /** Whether the most recent query failed. */
   isDatabaseDown = false;
   private isPausedByOperator = false;
-  private answeredAt = Number.NEGATIVE_INFINITY;
+  private respondedAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -20,19 +20,19 @@ export class DispatchLog {
   ) {}
 
   /**
-   * Asks PostgreSQL for something, and says when it went away or came back. What was asked before the newest answer of
-   * the other kind tells nothing: sessions end and begin one after the other.
+   * Runs a query, and logs when the database becomes unavailable or available again. Connections fail and recover one
+   * by one, so a query is ignored if one with the opposite result has finished since it started.
    *
-   * @throws what the work throws; it has been said.
+   * @throws the error of the query. The caller need not log it.
    */
-  async withAvailability<T>(action: 'claim' | 'finalize' | 'breaker', ask: () => Promise<T>): Promise<T> {
-    const askedAt = monotonicMs();
+  async withAvailability<T>(action: 'claim' | 'finalize' | 'breaker', query: () => Promise<T>): Promise<T> {
+    const requestedAt = monotonicMs();
     try {
-      const answer = await ask();
-      this.databaseAnswered(askedAt);
-      return answer;
+      const result = await query();
+      this.databaseResponded(requestedAt);
+      return result;
     } catch (error) {
-      this.databaseFailed(action, error, askedAt);
+      this.databaseFailed(action, error, requestedAt);
       throw error;
     }
   }
@@ -79,15 +79,15 @@ export class DispatchLog {
     this.logger.error(logLine('the database rejected an outcome, so the event is sent again after its lease', fields));
   }
 
-  /** Logs a change of what the claims find. */
+  /** Logs when an operator has paused or resumed the destination. */
   notePausedByOperator(isPaused: boolean): void {
     if (isPaused === this.isPausedByOperator) return;
     this.isPausedByOperator = isPaused;
     this.logger.log(logLine(`destination ${isPaused ? 'paused' : 'resumed'} by an operator`, this.where()));
   }
 
-  private databaseFailed(action: string, error: unknown, askedAt: number): void {
-    if (askedAt < this.answeredAt) return;
+  private databaseFailed(action: string, error: unknown, requestedAt: number): void {
+    if (requestedAt < this.respondedAt) return;
     this.failedAt = monotonicMs();
     if (this.isDatabaseDown) return;
     this.isDatabaseDown = true;
@@ -96,9 +96,9 @@ export class DispatchLog {
     );
   }
 
-  private databaseAnswered(askedAt: number): void {
-    if (askedAt < this.failedAt) return;
-    this.answeredAt = monotonicMs();
+  private databaseResponded(requestedAt: number): void {
+    if (requestedAt < this.failedAt) return;
+    this.respondedAt = monotonicMs();
     if (!this.isDatabaseDown) return;
     this.isDatabaseDown = false;
     this.logger.log(logLine('outbox database available again', this.where()));

@@ -17,7 +17,7 @@ import type { RunOptions, RunParts } from './run-parts.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
 const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
-/** While one aggregate fills the claims, a second claim rarely finds anything else. It looks this often. */
+/** While one aggregate fills the claims, a second claim rarely finds anything else. It starts at this interval. */
 const SPARE_CLAIM_EVERY_MS = 200;
 
 /**
@@ -52,7 +52,7 @@ export class DispatchRun {
     const { destination } = parts;
     this.window = new PublishWindow(destination, options.mode === 'once' ? 1 : destination.batchesInFlight);
     this.writer = new OutcomeWriter(parts, (summary) => this.count(summary));
-    // Each run and each held claim listens.
+    // Each run and each held claim adds an abort listener.
     setMaxListeners(0, options.draining, options.cutOff);
   }
 
@@ -71,14 +71,14 @@ export class DispatchRun {
     return this.summary;
   }
 
-  /** There may be new events. Cheap, and always safe to call. A batch listener waits for more, unless it has a backlog. */
+  /** Signals that there may be new events. A batch listener waits for more first, unless it has a backlog. */
   wake(): void {
     const hasBacklog = this.wasFull && !this.isQuiet;
     this.state.wake(hasBacklog ? 0 : this.parts.destination.listenerBatch?.waitMs);
     this.step();
   }
 
-  /** Like `wake`, but also looks for deliveries that wait for nothing. */
+  /** Like `wake`, but the next claim is preceded by a sweep (see ClaimPlanner). */
   poll(): void {
     this.parts.planner.requestSweep();
     this.wake();
@@ -151,16 +151,16 @@ export class DispatchRun {
       // Without a connection nothing has been claimed, so there are no outcomes.
       if (!connection.isConnected) return this.state.follow(await connection.open(draining));
       const planned = await planner.plan(mode === 'once' ? { maxFollowers: capacity.maxFollowers } : capacity, bytes);
-      const answer =
+      const result =
         groups.length > 0
           ? await this.finalize(groups, planned)
           : await log.withAvailability('claim', () => store.claim(planned.request)).catch(() => undefined);
-      const next = await planner.recordResult(planned, answer);
-      if (answer === undefined && groups.length > 0) this.state.follow(AT_ONCE);
-      else if (answer === undefined && !this.writer.isEmpty) this.state.follow(AFTER_FAILED_CLAIM);
-      else if (mode === 'once' && answer?.kind === 'nothing' && answer.throttledMs !== undefined) this.state.stop();
+      const next = await planner.recordResult(planned, result);
+      if (result === undefined && groups.length > 0) this.state.follow(AT_ONCE);
+      else if (result === undefined && !this.writer.isEmpty) this.state.follow(AFTER_FAILED_CLAIM);
+      else if (mode === 'once' && result?.kind === 'nothing' && result.throttledMs !== undefined) this.state.stop();
       else this.state.follow(next);
-      if (answer?.kind === 'claimed') this.hold(answer.claim, planned);
+      if (result?.kind === 'claimed') this.hold(result.claim, planned);
     } finally {
       memory.add(destination, 'reserved', -bytes);
       this.window.unreserve(capacity);
@@ -201,15 +201,15 @@ export class DispatchRun {
     this.state.follow(RESUME);
   }
 
-  /** Step 3. Returns the answer to the claim that went with it. */
+  /** Step 3. Returns the result of the `planned` claim, which shares the transaction. */
   private async finalize(groups: readonly Group[], planned?: PlannedClaim): Promise<ClaimAnswer | undefined> {
-    const answer = await this.writer.write(groups, planned?.request);
+    const result = await this.writer.write(groups, planned?.request);
     const missedWork = planned === undefined && groups.some(freesWork);
     if (missedWork || groups.some(endsIsolation) || this.parts.endpoints?.hasResumable) this.state.wake();
-    return answer;
+    return result;
   }
 
-  private hold(claim: Claim, { askedAt, openings }: PlannedClaim): void {
+  private hold(claim: Claim, { requestedAt, openings }: PlannedClaim): void {
     const { store, destination } = this.parts;
     if (this.options.mode === 'once') this.state.stop();
     if (claim.reaped.length > 0) {
@@ -220,14 +220,14 @@ export class DispatchRun {
     }
     if (claim.deliveries.length === 0) return;
     const isFull = claim.lastUs !== undefined || claim.deliveries.length >= destination.batchSize;
-    // A claim beside a full one does not see what waits behind that one's aggregates.
+    // A concurrent claim can be small despite a backlog, because the full claim holds the aggregates.
     this.wasFull = isFull || (this.wasFull && !this.writer.isEmpty);
     const chains = chainsOf(claim);
     const isOneAggregate = chains.length === 1 && claim.deliveries.length >= Math.max(2, destination.batchSize);
     this.spareClaimAt = isOneAggregate ? (this.spareClaimAt ?? monotonicMs() + SPARE_CLAIM_EVERY_MS) : undefined;
     const receiver = destinationReceiver(destination.name);
     const held: HeldClaim = {
-      lease: new LeaseKeeper(store, claim, destination.leaseMs, askedAt, this.options.cutOff),
+      lease: new LeaseKeeper(store, claim, destination.leaseMs, requestedAt, this.options.cutOff),
       visit: { receiver, endpoint: undefined, isProbe: claim.isProbe, isFailing: claim.isFailing === true },
       openings,
       hasFollowers: chains.length < claim.deliveries.length,
@@ -277,7 +277,7 @@ export class DispatchRun {
   }
 }
 
-/** Whether something can be due after the write that was not due before. */
+/** Whether writing these outcomes can make a delivery claimable. */
 function freesWork({ claim, outcomes, results }: Group): boolean {
   const isOrdered = results.some(({ delivery }) => delivery.orderingKey !== undefined);
   return claim.isProbe || isOrdered || outcomes.delivered.length < results.length;

@@ -30,16 +30,15 @@ import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
 import { ReceiverMonitor } from './retry/receiver-monitor.js';
 import type { RunParts } from './run-parts.js';
 
-/** Longest wait for transports to close at the end; a hung one must not keep the process. */
+/** A transport that hangs while closing must not delay the shutdown for longer than this. */
 const CLOSE_TIMEOUT_MS = 2000;
 const PRUNE_RECEIVERS_EVERY_MS = 60_000;
 
-/** A started dispatcher: its pool, its destinations and what runs. Ended by `endRuns` and `close`. */
+/** Owns the connection pool and the DispatchRun of each destination. Stop it with `endRuns`, then `close`. */
 export class DispatcherEngine {
   private draining = new AbortController();
   private cutOff = new AbortController();
   private readonly running = new Set<Promise<unknown>>();
-  /** Connections of the dispatcher's own. */
   readonly pool: DispatcherPool;
   private readonly meters: ProgressMeter[] = [];
   private readonly dispatches: readonly DestinationDispatch[];
@@ -116,7 +115,6 @@ export class DispatcherEngine {
     else if (!this.isPolling) this.track(this.poll());
   }
 
-  /** One batch of each destination. */
   async dispatchOnce(): Promise<DispatchSummary> {
     return this.sum(
       this.dispatches.map(
@@ -126,14 +124,13 @@ export class DispatcherEngine {
     );
   }
 
-  /** Batches of each destination until nothing is due. */
   async drain(): Promise<DispatchSummary> {
     return this.sum(this.dispatches.map((dispatch) => dispatch.drain(this.draining.signal, this.cutOff.signal)));
   }
 
   /**
-   * Ends the loops and every call in progress: claims nothing more, finishes what runs within the grace, interrupts the rest,
-   * writes every outcome and releases what was not tried. Afterwards `dispatchOnce` and `drain` work again.
+   * Stops claiming, lets running publishes finish within the grace period, and interrupts the rest. Writes every
+   * outcome and releases the unsent deliveries. Afterwards `dispatchOnce` and `drain` work again.
    */
   async endRuns(): Promise<void> {
     const { draining, cutOff } = this;
@@ -171,7 +168,7 @@ export class DispatcherEngine {
     for (const { name, needsPoll } of this.dispatches) if (needsPoll || busy.has(name)) this.loops.get(name)?.poll();
   }
 
-  /** Nothing depends on it, so a failure is left to the next time. */
+  /** Deletes the rows of endpoints that no longer fail. An error is ignored, because a later call repeats the work. */
   private pruneReceivers(): void {
     if (monotonicMs() - this.prunedAt < PRUNE_RECEIVERS_EVERY_MS) return;
     this.prunedAt = monotonicMs();
@@ -189,7 +186,7 @@ export class DispatcherEngine {
     const tracked: Promise<void> = work
       .then(
         () => undefined,
-        () => undefined, // whoever asked for the work gets its error; here only its end matters
+        () => undefined, // the caller handles the error
       )
       .finally(() => this.running.delete(tracked));
     this.running.add(tracked);
@@ -245,7 +242,7 @@ export class DestinationDispatch {
     return this.parts.endpoints !== undefined;
   }
 
-  /** Whether a poll has something to find out even if nothing is queued. */
+  /** Whether a poll must claim even if the queue is empty, to connect or to detect a recovery. */
   get needsPoll(): boolean {
     const { connection, breakers, log } = this.parts;
     return !connection.isConnected || breakers.isDestinationReportedDown || log.isDatabaseDown;
@@ -257,7 +254,7 @@ export class DestinationDispatch {
     return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
   }
 
-  /** One claim and what becomes of it; undefined when nothing is due, the destination is paused or PostgreSQL away. */
+  /** Claims and publishes one batch. Returns undefined if nothing was claimed. */
   async dispatchOnce(draining: AbortSignal, cutOff: AbortSignal): Promise<DispatchSummary | undefined> {
     const summary = await new DispatchRun(this.parts, { mode: 'once', draining, cutOff }).run();
     return summary.claimed === 0 ? undefined : summary;
@@ -281,8 +278,8 @@ export class DestinationDispatch {
 const WRITE_PROGRESS_EVERY_MS = 1000;
 
 /**
- * Tells the others how much goes through a destination, once a second while something does. If the process dies here, what was
- * delivered since the last time is not counted; nothing else depends on it.
+ * Adds the number of delivered events to the destination's row once a second, for monitoring. A crash loses only the
+ * count of the last second.
  */
 class ProgressMeter {
   private delivered = 0;
@@ -300,7 +297,6 @@ class ProgressMeter {
     this.timer ??= setTimeout(() => void this.write(), WRITE_PROGRESS_EVERY_MS).unref();
   }
 
-  /** Writes what is left. */
   async close(): Promise<void> {
     clearTimeout(this.timer);
     await this.write();
@@ -314,7 +310,7 @@ class ProgressMeter {
     try {
       await this.client.query(noteProgressSql(this.names), [this.destination, delivered]);
     } catch {
-      // PostgreSQL is away, which the next claim says; the count goes along with the next one.
+      // The next claim logs the outage, and the next write includes this count.
       this.delivered += delivered;
     }
   }

@@ -40,6 +40,17 @@ export interface OutboxDispatcherParts {
 /**
  * Delivers the committed events of one outbox to their destinations, at least once. Unless it is disabled, it starts
  * and stops with the application.
+ *
+ * To follow one event through the source, read these files of core/dispatch in order:
+ *
+ * 1. wake-up/wake-up.ts receives the hint that the event was committed.
+ * 2. dispatcher-engine.ts wakes the run of the event's destination.
+ * 3. dispatch-run.ts starts each of the following steps.
+ * 4. claim/claim-planner.ts builds the claim request.
+ * 5. queue/postgres-delivery-store.ts leases the delivery.
+ * 6. publish/publish-chains.ts calls the transport.
+ * 7. finalize/settle-outcomes.ts decides between delivered, retry and dead letter.
+ * 8. finalize/outcome-writer.ts writes that outcome through the store.
  */
 export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
@@ -50,7 +61,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private scheduled: ScheduledEvents | undefined;
   private wakeUp: WakeUp | undefined;
   private relay: RunningRelay | undefined;
-  /** Other processes have been told to take over, and nothing has been claimed since. */
+  /** Other processes have been notified to take over, and nothing has been claimed since. */
   private hasHandedOver = false;
 
   constructor(private readonly parts: OutboxDispatcherParts) {
@@ -159,7 +170,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   private async stopClaiming(engine: DispatcherEngine | undefined): Promise<void> {
     const deadlineMs = monotonicMs() + this.parts.options.dispatcher.shutdownGraceMs;
     await Promise.all([engine?.endRuns(), this.schedule.stop(), this.relay?.stop(), this.wakeUp?.leaveLoop()]);
-    if (engine !== undefined && !this.hasHandedOver) await this.wakeUp?.tellOthers();
+    if (engine !== undefined && !this.hasHandedOver) await this.wakeUp?.notifyOtherProcesses();
     this.hasHandedOver = true;
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
@@ -193,11 +204,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   }
 }
 
-/**
- * Shows the application to the transports that want to see it.
- *
- * @throws what a transport throws to stop the start.
- */
+/** Calls `attach` on each transport of this process. An error of a transport fails the startup. */
 function attachTransports(
   { destinations, routes, remoteDestinations }: ResolvedOptions,
   modules: ModuleRef,
@@ -219,6 +226,6 @@ function findAll<T>(modules: ModuleRef, token: symbol): readonly T[] {
   try {
     return modules.get<T, T>(token, { strict: false, each: true });
   } catch {
-    return []; // Nest throws when nobody provides it
+    return []; // Nest throws if no module provides the token
   }
 }

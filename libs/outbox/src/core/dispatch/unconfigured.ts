@@ -2,7 +2,7 @@ import type { SqlClient } from '../database/sql-client.js';
 import type { OutboxNames } from '../database/table-names.js';
 import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
 
-/** The destinations that were served once, and that a starting dispatcher lacked. */
+/** Destinations that exist in the database, but were missing from the configuration of a starting dispatcher. */
 export interface DestinationMarks {
   /** No running dispatcher has them. */
   readonly unconfigured: readonly string[];

@@ -42,10 +42,10 @@ export interface BusyAggregate {
   readonly holder: string;
 }
 
-/** What a dispatcher tells others that lack its destinations. */
+/** The destinations that this dispatcher serves. Recording them keeps them from being reported as unconfigured. */
 export interface Presence {
   readonly destinations: readonly string[];
-  /** How long they count as configured after it has last said so. */
+  /** How long the destinations count as configured after each renewal. */
   readonly lastsMs: number;
 }
 
@@ -81,7 +81,7 @@ export class PostgresScheduledStore {
     };
   }
 
-  /** Says that this dispatcher still has the destinations that a starting one has marked as unconfigured. */
+  /** Records that this dispatcher still has the destinations that a starting one has marked as unconfigured. */
   async postponeMarks(): Promise<void> {
     const { destinations, lastsMs } = this.presence;
     await this.pool.query(postponeMarksSql(this.names), [destinations, lastsMs]);

@@ -152,7 +152,7 @@ export class ScheduledEvents {
 }
 
 const FIRST_WAIT_MS = 1000;
-/** A first wait, and the time to open its connection. */
+/** Covers the first wait for a lock, plus the time to open its connection. */
 const SETTLE_MS = FIRST_WAIT_MS + 500;
 /** Below the statement timeout of the dispatcher's connections. */
 const CONTENDED_WAIT_MS = 20_000;
@@ -170,7 +170,7 @@ type PromoteAggregate = (aggregate: BusyAggregate, waitMs: number, signal: Abort
  */
 class BusyAggregates {
   private readonly stopped = new AbortController();
-  /** Both by ordering key. */
+  /** Both maps are keyed by ordering key. */
   private readonly waits = new Map<string, Promise<void>>();
   private known = new Map<string, { readonly holder: string; readonly hasWaited: boolean }>();
   private promoted = 0;
@@ -209,7 +209,7 @@ class BusyAggregates {
     return promoted;
   }
 
-  /** A process that dispatches once and exits still gets its turn, if that comes soon. */
+  /** Gives running waits a moment to finish, so that a process that dispatches once and exits still promotes their events. */
   async stop(): Promise<void> {
     await this.settle();
     this.stopped.abort();

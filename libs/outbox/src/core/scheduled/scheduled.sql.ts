@@ -23,8 +23,8 @@ where destination = any(array(${markedSoon(names)} for update skip locked))`;
 }
 
 /**
- * Reads the first entry of two indexes and the destinations $1, and locks no row. `due_in_ms` is null if nothing is scheduled.
- * `has_marks` says whether postponeMarksSql, with the same parameters, has work.
+ * Reads the first entry of two indexes and the destinations $1, and locks no row. `due_in_ms` is null if nothing is
+ * scheduled. `has_marks` is true if postponeMarksSql, with the same parameters, has work.
  */
 export function readNextDueSql(names: OutboxNames): string {
   return `select (extract(epoch from (select min(due_at) from ${names.scheduled}) - clock_timestamp()) * 1000)::float8 as due_in_ms,

@@ -26,7 +26,7 @@ interface StepRun {
   readonly component: SchemaComponent;
   readonly step: SchemaStep;
   readonly log: MigrationLog;
-  /** Those of the caller's transaction, if the step has left it. */
+  /** The settings of the caller's transaction, if the step has left it. */
   readonly settings?: Settings;
 }
 
@@ -65,7 +65,7 @@ export async function applySqliteStep(db: Queryable, component: SchemaComponent,
 }
 
 /**
- * Takes a step back. Later steps go with it: they may be committed and yet missing from TypeORM's history.
+ * Reverts a step and all later ones: they may be committed and yet missing from TypeORM's history.
  *
  * @throws SchemaVersionError if a table of a later step has rows.
  */

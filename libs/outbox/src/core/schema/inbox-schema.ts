@@ -10,7 +10,7 @@ import { postgresDialect, sqliteDialect } from './schema-dialect.js';
 import { componentSql, type SchemaSqlOptions } from './schema-sql.js';
 import { componentMigrations, type MigrationClass } from './typeorm-migrations.js';
 
-/** Room for what is appended to the table's name to name its indexes. */
+/** Leaves room for the suffixes of index names. */
 const MAX_TABLE_BYTES = 48;
 
 /** The schema and table name of the inbox. */
@@ -27,7 +27,7 @@ export interface InboxMigrationOptions extends InboxSchemaOptions {
   readonly database?: 'postgres' | 'sqlite';
 }
 
-/** @throws ConfigurationError when PostgreSQL could not take a name as it is. */
+/** @throws ConfigurationError for an invalid schema or table name. */
 export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames {
   return inboxNames(resolveSchema(options.schema), tableOf(options));
 }

@@ -71,7 +71,7 @@ export async function betweenTransactions(
   try {
     await work(settings);
   } catch (error) {
-    // The caller expects a transaction to roll back. If the connection is lost, the first error says more.
+    // The caller expects a transaction to roll back. If the connection is lost, the first error is more useful.
     await runner.startTransaction().catch(() => undefined);
     throw error;
   }

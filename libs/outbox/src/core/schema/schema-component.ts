@@ -8,9 +8,9 @@ import type { SchemaDialect, SchemaPlace } from './schema-dialect.js';
  */
 export interface SchemaStep {
   readonly version: number;
-  /** The oldest version that a library may know and still work with tables of this one; in a rolling deployment both run. */
+  /** Libraries built for this schema version or later still work after the step, as a rolling deployment requires. */
   readonly compatibleFrom: number;
-  /** Short kebab-case name of what it brings. */
+  /** A short description in kebab case. */
   readonly name: string;
   readonly up: readonly string[];
   readonly down: readonly string[];
@@ -19,10 +19,7 @@ export interface SchemaStep {
 /** The tables of the producing or of the consuming side; each has its own version. */
 export interface SchemaComponent extends SchemaPlace {
   readonly name: 'outbox' | 'inbox';
-  /**
-   * Under which its version is recorded: the name, with the tables when they have other names than the default ones, so
-   * that two sets of tables in one schema are not taken for one.
-   */
+  /** The key in the version table. It includes custom table names, so that two sets of tables can share a schema. */
   readonly key: string;
   readonly dialect: SchemaDialect;
   readonly steps: readonly SchemaStep[];
@@ -30,7 +27,6 @@ export interface SchemaComponent extends SchemaPlace {
   readonly markers?: readonly { readonly table: string; readonly column: string }[];
 }
 
-/** True for tables whose schema and names nobody chose. */
 export function hasDefaultNames({ name, key, schema }: SchemaComponent): boolean {
   return key === name && (schema === '"public"' || schema === '"main"');
 }
@@ -66,10 +62,10 @@ export function stepDown(component: SchemaComponent, step: SchemaStep): readonly
 }
 
 /**
- * Names one set of tables within its schema.
+ * Identifies one set of tables within its schema. With the default table names, the key is just `name`.
  *
  * @param tables quoted and qualified with `schema`.
- * @param defaults quoted, in the same order; a set of these has no more than the component's name.
+ * @param defaults the quoted default names, in the same order.
  */
 export function componentKey(
   name: string,
@@ -92,7 +88,7 @@ const NO_TABLES: SchemaVersion = { version: 0, compatibleFrom: 0 };
 export interface SchemaVersion {
   /** Zero when the tables are not there. */
   readonly version: number;
-  /** The oldest version that a library may know and still work with these tables. */
+  /** Libraries built for this schema version or later work with these tables. */
   readonly compatibleFrom: number;
 }
 

@@ -9,11 +9,11 @@ export interface SchemaPlace {
 /** What differs between databases around the steps of a component; the steps themselves bring their own SQL. */
 export interface SchemaDialect {
   readonly name: 'postgres' | 'sqlite';
-  /** Before a step: what makes processes that migrate at the same time go one after the other. */
+  /** Statements that serialize concurrent migrations. They run before each step. */
   readonly lock: (place: SchemaPlace) => readonly string[];
   readonly createVersionTable: (place: SchemaPlace) => readonly string[];
   readonly dropEmptyVersionTable: (place: SchemaPlace) => readonly string[];
-  /** Says with a row whether the version table is there; takes no parameters. */
+  /** A query without parameters that returns a row if the version table exists. */
   readonly versionTablePresence: (place: SchemaPlace) => string;
   readonly now: string;
 }
@@ -44,10 +44,7 @@ end`)}`,
   end if;
 end`)}`,
   ],
-  /**
-   * `to_regclass` alone may answer from this session's cache what was true before it waited for another process that
-   * migrates; a statement that reads a relation looks again.
-   */
+  /** Reads `pg_class`, because `to_regclass` alone can return a cached result from before another process's migration. */
   versionTablePresence: ({ versionTable }) =>
     `select 1 as present from pg_catalog.pg_class where oid = to_regclass(${literal(versionTable)})`,
   now: 'clock_timestamp()',

@@ -22,10 +22,11 @@ import { indexBuildsOf } from './step-plan.js';
 /**
  * Makes sure, while the application starts, that the tables are those that this version of the library needs.
  *
- * Newer tables are fine when they say so: in a rolling deployment, or after going back, old code meets new tables.
+ * Newer tables are accepted if they are marked as compatible: in a rolling deployment, or after a downgrade, old code
+ * meets new tables.
  *
- * @throws SchemaVersionError with what to run, when they are not and `mode` does not allow to change them.
- * @throws DatabaseUnreachableError when the database does not answer.
+ * @throws SchemaVersionError if the version is wrong and `mode` does not allow a migration.
+ * @throws DatabaseUnreachableError when the database does not respond.
  */
 export async function ensureSchema(
   dataSource: DataSource,

@@ -1,11 +1,11 @@
 import type { OutboxNames } from '../database/table-names.js';
 
-/** For people: one line for each event and destination. What has no row in the queue or the archive any more was delivered. */
+/** A view with one row for each event and destination. An event that is in neither the queue nor the archive was delivered. */
 export function statusViewBeforeRelay(names: OutboxNames): string {
   return viewOf(names, '');
 }
 
-/** As above; what was not read from the WAL yet has no row either, and is `unread`. Just after it was read it may still be called so. */
+/** Adds the state `unread` for events that the WAL reader has not queued. That state can lag briefly behind the reader. */
 export function statusView(names: OutboxNames): string {
   // A released migration creates this text, so it does not follow changes to `isUnread`.
   const isUnread = `(e.wal_xid is not null and not coalesce((

@@ -36,10 +36,7 @@ function migrationClass(component: SchemaComponent, step: SchemaStep): Migration
   };
 }
 
-/**
- * TypeORM knows a migration by its name, and refuses or skips a second one of the same: each set of tables but the
- * default one has its own.
- */
+/** TypeORM identifies a migration by its name, so each set of tables with custom names gets its own suffix. */
 function placeOf(component: SchemaComponent): string {
   if (hasDefaultNames(component)) return '';
   return `_${createHash('sha256').update(`${component.schema} ${component.key}`).digest('hex').slice(0, 8)}_`;

@@ -79,10 +79,10 @@ export function withCause<const Outcome extends PublishOutcome>(outcome: Outcome
 }
 
 /**
- * The outcome of an event for which the application's code threw. The retry control errors choose it; any other error may
- * be transient, so the event is retried.
+ * The outcome of an event for which the application's code threw. The retry control errors choose it; any other error
+ * may be transient, so the event is retried.
  *
- * @param description says which function threw, and precedes the error's text.
+ * @param description names the function that threw, and precedes the error's text.
  */
 export function outcomeOfThrown(error: unknown, description: string): PublishOutcome {
   return withCause(classify(error, `${description}: ${describeError(error)}`), error);

@@ -88,7 +88,6 @@ export interface Transport {
   close?(): Promise<void>;
 }
 
-/** What `source` says of an event when nobody says better. */
 const DEFAULT_SOURCE = '/nestjs-transactional-outbox';
 
 /**

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { matchesPayload } from '../payload-match.js';
 import type { ContractCase } from '../transport-contract/index.js';
 
-/** Collects cases under the subject that their titles go on from. */
+/** Collects cases, and prefixes each title with its subject. */
 export class CaseList {
   readonly cases: ContractCase[] = [];
   private subject = '';
   private setUp: () => Promise<void> = async () => undefined;
 
-  /** @param declare calls `it` for each promise about the subject. */
+  /** @param declare calls `it` for each case about the subject. */
   describe(subject: string, declare: () => void): void {
     this.subject = subject;
     this.setUp = async () => undefined;
@@ -30,12 +30,12 @@ export class CaseList {
   }
 }
 
-/** Equal, where a property that is undefined counts as absent. */
+/** Asserts deep equality, treating undefined properties as absent. */
 export function assertSame(actual: unknown, expected: unknown): void {
   assert.deepEqual(withoutUndefined(actual), withoutUndefined(expected));
 }
 
-/** At least these properties; of a list, as many items. */
+/** Asserts that `actual` has at least the expected properties. Arrays must have the same length. */
 export function assertHas(actual: unknown, expected: unknown): void {
   if (!matchesPayload(actual, expected)) assert.deepEqual(actual, expected);
 }

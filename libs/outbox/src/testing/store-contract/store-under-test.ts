@@ -93,10 +93,10 @@ export interface StoreUnderTest {
 
 export const DESTINATION = 'one';
 export const OTHER_DESTINATION = 'two';
-/** Where the clock begins. */
+/** The initial time of the store's clock. */
 export const START_MS = Date.UTC(2026, 0, 1);
 
-/** Who changes things by hand in the cases. */
+/** The operator and reason of redrives and discards in the cases. */
 export const byHand: ManualChange = { by: 'the contract', reason: 'the receiver was mended' };
 
 export function claimRequest(overrides: Partial<ClaimRequest> = {}): ClaimRequest {

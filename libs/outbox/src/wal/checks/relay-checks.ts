@@ -6,7 +6,7 @@ import { replicationObstacles } from '../control/relay-slots.js';
 const DAY_MS = 86_400_000;
 const GIB = 1_073_741_824;
 
-/** What the server lets be read, and when it stops keeping it. */
+/** Checks that the server allows logical replication, and will not invalidate the slot too early. */
 export const relayServerCheck: Check = {
   name: 'relay server',
   isAtStart: true,
@@ -17,7 +17,7 @@ export const relayServerCheck: Check = {
     if (slot === undefined && (outbox.options?.relay ?? 'poll') === 'poll') return undefined;
     const replication = await database.replication(outbox.names);
     const { keptBytes, idleTimeoutMs, maxSlots } = replication;
-    // One of the slots is ours already; rights are those of who reads.
+    // An existing slot needs no free one, and only a process that reads the WAL needs the privilege.
     const obstacles = replicationObstacles({
       ...replication,
       slots: slot === undefined ? replication.slots : 0,
@@ -48,7 +48,7 @@ export const relayServerCheck: Check = {
   },
 };
 
-/** At start the reader finds out by itself. */
+/** Skipped at startup, because the reader reports a pooler itself. */
 export const relayConnectionCheck: Check = {
   name: 'relay connection',
   isAtStart: false,
@@ -64,7 +64,7 @@ export const relayConnectionCheck: Check = {
   },
 };
 
-/** PostgreSQL passes over what a publication does not name, and says nothing of it. */
+/** PostgreSQL silently skips rows that the publication does not include. */
 export const relayPublicationCheck: Check = {
   name: 'relay publication',
   isAtStart: false,
@@ -92,7 +92,7 @@ function wrongWith({ publication, isLogPartitioned }: Replication): string | und
   return undefined;
 }
 
-/** Not asked at start: another process may be in the middle of a switch. */
+/** Skipped at startup: another process may be in the middle of a switch. */
 export const relaySlotCheck: Check = {
   name: 'relay slot',
   isAtStart: false,
@@ -111,7 +111,7 @@ export const relaySlotCheck: Check = {
   },
 };
 
-/** Not asked at start: then the reader may be about to begin. */
+/** Skipped at startup, when the reader may not have started yet. */
 export const relayReaderCheck: Check = {
   name: 'relay reader',
   isAtStart: false,

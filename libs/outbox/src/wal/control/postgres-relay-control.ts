@@ -35,13 +35,12 @@ import { blockRowEmitsSql } from './relay-ddl.js';
 import { RelaySlots } from './relay-slots.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
 
-/** Longest wait for transactions that emit, and so the longest that others wait behind it. */
+/** The longest wait for emitting transactions to end. New emits are blocked meanwhile. */
 const LOCK_TIMEOUT_MS = 3000;
-/** So few events are queued in a moment, while nobody can emit. */
+/** Fewer unread events than this can be queued quickly enough while emits are blocked. */
 const FEW_EVENTS = 1000;
-/** Times that the rest is queued while others go on emitting. */
 const MAX_ROUNDS_BEFORE_BLOCKING = 5;
-/** For how long nobody replaces a slot that a switch has given up; a round takes less, and begins that time anew. */
+/** The lease of a switch to polling, renewed after each round. It keeps other processes from replacing the dropped slot. */
 const SEIZED_MS = 60_000;
 
 /**
@@ -75,9 +74,9 @@ export class PostgresRelayControl {
   private readonly turns: Turns;
   readonly slots: RelaySlots;
   private readonly catchUp: RelayCatchUp;
-  /** By a switch to polling that has not come to its end yet; it may be tried several times. */
+  /** What an unfinished switch to polling has queued, across its attempts. */
   private queuedToPoll = NOTHING_QUEUED;
-  /** Of the reading that such a switch has seized last. */
+  /** The epoch under which that switch holds the reader's lease. */
   private seizedEpoch: string | undefined;
 
   constructor(
@@ -105,12 +104,12 @@ export class PostgresRelayControl {
       await this.record(client, 'relay-wal', change, { slot });
       return { ...NOTHING_QUEUED, pausedMs: 0 };
     });
-    // Only now is there somebody to leave the events to, whoever dies here.
+    // Change the mode only after the slot is recorded, so that a crash cannot leave events without a slot.
     if (result.kind === 'changed') await this.client.query(setRelayModeSql(this.names), [WAL]);
     return result;
   }
 
-  /** A change that died has left an intact slot, which may hold what nobody has read: it is read on. */
+  /** Keeps the intact slot of an interrupted switch, because it may hold unread events. */
   private resumeExistingSlot(change: ManualChange): Promise<RelayChange> {
     return this.withSwitchLock(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
       const { slot, slotState } = await readRelay(client, this.names);
@@ -128,7 +127,7 @@ export class PostgresRelayControl {
       if (state.relay !== 'wal') return { kind: 'unchanged' };
       // A transaction that has numbered its events, and one that leaves that to the reader, must not overlap.
       const blockedAtMs = await this.blockRowEmits(client);
-      // Rows are told of by the publication, which nobody watches from here on.
+      // Read all rows first: they depend on the publication, which is not checked in `wal-only` mode.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
       await client.query(setRelayModeSql(this.names), [WAL_ONLY]);
       await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null });
@@ -144,7 +143,7 @@ export class PostgresRelayControl {
       const state = await readRelay(client, this.names);
       if (state.relay !== 'wal-only') return { kind: 'unchanged' };
       const blockedAtMs = await this.blockMessageEmits(client);
-      // The reader numbers what was sent; only then may emitters number on.
+      // The reader must assign sequences to all messages before emits assign them again.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
       await client.query(trustPublicationSql(this.names), []);
       await client.query(setRelayModeSql(this.names), [WAL]);
@@ -184,7 +183,7 @@ export class PostgresRelayControl {
   /** Call it when `switchToPoll` will not be retried. A reader can then continue at once, in a new slot if necessary. */
   async abandonSwitchToPoll(): Promise<void> {
     this.queuedToPoll = NOTHING_QUEUED;
-    // Another process may be at its own switch, with another epoch.
+    // The epoch keeps this from releasing the lease of another process's switch.
     if (this.seizedEpoch !== undefined) await this.client.query(giveReadingBackSql(this.names), [this.seizedEpoch]);
   }
 
@@ -192,7 +191,8 @@ export class PostgresRelayControl {
     const lost = await readRelayForChange(this.client, this.names);
     const ahead = await this.queueBeforeBlocking();
     const isNotLost = (state: RelayState): boolean => state.slotState !== 'lost';
-    // The new slot comes first: what is committed between it and the lock lies before the position, and is not read again.
+    // Create the slot before blocking emits. Events committed in between are queued from the log, and the reader starts
+    // after them.
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
       const blockedAtMs = monotonicMs();
       const state = await readRelay(client, this.names);
@@ -205,7 +205,7 @@ export class PostgresRelayControl {
         await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
         return { ...unread, pausedMs: monotonicMs() - blockedAtMs };
       }
-      // What was sent since the new slot is in no log, and is read from the place where it begins.
+      // Messages written since the slot was created are not in the log, so the reader starts at the slot's beginning.
       const events = await this.recordLostEvents(client, state, beginsAt);
       await client.query(beginReadingSql(this.names), [slot, beginsAt]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
@@ -241,8 +241,8 @@ export class PostgresRelayControl {
   }
 
   /**
-   * As above, with a way to have the WAL written to the disk, because nothing else is sent, and nobody commits while nobody
-   * can emit. It takes a connection beforehand: while emitters wait, they may have all the others.
+   * Also gives `work` a way to flush the WAL. The server streams only flushed WAL, and no commit flushes it while emits
+   * are blocked. The connection is reserved first, because blocked emits may use up the pool.
    */
   private withSwitchLockAndFlush(
     lockTimeoutMs: number,
@@ -253,7 +253,7 @@ export class PostgresRelayControl {
     );
   }
 
-  /** Makes a slot, in place of one by that name that is of no use, and does `work` with it; if that fails, the slot goes. */
+  /** Creates the slot, replacing any of the same name, and runs `work`. Drops the slot again if that fails. */
   private async withNewSlot(
     isUnnecessary: (state: RelayState) => boolean,
     work: (
@@ -269,7 +269,7 @@ export class PostgresRelayControl {
       const result = await this.withSwitchLock(LOCK_TIMEOUT_MS, async (client): Promise<RelayChange> => {
         const state = await readRelay(client, this.names);
         if (isUnnecessary(state)) return { kind: 'unchanged' };
-        // One that is lost may have another name, and takes the place of the new one.
+        // A lost slot may have another name, and still counts toward `max_replication_slots`.
         if (state.slot !== undefined) await this.slots.drop(state.slot);
         await this.slots.requirePossible();
         await this.slots.requirePublication(slot);
@@ -285,7 +285,6 @@ export class PostgresRelayControl {
     }
   }
 
-  /** Gives the slot up, and queues from the log what nobody will read from it any more. */
   private async dropSlotAndQueueUnread(): Promise<QueuedBySwitch> {
     const seize = async (): Promise<void> => {
       const { rows } = await this.client.query(seizeReadingSql(this.names), [SEIZED_MS]);
@@ -293,7 +292,7 @@ export class PostgresRelayControl {
     };
     const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
       const { relay, slot } = await readRelay(client, this.names);
-      // In another mode by now, events may stand in the WAL alone.
+      // Keep the slot if the mode has changed to wal-only: it holds the only copy of unread events.
       if (relay !== 'wal' || slot === undefined) return false;
       await seize();
       await this.slots.drop(slot);
@@ -302,11 +301,7 @@ export class PostgresRelayControl {
     return turn.isOurs && turn.result ? this.queueBeforeBlocking(seize) : NOTHING_QUEUED;
   }
 
-  /**
-   * Queues what a lost slot has left while others go on emitting, so that they are held up for the last few events only.
-   *
-   * @param onRound asked after each round.
-   */
+  /** Queues the unread events of a lost slot while emits continue, so that emits are blocked only for the last few. */
   private async queueBeforeBlocking(onRound?: () => Promise<unknown>): Promise<QueuedBySwitch> {
     let sum = NOTHING_QUEUED;
     for (let round = 1; round <= MAX_ROUNDS_BEFORE_BLOCKING; round += 1) {
@@ -323,7 +318,7 @@ export class PostgresRelayControl {
     return sum;
   }
 
-  /** Unless somebody has begun to read again meanwhile, from one of the same name. */
+  /** Keeps the slot if another process has switched back to the WAL, because the new slot has the same name. */
   private async dropUnusedSlot(slot: string): Promise<void> {
     await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
       const state = await readRelay(client, this.names);
@@ -331,13 +326,13 @@ export class PostgresRelayControl {
     });
   }
 
-  /** @returns since when nobody can emit, as monotonic time. */
+  /** Locks the event log, and returns the monotonic time from which emits are blocked. */
   private async blockRowEmits(client: SqlClient): Promise<number> {
     await client.query(blockRowEmitsSql(this.names), []);
     return monotonicMs();
   }
 
-  /** As above, for those who write no rows; the reader can write the log meanwhile. */
+  /** Like `blockRowEmits`, for `wal-only` mode. The reader can still write to the event log. */
   private async blockMessageEmits(client: SqlClient): Promise<number> {
     await client.query(BLOCK_MESSAGE_EMITS_SQL, [sendersOf(this.names)]);
     return monotonicMs();
@@ -347,7 +342,7 @@ export class PostgresRelayControl {
     return relay === 'wal-only' ? this.blockMessageEmits(client) : this.blockRowEmits(client);
   }
 
-  /** Writes down from where to where (`to`, or here) events stood in the WAL alone that is gone. */
+  /** Records the lost WAL range in the audit log. It ends at `to`, or at the current end of the WAL. */
   private async recordLostEvents(client: SqlClient, state: RelayState, to?: string): Promise<LostEvents> {
     const { rows } = await client.query(READ_WAL_END_SQL, []);
     const lost = {

@@ -7,26 +7,24 @@ import { type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';
 
 const CHECK_EVERY_MS = 20;
-/** A reader that comes to the end so fast is near it. */
+/** A reader that catches up within this time counts as near the end of the WAL. */
 const NEAR_MS = 250;
 
-/** Resolves when everything that is in the WAL can be sent. */
+/** Flushes the WAL to disk, so that the server can stream all of it. */
 export type Flush = () => Promise<unknown>;
 
-/** Prefix of the message in the WAL by which a change asks how far the reading has come. */
+/** The prefix of a milestone: a WAL message that makes the reader record its position at once. */
 export function milestoneOf(names: OutboxNames): string {
   return `${names.event} milestone`;
 }
 
-/** Waits for the reader of the WAL, before and while nobody can emit. */
+/** Waits during a switch for the reader to catch up with the WAL. */
 export class RelayCatchUp {
   constructor(private readonly names: OutboxNames) {}
 
   /**
-   * Lets a reader that is behind read on while everybody can emit. What is unread in bytes does not tell: most of the WAL may be that
-   * of others, which is passed over and noted now and then.
-   *
-   * @returns whether it comes to the end in time, so that the hold is short.
+   * Lets the reader catch up before emits are blocked, and returns whether it did in time. It measures time instead of
+   * unread bytes, because most of the WAL may belong to other tables.
    */
   async waitUntilNearEnd(client: SqlClient, { slotState }: RelayState, withinMs: number): Promise<boolean> {
     if (slotState === 'lost') return false;
@@ -40,7 +38,7 @@ export class RelayCatchUp {
     }
   }
 
-  /** Whether the reader has queued everything that is committed, while nobody can emit. */
+  /** Whether the reader has queued every committed event. Call it while emits are blocked. */
   async isReadToTheEnd(
     client: SqlClient,
     flush: Flush,

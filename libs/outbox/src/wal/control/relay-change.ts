@@ -1,22 +1,21 @@
 import type { Lsn } from '../lsn.js';
 
-/** What a change of the relay came to. */
+/** The result of one attempt to switch the relay. */
 export type RelayChange =
-  /** `queued`: deliveries that the change itself has put into the queue, because nobody could tell whether they had been read. */
+  /** `queued` counts the deliveries that the switch queued from the event log, because they may not have been read. */
   | {
       readonly kind: 'changed';
       readonly queued: number;
       readonly destinations: readonly string[];
       readonly pausedMs: number;
-      /** Events that may have been lost with the slot, and stand nowhere else. */
+      /** Events that were stored only in the WAL of a lost slot. */
       readonly lost?: LostEvents;
     }
   | { readonly kind: 'unchanged' }
-  /** Another process changes the relay just now. */
   | { readonly kind: 'switch-in-progress' }
   /** Transactions that emit did not end in time. */
   | { readonly kind: 'lock-timeout' }
-  /** Events stand in the WAL alone, and the reader has not read them all in time. */
+  /** The reader did not reach the end of the WAL in time. */
   | { readonly kind: 'reader-behind' };
 
 /** The WAL range and time range in which unread events may have been lost. */
@@ -27,11 +26,11 @@ export interface LostEvents {
   readonly until: Date;
 }
 
-/** How long others may be held up; both in ms. */
+/** Limits how long a switch blocks emits. */
 export interface SwitchTimeouts {
-  /** For the transactions that emit to end. */
+  /** The longest wait for emitting transactions to end. */
   readonly lockTimeoutMs: number;
-  /** For the reader to come to the end of the WAL. */
+  /** The longest wait for the reader to reach the end of the WAL. */
   readonly catchUpMs: number;
 }
 

@@ -2,14 +2,14 @@ import { WAL_ONLY } from '../../core/database/relay-mode.js';
 import { literal, type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 
-// What defines, locks and reads on; it cannot be prepared, unlike the statements in ../sql.
+// DDL, locks, cursors and expressions. They cannot be prepared, so they are not in a *.sql.ts file.
 
 /** The name of an outbox's slot, unique on the server. @param table an expression that yields the event log's name. */
 export function slotNameOf(table: string): string {
   return `'outbox_' || left(encode(sha256(convert_to(current_database() || '.' || ${table}, 'UTF8')), 'hex'), 16)`;
 }
 
-/** Says nothing of rows that are changed or removed, and the name of the log for those of its partitions. */
+/** Publishes only inserts, and reports those into a partition under the name of the event log. */
 export function createPublicationSql(names: OutboxNames, name: string): string {
   return `create publication ${quoteIdentifier(name)} for table ${names.event} with (publish = 'insert', publish_via_partition_root = true)`;
 }
@@ -19,14 +19,14 @@ export function dropPublicationSql(name: string): string {
 }
 
 /**
- * Has the server keep the WAL for the slot $1 from here on; waits for every transaction that has written by now. Where PostgreSQL
- * can copy slots (since 17), standbys that synchronise them have this one too.
+ * Creates the slot $1, which waits for all open write transactions. From PostgreSQL 17 on, it is a failover slot, which
+ * standbys can synchronize.
  */
 export function createSlotSql({ copiesSlots }: { readonly copiesSlots: boolean }): string {
   return `select lsn::text from pg_create_logical_replication_slot($1, 'pgoutput'${copiesSlots ? ', failover => true' : ''})`;
 }
 
-/** Waits for the transactions that emit, and lets no other begin to, until the caller's ends. */
+/** Waits for emitting transactions, and blocks new emits until the caller's transaction ends. */
 export function blockRowEmitsSql(names: OutboxNames): string {
   return `lock table ${names.event} in share mode`;
 }
@@ -42,9 +42,9 @@ export const NEXT_UNREAD_SQL = 'fetch 5000 from unread';
 export const CLOSE_UNREAD_SQL = 'close unread';
 
 /**
- * A text that stands for the publication `name` as it is, or null when it does not tell of every row that is inserted into
- * the log, with all of its columns: it is missing, names another table, or has a filter. Another text after it was changed,
- * or dropped and made anew, because PostgreSQL passes over what was written meanwhile and says nothing.
+ * An expression: a fingerprint of the publication, or null if it is missing or omits rows or columns of the event log.
+ * The fingerprint changes when the publication is altered or recreated, because PostgreSQL may have silently skipped
+ * rows meanwhile.
  *
  * @param name an expression of type text.
  */
@@ -56,8 +56,8 @@ export function publicationOf(names: OutboxNames, name: string): string {
 }
 
 /**
- * Whether the row `r` of the relay has the publication that it had when its slot was made. In mode 3 events are messages, which no
- * publication filters.
+ * Whether the row `r` of the relay has the publication that it had when its slot was made. In `wal-only` mode events
+ * are messages, which no publication filters.
  */
 export function isPublished(names: OutboxNames): string {
   return `((select last_value from ${names.relayMode}) = ${WAL_ONLY} or coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false))`;

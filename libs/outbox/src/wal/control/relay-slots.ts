@@ -16,12 +16,12 @@ import {
   READ_REPLICATION_SETTINGS_SQL,
 } from './replication-slot.sql.js';
 
-/** Longest wait for the transactions that had written when a slot was asked for. */
+/** Creating a slot waits at most this long for open write transactions. */
 const SLOT_TIMEOUT_MS = 60_000;
 const SENDER_ENDS_WITHIN_MS = 5000;
 const CHECK_EVERY_MS = 20;
 
-/** Makes and drops what the WAL is read by: a replication slot, and a publication of the same name. */
+/** Creates and drops the replication slot, and the publication of the same name. */
 export class RelaySlots {
   constructor(
     private readonly client: SqlClient,
@@ -44,18 +44,18 @@ export class RelaySlots {
     );
   }
 
-  /** The name that the slot of this outbox has, whenever it is made. */
+  /** The name of this outbox's slot, whether it exists or not. */
   async name(): Promise<string> {
     const { rows } = await this.client.query(NAME_SLOT_SQL, [this.names.event]);
     return String(rows[0]?.name);
   }
 
-  /** @throws RelayNotChangedError when there is none that tells of every event, and the role may not make one. */
+  /** @throws RelayNotChangedError if the publication is missing or incomplete, and the role may not create it. */
   async requirePublication(name: string): Promise<void> {
     const { rows } = await this.client.query(findPublicationSql(this.names), [name]);
     if (rows[0]?.is_whole === true) return;
     try {
-      // One that passes over events is of no use to anybody.
+      // An existing publication skips events, so it is replaced.
       await this.client.query(dropPublicationSql(name), []);
       await this.client.query(createPublicationSql(this.names, name), []);
     } catch (error) {
@@ -67,15 +67,15 @@ export class RelaySlots {
   }
 
   /**
-   * In the transaction of `client`, whose waits for locks it bounds from then on.
+   * Creates the slot in the transaction of `client`, and then sets that transaction's `lock_timeout`.
    *
-   * @returns where it begins: all transactions whose commits begin later are read from it, as a whole.
-   * @throws RelayNotChangedError when a transaction that has written does not end in time.
+   * @returns the slot's start position. Every transaction that commits later is streamed in full.
+   * @throws RelayNotChangedError if an open write transaction does not end in time.
    */
   async create(client: SqlClient, slot: string, lockTimeoutMs: number): Promise<string> {
     const { rows: settings } = await client.query(READ_REPLICATION_SETTINGS_SQL, []);
     const copiesSlots = settings[0]?.copies_slots === true;
-    // The waits for transactions count as waits for locks.
+    // Turn `lock_timeout` off, because it would also limit the wait for open transactions.
     await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, '0']);
     try {
       const { rows } = await client.query(createSlotSql({ copiesSlots }), [slot]);
@@ -90,7 +90,7 @@ export class RelaySlots {
     }
   }
 
-  /** Nobody reads it any more: a connection that still does is that of a reader which was fenced off. */
+  /** Terminates any connection that still streams the slot, because its reader has been fenced off. */
   async drop(slot: string): Promise<void> {
     const giveUpAt = monotonicMs() + SENDER_ENDS_WITHIN_MS;
     for (;;) {
@@ -114,7 +114,6 @@ export class RelaySlots {
   }
 }
 
-/** What the server and the role say of themselves. */
 export interface ReplicationSettings {
   readonly walLevel: string;
   readonly mayReplicate: boolean;

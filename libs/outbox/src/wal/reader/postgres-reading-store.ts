@@ -13,14 +13,14 @@ import {
 } from './queue-events.sql.js';
 import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from './take-reading.sql.js';
 
-/** A turn at reading the WAL, and where it goes on. */
+/** A lease on reading the WAL, with the position at which to continue. */
 export interface Reading {
-  /** Fencing token: whoever reads later has a higher one. */
+  /** The fencing token. Each new reader gets a higher one. */
   readonly epoch: string;
   readonly slot: string;
   /** Transactions whose commits begin before this are in the queue. */
   readonly position: Lsn;
-  /** A transaction that is in the queue in part. */
+  /** A transaction of which only some events are queued. */
   readonly part: ReadPart | undefined;
 }
 
@@ -30,7 +30,7 @@ export interface ReadPart {
   readonly taken: number;
 }
 
-/** An event as the WAL tells of it. */
+/** An insert into the event log, as read from the WAL. */
 export interface ReadEvent {
   readonly id: string;
   /** The transaction that wrote it. */
@@ -39,15 +39,15 @@ export interface ReadEvent {
   readonly orderingKey: string | undefined;
 }
 
-/** What is noted by one commit. Events of the log and messages do not come together: whoever has some of one kind asks for the other later. */
+/** What the reader stores in one commit. It has either `events` or `messages`, never both. */
 export interface ReadProgress {
   readonly events: readonly ReadEvent[];
-  /** Events that stand in no row yet. */
+  /** `wal-only` events, which are not in the event log yet. */
   readonly messages: readonly EventMessage[];
-  /** Undefined where it stays. */
+  /** Undefined leaves the position unchanged. */
   readonly position: Lsn | undefined;
   readonly part: ReadPart | undefined;
-  /** Whether it is on the disk when it is answered. Else a crash of the server may undo it, and the position with it. */
+  /** Whether the commit waits for the disk. Otherwise a server crash can undo it, together with the position. */
   readonly isDurable: boolean;
 }
 
@@ -56,20 +56,23 @@ export type QueueResult =
       readonly kind: 'queued';
       readonly destinations: readonly string[];
       readonly gone: readonly string[];
-      /** One for each message that was passed over: what is wrong with it. */
+      /** The reason for each message that was skipped. */
       readonly problems: readonly string[];
     }
-  /** Not committed for others yet: ask again. */
+  /** The commit is in the WAL but not visible yet, as while it waits for a standby. Try again. */
   | { readonly kind: 'not visible yet' }
-  /** Nobody can tell whether the WAL told of everything; the slot has to be replaced. */
+  /** Events may have been skipped, so the slot must be replaced. */
   | { readonly kind: 'publication changed' }
-  /** Somebody else reads now. */
+  /** Another process has become the reader. */
   | { readonly kind: 'fenced off' };
 
 /** How long a reader may be without a connection to its slot before another takes its place. */
 const LONGEST_UNCONNECTED_MS = 5000;
 
-/** The only column of the one row that both statements answer. */
+/**
+ * The result of both queueing statements. They change nothing unless all three flags are true. `gone` has the ids that
+ * were deleted from the event log, and `doubles` those that were already in it.
+ */
 interface ProgressFacts {
   readonly isVisible: boolean;
   readonly isPublished: boolean | null;
@@ -93,7 +96,6 @@ export class PostgresReadingStore {
   constructor(
     private readonly client: SqlClient & SqlSteps,
     private readonly names: OutboxNames,
-    /** How long a reading is another's only after it has been renewed. */
     private readonly leaseMs: number,
   ) {
     this.queueingRead = { name: 'outbox-queue-read', text: queueReadEventsSql(names) };
@@ -208,7 +210,7 @@ function toQueueResult(facts: ProgressFacts, problems: readonly string[]): Queue
   };
 }
 
-/** Classes 22 and 54 of the SQLSTATEs: a value that cannot be what it is to be, or is too deep or too large for it. */
+/** SQLSTATE classes 22 and 54: a value is invalid, too large or nested too deeply. */
 function isDataError(error: unknown): boolean {
   return /^(22|54)/.test(sqlStateOf(error) ?? '');
 }

@@ -21,15 +21,8 @@ export const QUEUE_SENT_EVENTS = namedParameters({ ...SHARED_PARAMETERS, unreada
 const p = QUEUE_SENT_EVENTS.placeholders;
 
 /**
- * Queues the events of $7 (JSON: place, id, xid, ordering_key), in their order, and moves the position of the reader of
- * epoch $1 on to $2: all transactions whose commits begin before it are in the queue. Of the one that commits at $3
- * the first $4 events are, too. Renews the lease to $5 ms. All of it or nothing, in one commit, which waits for the disk if $6.
- *
- * Answers one JSON object. Not `isVisible`: the WAL was faster than the commit, which waits for a standby; nothing was done, ask
- * again. Not `isPublished`: the publication is not the one of the slot any more, so something may have been passed over;
- * nothing was done. Not `isHeld`: somebody else reads now; nothing was done. `gone`: ids that are in no row of the log any more.
- *
- * Locks the row of the relay, and nothing else that exists. Rides the primary key of the log.
+ * Queues `events` (place, id, xid, ordering_key) in order, and advances the reader in the same commit. Returns the
+ * ProgressFacts as JSON. Locks only the relay's row, and uses the primary key of the event log.
  */
 export function queueReadEventsSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
@@ -57,26 +50,25 @@ select json_build_object(${PROGRESS_FACTS},
   'gone', case when exists (select from held) then array(select i.id::text from input i where i.id not in (select id from found)) end)`;
 }
 
-/** What a message holds, as columns. */
+/** The fields of an event message, as column definitions. */
 const COLUMNS = `id uuid, xid xid8, created_at timestamptz, aggregatetype varchar(255), aggregateid varchar(255), type varchar(255),
     payload jsonb, headers jsonb, version int, ordering_key bigint, payload_bytes int, destinations varchar(100)[]`;
 
 /**
- * Stores and queues the events of the messages $7 (a JSON list), in their order, which is that of their commits; numbers
- * those of an ordered aggregate on. As queue-read-events.sql.ts, it moves the position of epoch $1 on ($2 to $6) in the
- * same commit, and answers `isVisible`, `isPublished`, `isHeld`, and the `destinations` that have something new.
+ * Like queueReadEventsSql, for `wal-only` messages. It also stores the events and assigns their sequences, in commit
+ * order.
  *
- * A transaction that emitted first may commit last, but consumers take a later time with a lower sequence for a restore.
- * So an ordered event is not dated before an ordered event that committed earlier, in this batch or up to $9, the
- * `newestAt` of the previous batch.
+ * A transaction that emitted first may commit last, but consumers take a later time with a lower sequence for a
+ * restore. So an ordered event is never dated before one that committed earlier. `newestAt` carries that time from
+ * batch to batch.
  *
- * An id that is in the log already is not stored again. Such an event, and what could not be read ($8: problem, content,
- * in base64), is written into the record of operations, where it stays; `doubles` are those ids.
+ * Events whose id is already in the log, and `unreadable` messages (problem, base64 content), go to the audit log
+ * instead.
  *
- * The dispatcher's connections know no join but the nested loop, which is too slow for two lists of a batch. So an event finds its counter
- * by position, and what was stored in a hashed subplan, which `is true` makes of it.
+ * The dispatcher's connections allow only nested-loop joins, which are too slow for two lists of batch size. So an
+ * event finds its counter by array position, and `is true` turns the lookup in `stored` into a hashed subplan.
  *
- * Locks the row of the relay and, in key order, the counters of the aggregates. Rides the primary key of the log.
+ * Locks the relay's row and, in key order, the counters of the aggregates. Uses the primary key of the event log.
  */
 export function queueSentEventsSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
@@ -141,18 +133,16 @@ select json_build_object(${PROGRESS_FACTS}, 'newestAt', (select max(not_before) 
   'destinations', array(select distinct destination::text from queued), 'doubles', array(select id::text from doubled))`;
 }
 
-/** Fails where the message $1 is one that PostgreSQL cannot take apart. */
-export const CHECK_SENT_EVENT_SQL = `select id from json_to_record(${p.epoch}) as e(${COLUMNS})`;
+/** Fails if PostgreSQL cannot convert the message $1 to the column types. */
+export const CHECK_SENT_EVENT_SQL = `select id from json_to_record($1::json) as e(${COLUMNS})`;
 
 /**
- * Two expressions of a `with` list behind `input`, whose `xid` are transactions: `gate` tells whether others see them all and
- * whether the publication is still the one of the slot, and
- * `held`, which is empty for a reader that was fenced off, moves the position of epoch $1 on: everything whose commit begins
- * before $2 is in the queue, and of the transaction that commits at $3 the first $4 events. Renews the lease to $5 ms. $6
- * whether the commit waits for the disk.
+ * Two `with` queries that follow `input`. `gate` checks that the transactions of `input` are visible and that the
+ * publication is unchanged. `held` then advances the position and renews the lease; it is empty if the reader was
+ * fenced off.
  *
- * Locks the row of the relay. The horizon is a snapshot of which everything has been read: it was taken before the position
- * that has been passed by now.
+ * The horizon is a snapshot whose events have all been read. `next_horizon` becomes the horizon when the reader passes
+ * `next_lsn`, the position at which it was taken.
  */
 function fencedProgress(names: OutboxNames): string {
   return `gate as materialized (
@@ -174,6 +164,6 @@ function fencedProgress(names: OutboxNames): string {
 )`;
 }
 
-/** What became of it, as members of a JSON object. */
+/** The results of `fencedProgress`, as members of a JSON object. */
 const PROGRESS_FACTS = `'isVisible', (select is_visible from gate), 'isPublished', (select is_published from gate),
   'isHeld', exists (select from held)`;

@@ -2,15 +2,15 @@ import { isRestored, isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 
-/** What is committed by now: a snapshot, and a time that no event which it shows was written after. */
+/** The current snapshot, and a time that is not earlier than any event in it. */
 export const READ_SNAPSHOT_SQL = 'select pg_current_snapshot()::text as snapshot, clock_timestamp()::text as at';
 
 /**
- * Events that may not have been read from the WAL, in the order in which they go into the queue: of an ordered aggregate by its
- * sequence. With $1 only those that this snapshot shows; with null all, to be asked while nobody emits.
+ * Finds the events that may not have been read from the WAL, ordered by sequence. The snapshot $1 limits them to those
+ * visible in it. Pass null only while emits are blocked.
  *
- * Rides the BRIN indexes on wal_xid and created_at, so that it need not read what was read long ago; the first two conditions say less than
- * the third, in words that an index understands.
+ * The first two conditions are implied by the third. They let the BRIN indexes on `wal_xid` and `created_at` skip old
+ * events.
  */
 export function findUnreadEventsSql(names: OutboxNames): string {
   return `select e.id::text, e.aggregatetype, e.aggregateid, e.sequence is not null as is_ordered
@@ -22,7 +22,10 @@ from ${names.event} e where (
 order by e.sequence nulls first, e.id`;
 }
 
-/** Queues the events $1 (JSON: place, id, ordering_key), in their order. Answers `queued`: deliveries that were not there yet. */
+/**
+ * Queues the events $1 (JSON: place, id, ordering_key), in their order. Returns the number of new deliveries for each
+ * destination.
+ */
 export function queueUnreadEventsSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
     event_id: 'e.id',

@@ -12,14 +12,13 @@ import {
   READ_SNAPSHOT_SQL,
 } from './queue-unread-events.sql.js';
 
-/** What a change of the relay has put into the queue itself. */
 export type QueuedBySwitch = Pick<Extract<RelayChange, { kind: 'changed' }>, 'queued' | 'destinations'>;
 
 export const NOTHING_QUEUED: QueuedBySwitch = { queued: 0, destinations: [] };
 
 /**
- * Everything in the log that nobody can be sure of is put into the queue, unless it is there; in pieces, so memory is bounded.
- * In a transaction, while nobody emits; or with a snapshot, which leaves out what it does not show.
+ * Queues every event that may be unread and is not queued, in batches to bound memory. Call it in a transaction, either
+ * while emits are blocked or with a snapshot that limits the events.
  */
 export async function queueUnread(client: SqlClient, names: OutboxNames, snapshot?: string): Promise<QueuedBySwitch> {
   await client.query(openUnreadSql(names), [snapshot ?? null]);
@@ -37,7 +36,7 @@ export async function queueUnread(client: SqlClient, names: OutboxNames, snapsho
   return sum;
 }
 
-/** The same for what is committed by now, while others emit. It counts as read when the transaction ends. Only when nobody reads. */
+/** Queues the unread events committed so far and marks them as read, while emits continue. No reader may be active. */
 export async function queueUnreadSoFar(client: SqlClient, names: OutboxNames): Promise<QueuedBySwitch> {
   const { rows } = await client.query(READ_SNAPSHOT_SQL, []);
   const snapshot = String(rows[0]?.snapshot);

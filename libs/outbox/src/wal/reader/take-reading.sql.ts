@@ -1,12 +1,12 @@
 import type { OutboxNames } from '../../core/database/table-names.js';
 
-/** The owner of a reading that a switch to polling has seized; see `RelayState.isEnding`. */
+/** The `owner` while a switch to polling holds the reader's lease; see `RelayState.isEnding`. */
 export const SWITCH_TO_POLLING = 'switch to polling';
 
 /**
- * Makes $1 the reader of the WAL for $2 ms, if there is something to read and nobody else does: no lease holds, or the
- * slot of the one who holds it has been without a connection since its last renewal, $3 ms ago at least. The new epoch
- * fences off whoever read before. Locks the only row of the relay. No row: somebody else reads, or nothing is to be read.
+ * Makes $1 the WAL reader for $2 ms. The lease must be free or expired, or its holder must be disconnected from the
+ * slot and not have renewed for $3 ms. The new epoch fences off the previous reader. Locks the relay's row. No row:
+ * another process is the reader, or there is no slot.
  */
 export function takeReadingSql(names: OutboxNames): string {
   return `update ${names.relay} r
@@ -19,20 +19,20 @@ returning r.epoch::text, r.slot, r.position::text, r.part_lsn::text, r.part_take
 }
 
 /**
- * Fences off whoever reads, and lets nobody read for $1 ms: a switch to polling queues what is unread. When it dies, others look
- * after the slot again at the end of that time.
+ * Fences off the reader and holds its lease for $1 ms, while a switch to polling queues the unread events. If the
+ * switch crashes, other processes take over when the lease expires.
  */
 export function seizeReadingSql(names: OutboxNames): string {
   return `update ${names.relay} set epoch = epoch + 1, owner = '${SWITCH_TO_POLLING}', lease_until = clock_timestamp() + $1 * interval '1 millisecond'
 returning epoch::text`;
 }
 
-/** Gives the reading of epoch $1 back, so that others need not wait for the end of the lease. */
+/** Releases the lease of epoch $1, so that other processes need not wait for it to expire. */
 export function giveReadingBackSql(names: OutboxNames): string {
   return `update ${names.relay} set owner = null, lease_until = null where epoch = $1`;
 }
 
-/** Notes $2 as what keeps the reader of epoch $1 from reading on. No row: somebody else reads by now, or nothing is to be read. */
+/** Records the error $2 of the reader with epoch $1. No row: that reader has been fenced off. */
 export function noteReadingErrorSql(names: OutboxNames): string {
   return `update ${names.relay} set last_error = $2 where epoch = $1 returning epoch`;
 }

@@ -15,42 +15,41 @@ import type {
 import type { WalChange } from './wal-stream.js';
 
 export interface WalReaderEvents {
-  /** Names of the destinations that have something new. */
+  /** Receives the destinations that have new deliveries. */
   readonly onQueued: (destinations: readonly string[], events: number) => void;
-  /** Events that stand in no row of the log any more: somebody has removed them. */
+  /** Receives the ids of events that were deleted from the log before they were read. */
   readonly onGone: (ids: readonly string[]) => void;
-  /** What is wrong with messages that were passed over, one by one. */
+  /** Receives the reason for each skipped message. */
   readonly onSkipped: (problems: readonly string[]) => void;
   /** The server may forget the WAL up to here. */
   readonly onProgress: (position: Lsn) => void;
-  /** Something could not be queued, and nothing is after it; told once. */
+  /** Called once if a batch cannot be queued. No later batch is queued. */
   readonly onFailed: (error: unknown) => void;
 }
 
-/** Most events that are queued by one commit, and twice as many are held in memory; most bytes of messages from which on no other is added. */
+/** The limits of the batch that one commit queues. Up to two batches are in memory. */
 const BATCH_SIZE = 500;
 const BATCH_BYTES = 8_388_608;
-/** Longest time after which the server is told what it may forget, while events come. That must be on the disk; the other commits do not wait for it. */
+/** While events arrive, the position is confirmed to the server this often. Only those commits wait for the disk. */
 const CONFIRM_WITHIN_MS = 500;
-/** Waits for a commit that others do not see yet: doubled from the first up to the second. */
+/** The bounds of the exponential backoff while a commit is not visible yet. */
 const FIRST_VISIBILITY_WAIT_MS = 20;
 const LONGEST_VISIBILITY_WAIT_MS = 1000;
 
 export interface WalPrefixes {
-  /** Of the messages by which a switch asks how far the reading has come. */
+  /** The prefix of the messages with which a switch requests the reader's position. */
   readonly milestone: string;
-  /** Of the messages that are events. */
+  /** The prefix of `wal-only` events. */
   readonly event: string;
 }
 
-/** Another process reads now: what this one has read is of no use any more. */
+/** Another process has become the reader, so this one must discard what it has read. */
 export class FencedOffError extends Error {}
 
 /**
- * Queues events in the order of their commits, as the WAL tells them, each once: what is queued and how far was read are
- * one commit. While one batch is being queued the next is read: a single event goes at once, and a crowd shares its commits.
- * A transaction of any size is queued in pieces, so memory is bounded by two batches; a piece that is in the queue when the
- * process dies is passed over by its successor.
+ * Queues the events of the WAL in commit order, each once: the events and the position are stored in one commit. The
+ * next batch is read while one is being queued, so a single event is queued at once and a burst shares commits. A large
+ * transaction is queued in parts to bound memory. After a crash, the next reader skips the parts that are queued.
  */
 export class WalReader {
   private position: Lsn;
@@ -59,14 +58,14 @@ export class WalReader {
   private transaction:
     | { readonly commitLsn: Lsn; readonly isKnown: boolean; readonly alreadyQueued: number; seen: number }
     | undefined;
-  /** Rows of the log, or messages in their place; never both. */
+  /** Only one of `batch` and `messages` has entries at a time. */
   private batch: ReadEvent[] = [];
   private messages: EventMessage[] = [];
   private messageBytes = 0;
   private notedAtMs = monotonicMs();
-  /** When the first events were queued that a crash of the server could take out of the queue. */
+  /** The time of the oldest commit that has not waited for the disk. */
   private unconfirmedSinceMs: number | undefined;
-  /** Batches are queued one after the other; it never rejects. */
+  /** The write of the latest batch, behind which the next one waits. Never rejects. */
   private queueing: Promise<void> = Promise.resolve();
   private isQueueing = false;
   private hasFailed = false;
@@ -106,7 +105,7 @@ export class WalReader {
     if (this.transaction === undefined && lsn > this.position) this.position = lsn;
   }
 
-  /** Whether the position has moved on since the server was told of it. */
+  /** Whether the position has moved on since it was last confirmed to the server. */
   get hasMoved(): boolean {
     return this.position > this.confirmed;
   }
@@ -128,12 +127,12 @@ export class WalReader {
     void queued.then(() => {
       if (this.queueing !== queued) return;
       this.isQueueing = false;
-      if (this.waiting > 0) void this.queue(); // it has come in meanwhile
+      if (this.waiting > 0) void this.queue(); // more events have arrived meanwhile
     });
     return queued;
   }
 
-  /** Resolves when nothing is being queued any more; to be asked when it was stopped. */
+  /** Resolves when the last write has ended. Await it after stopping the reader. */
   get settled(): Promise<void> {
     return this.queueing;
   }
@@ -163,12 +162,12 @@ export class WalReader {
   private async commitProgress(progress: Omit<ReadProgress, 'isDurable'>): Promise<void> {
     const count = progress.events.length + progress.messages.length;
     const isDurable = count === 0 || monotonicMs() - (this.unconfirmedSinceMs ?? Infinity) >= CONFIRM_WITHIN_MS;
-    const answer = await this.queueWhenVisible({ ...progress, isDurable });
+    const result = await this.queueWhenVisible({ ...progress, isDurable });
     this.notedAtMs = monotonicMs();
-    if (answer === undefined) return;
-    if (answer.gone.length > 0) this.events.onGone(answer.gone);
-    if (answer.problems.length > 0) this.events.onSkipped(answer.problems);
-    this.events.onQueued(answer.destinations, count);
+    if (result === undefined) return;
+    if (result.gone.length > 0) this.events.onGone(result.gone);
+    if (result.problems.length > 0) this.events.onSkipped(result.problems);
+    this.events.onQueued(result.destinations, count);
     if (!isDurable) {
       this.unconfirmedSinceMs ??= monotonicMs();
       return;
@@ -188,7 +187,7 @@ export class WalReader {
     };
   }
 
-  /** An event that its emitter has queued carries no transaction. */
+  /** Skips a row without `wal_xid`, because its emit has already queued it. */
   private async takeRow(row: Readonly<Record<string, unknown>>): Promise<void> {
     if (row.wal_xid == null || !this.isNext()) return;
     if (this.messages.length > 0) await this.queue();
@@ -201,7 +200,6 @@ export class WalReader {
     this.noteTaken();
   }
 
-  /** An event that stands in no row. */
   private async takeMessage(content: Uint8Array): Promise<void> {
     if (!this.isNext()) return;
     if (this.batch.length > 0) await this.queue();
@@ -229,16 +227,16 @@ export class WalReader {
     this.transaction = undefined;
   }
 
-  /** The WAL can be faster than the commit that it tells of: one that waits for a standby is seen by nobody yet. */
+  /** Retries until the commit is visible. A commit that waits for a standby is streamed before other sessions can see it. */
   private async queueWhenVisible(
     progress: ReadProgress,
   ): Promise<Extract<QueueResult, { kind: 'queued' }> | undefined> {
     let waitMs = FIRST_VISIBILITY_WAIT_MS;
     while (!this.stopped.aborted) {
-      const answer = await this.store.queue(this.reading, progress);
-      if (answer.kind === 'queued') return answer;
-      if (answer.kind === 'fenced off') throw new FencedOffError('another process has taken over as the WAL reader');
-      if (answer.kind === 'publication changed') {
+      const result = await this.store.queue(this.reading, progress);
+      if (result.kind === 'queued') return result;
+      if (result.kind === 'fenced off') throw new FencedOffError('another process has taken over as the WAL reader');
+      if (result.kind === 'publication changed') {
         throw new UnexpectedStateError(
           'the publication of the slot was changed or dropped, so events may have been skipped',
         );

@@ -27,19 +27,19 @@ export interface WalRelayParts {
   /** The dispatcher's own connections. */
   readonly client: SqlClient & SqlSteps;
   readonly logger: Logger;
-  /** Names of the destinations that have something new in the queue. */
+  /** Receives the destinations that have new deliveries. */
   readonly onQueued: (destinations: readonly string[]) => void;
 }
 
-/** How often it is looked whether somebody has to read. */
+/** How often a standby process tries to become the reader. */
 const CHECK_EVERY_MS = 2000;
 /** Full jitter after failure n: uniform in 0 to min(cap, base × 2^n). */
 const RETRY_BASE_MS = 200;
 const RETRY_CAP_MS = 10_000;
 
 /**
- * Reads the WAL whenever it is to be read and no other process does, until it is stopped. A failure does not end it: the
- * slot keeps what was not read.
+ * Reads the WAL whenever there is a slot and no other reader. It retries after a failure, and the slot keeps the unread
+ * WAL.
  */
 export class WalRelay {
   private readonly stopped = new AbortController();
@@ -61,7 +61,7 @@ export class WalRelay {
     this.running = this.keepReading();
   }
 
-  /** Finishes what is being queued, and lets others read on. */
+  /** Finishes the current batch and releases the lease. */
   async stop(): Promise<void> {
     this.stopped.abort();
     await this.running;
@@ -87,7 +87,7 @@ export class WalRelay {
     const { dataSource, names, options, logger, onQueued } = this.parts;
     try {
       const state = await this.control.read();
-      // That of a reader which hung, and was fenced off when its lease had ended.
+      // A previous reader that hung until its lease expired may still be connected to the slot.
       if (state.senderPid !== undefined) await this.control.slots.endSender(state.senderPid);
       await new WalReading(reading, {
         dataSource,
@@ -112,7 +112,7 @@ export class WalRelay {
     try {
       return await this.store.noteError(reading, storableText(describeError(error)));
     } catch {
-      return true; // the database does not answer; what it did before is what counts
+      return true; // the database is unavailable, so report the original error
     }
   }
 
@@ -135,24 +135,24 @@ export interface WalReadingParts {
   readonly prefixes: WalPrefixes;
   readonly logger: Logger;
   readonly onQueued: (destinations: readonly string[]) => void;
-  /** Told when something was read, or the server has said that there is nothing. */
+  /** Called on a heartbeat of the server, which shows that the stream works. */
   readonly onRead: () => void;
-  /** Looks after the slot; asked now and then. */
+  /** Called periodically; see RelayUpkeep. */
   readonly checkSlot: () => Promise<void>;
 }
 
-/** How long it is quiet before the position is noted, so that it becomes known what has been read. */
+/** The position is recorded after this long without events. */
 const QUIET_MS = 500;
-/** Then it is noted twice: once to remember where everything was read, once to have passed that place. */
+/** Advancing the horizon takes two writes: one takes the snapshot, and the next passes its position. */
 const NOTES_WHEN_QUIET = 2;
 const CHECK_SLOT_EVERY_MS = 10_000;
 
-/** One turn at reading, from connecting to the slot until the connection ends, another takes over, or it is told to stop. */
+/** Streams the slot under one lease, until the connection ends, another process takes over, or the relay stops. */
 class WalReading {
   private readonly ended = new AbortController();
   private readonly reader: WalReader;
   private stream: WalStream | undefined;
-  /** What reads and what notes the position take turns. */
+  /** Serializes the handling of WAL changes with the periodic writes of the position. */
   private turn: Promise<void> = Promise.resolve();
   private failure: unknown;
   private notesLeft = NOTES_WHEN_QUIET;
@@ -188,7 +188,7 @@ class WalReading {
     );
   }
 
-  /** @throws whatever ended it, unless it was told to stop or another process reads now. */
+  /** @throws the error that ended the stream, unless `stop` aborted or another process took over. */
   async run(stop: AbortSignal): Promise<void> {
     const end = (): void => this.ended.abort();
     stop.addEventListener('abort', end, { once: true });
@@ -222,7 +222,7 @@ class WalReading {
 
   /** Renews the lease and notes the position while nothing comes, until the reading ends. */
   private async keepLease(): Promise<void> {
-    let checkedMsAgo = CHECK_SLOT_EVERY_MS; // soon after the beginning: a first start may have something left to do
+    let checkedMsAgo = CHECK_SLOT_EVERY_MS; // check early: the initial switch to wal-only may be pending
     while (!this.ended.signal.aborted) {
       await waitFor(QUIET_MS, this.ended.signal);
       await this.inTurn(async () => {
@@ -238,7 +238,7 @@ class WalReading {
     }
   }
 
-  /** Never rejects: what fails ends the reading, and nothing that comes later is taken. */
+  /** Never rejects. A failure ends the reading, and later work is skipped. */
   private inTurn(work: () => Promise<void>): Promise<void> {
     this.turn = this.turn.then(async () => {
       if (this.ended.signal.aborted) return;

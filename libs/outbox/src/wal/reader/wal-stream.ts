@@ -8,7 +8,7 @@ import { waitFor } from '../../core/support/runtime/wait.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
 import { type Lsn, lsnText, parseLsn } from '../lsn.js';
 
-/** What is told of the WAL, in its order. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
+/** One decoded WAL record. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
 export type WalChange =
   | { readonly kind: 'begin'; readonly commitLsn: Lsn }
   | { readonly kind: 'insert'; readonly row: Readonly<Record<string, unknown>> }
@@ -16,17 +16,17 @@ export type WalChange =
   | { readonly kind: 'commit'; readonly commitLsn: Lsn; readonly endLsn: Lsn };
 
 export interface WalListener {
-  /** Told one after the other; the next is not read before this has resolved. Must not reject. */
+  /** Called for each change in order, after the previous call has resolved. Must not reject. */
   readonly onChange: (change: WalChange, state: { readonly isLast: boolean }) => Promise<void>;
-  /** All commits that begin before this have been told. */
+  /** Called when all commits that begin before `lsn` have been passed to `onChange`. */
   readonly onIdle: (lsn: Lsn) => void;
 }
 
 export interface WalStreamOptions {
   readonly slot: string;
-  /** From where; what was confirmed is never sent again. */
+  /** The start position. The server never resends what has been confirmed. */
   readonly position: Lsn;
-  /** Of a connection that reaches PostgreSQL itself, when that of the DataSource does not. */
+  /** A direct PostgreSQL URL, for a DataSource that uses a pooler. */
   readonly connection: string | undefined;
   /** The connection counts as dead when the server sends nothing for this long. */
   readonly timeoutMs: number;
@@ -43,14 +43,14 @@ const PROTOCOL_VIOLATION = '08P01';
 const FEATURE_NOT_SUPPORTED = '0A000';
 const UNDEFINED_OBJECT = '42704';
 
-/** One connection to a replication slot: opened once, lost or closed once, then of no use. */
+/** One connection to a replication slot. It cannot be reopened after it is lost or closed. */
 export class WalStream {
-  /** Resolves with the reason when the connection ends, whoever ended it. */
+  /** Resolves with the reason when the connection ends, on either side. */
   readonly ended: Promise<unknown>;
 
   private confirmed: Lsn;
   private received = 0;
-  private told = 0;
+  private handled = 0;
   private silentMs = 0;
   private end: (reason: unknown) => void = () => undefined;
   private pings: NodeJS.Timeout | undefined;
@@ -92,15 +92,15 @@ export class WalStream {
     const { timeoutMs } = options;
     const connection = { ...login, connectionTimeoutMillis: timeoutMs };
     const service = new LogicalReplicationService(connection, {
-      // Confirmed is what is in the queue, and nothing else; the package would confirm what it has received.
+      // Confirm only what has been queued. By default, the package confirms everything that it receives.
       acknowledge: { auto: false, timeoutSeconds: 0 },
       flowControl: { enabled: true },
     });
     const stream = new WalStream(service, options);
     const plugin = new PgoutputPlugin({ protoVersion: 1, publicationNames: [options.slot], messages: true });
     const parse = plugin.parse.bind(plugin);
-    // Counted where it comes in: the package tells of a heartbeat while changes that came before it still wait. What it makes
-    // of a message lies in the buffer of the connection, which is written to again while that message waits.
+    // Count changes on arrival, because the package emits a heartbeat while earlier changes still wait. Copy the
+    // content of a message, because the connection reuses its buffer.
     plugin.parse = (buffer: Buffer) => {
       stream.received += 1;
       stream.silentMs = 0;
@@ -154,7 +154,7 @@ export class WalStream {
     const intervalMs = Math.min(PING_EVERY_MS, Math.ceil(timeoutMs / PINGS_PER_TIMEOUT));
     this.pings = setInterval(() => {
       // The socket is paused while changes wait for the listener.
-      this.silentMs = this.received === this.told ? this.silentMs + intervalMs : 0;
+      this.silentMs = this.received === this.handled ? this.silentMs + intervalMs : 0;
       if (this.silentMs < timeoutMs) this.report({ requestsReply: true });
       else this.end(new ConnectionError(`the replication connection received nothing for ${timeoutMs} ms`));
     }, intervalMs);
@@ -165,18 +165,18 @@ export class WalStream {
     onClientError(this.service, (error) => this.end(error));
     this.service.on('data', async (_lsn: string, message: Message) => {
       const change = changeIn(message);
-      const isLast = this.received === this.told + 1;
+      const isLast = this.received === this.handled + 1;
       if (change !== undefined) await onChange(change, { isLast });
-      this.told += 1;
+      this.handled += 1;
     });
     this.service.on('heartbeat', (lsn: string, _time: number, shouldRespond: boolean) => {
       this.silentMs = 0;
-      if (this.received === this.told) onIdle(parseLsn(lsn));
+      if (this.received === this.handled) onIdle(parseLsn(lsn));
       if (shouldRespond) this.report();
     });
   }
 
-  /** The package adds one, because it thinks of the last byte that was read. A commit that begins at the position was not. */
+  /** Subtracts the one that the package adds, because a commit that begins exactly at the position has not been read. */
   private report({ requestsReply = false } = {}): void {
     if (this.confirmed > 0n) void this.service.acknowledge(lsnText(this.confirmed - 1n), requestsReply);
   }
@@ -205,14 +205,14 @@ function lsnIn(text: string | null): Lsn {
 
 function explained(failure: unknown, slot: string): unknown {
   switch (sqlStateOf(failure)) {
-    // A pooler does not know the parameter by which a connection says that it wants the WAL.
+    // A pooler rejects the `replication` startup parameter.
     case PROTOCOL_VIOLATION:
     case FEATURE_NOT_SUPPORTED:
       return new ConfigurationError(
         `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer or RDS Proxy. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
         failure,
       );
-    // PostgreSQL 18 goes on without a publication. There may also be no such slot.
+    // Either the slot or, before PostgreSQL 18, the publication is missing.
     case UNDEFINED_OBJECT:
       if (!describeError(failure).includes('publication')) return failure;
       return new ConfigurationError(

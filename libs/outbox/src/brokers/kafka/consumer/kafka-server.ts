@@ -15,7 +15,7 @@ export interface KafkaCrash {
   readonly restart: boolean;
 }
 
-/** What is used of a KafkaJS consumer. */
+/** The used members of a KafkaJS consumer. */
 export interface KafkaConsumer {
   connect(): Promise<void>;
   disconnect(): Promise<void>;
@@ -28,7 +28,7 @@ export interface KafkaConsumer {
   on(event: 'consumer.heartbeat' | 'consumer.group_join', listener: () => void): unknown;
 }
 
-/** What is used of the argument of KafkaJS's `eachMessage`. */
+/** The used members of the argument of KafkaJS's `eachMessage`. */
 export interface KafkaDelivery {
   readonly topic: string;
   readonly partition: number;
@@ -37,7 +37,7 @@ export interface KafkaDelivery {
   heartbeat(): Promise<void>;
 }
 
-/** What is used of Nest's `ServerKafka`. */
+/** The used members of Nest's `ServerKafka`. */
 export interface KafkaServer {
   readonly groupId: string;
   readonly parser?: KafkaParser | null;

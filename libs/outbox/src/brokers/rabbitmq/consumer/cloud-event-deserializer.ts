@@ -1,4 +1,4 @@
-/** What Nest's servers make of a message: which handler gets it, and with what. */
+/** A deserialized message: the pattern that selects its handler, and the handler's data. */
 interface IncomingPacket {
   readonly pattern: unknown;
   readonly data: unknown;
@@ -6,9 +6,9 @@ interface IncomingPacket {
 }
 
 interface DeserializerOptions {
-  /** Of Kafka, NATS and Redis. */
+  /** Set by the Kafka, NATS and Redis servers. */
   readonly channel?: string;
-  /** Of RabbitMQ: the properties of the message. */
+  /** Set by the RabbitMQ server, which passes the properties of the message. */
   readonly headers?: Readonly<Record<string, unknown>>;
 }
 
@@ -23,7 +23,7 @@ export class CloudEventDeserializer {
     const type = headers.cloudEvents_type ?? headers['cloudEvents:type'] ?? typeOf(value);
     if (typeof type === 'string') return { pattern: type, data: value };
     if (isPacket(value)) return value;
-    // A message that nobody can read must still come to somebody who parks it.
+    // An unreadable message must still reach a handler, so that the inbox can park it.
     return { pattern: channel ?? UNREADABLE, data: value };
   }
 }
@@ -31,7 +31,7 @@ export class CloudEventDeserializer {
 /** Pattern of messages that are neither CloudEvents nor packets of a Nest client; have a handler for it to see them. */
 export const UNREADABLE = 'unreadable';
 
-/** Of a CloudEvent in structured mode. */
+/** The type of a CloudEvent in structured mode. */
 function typeOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !('specversion' in value)) return undefined;
   return (value as { type?: unknown }).type;

@@ -3,7 +3,7 @@ import type { GolevelupHandler } from '../../../core/inbox/discovery/golevelup-h
 import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 
-/** What is looked at of golevelup's `AmqpConnection`. */
+/** The members of golevelup's `AmqpConnection` that are used here. */
 interface AmqpConnection {
   readonly configuration: {
     readonly name: string;
@@ -47,7 +47,7 @@ function isConnection(instance: unknown): instance is AmqpConnection {
   );
 }
 
-/** What golevelup makes of the decorator, the options of the connection and those for the handler's name. */
+/** Merges the connection's defaults, the decorator's options and the named handler options, as golevelup does. */
 function settingsOf(handler: GolevelupHandler, { configuration }: AmqpConnection): GolevelupHandler[] {
   if (handler.connection !== undefined && handler.connection !== configuration.name) return [];
   const { defaultSubscribeErrorBehavior: errorBehavior, deserializer } = configuration;

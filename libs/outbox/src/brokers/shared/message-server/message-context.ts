@@ -14,7 +14,7 @@ export interface Settlement {
   readonly isRedelivered?: boolean;
   readonly isNearDeliveryLimit?: boolean;
   accept(): Promise<void>;
-  /** Somebody has to see it once more, after `delayMs` or later. */
+  /** Requests a redelivery after at least `delayMs`. */
   deliverAgain(delayMs: number): Promise<void>;
 }
 

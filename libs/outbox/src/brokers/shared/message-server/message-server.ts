@@ -206,10 +206,8 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 }
 
 /**
- * By which patterns a handler is looked for: the event's type, then the place that it came from; last `unreadable`, so that
- * a message that is no event comes to somebody who parks it.
- *
- * @param typeHeader as the broker's headers say it.
+ * Lists the patterns that can select a handler: the event type, then the stream, subject or queue (`place`), and last
+ * `unreadable`, so that the inbox can park a message that is not an event.
  */
 export function readParts(
   { body, headers }: ConsumedMessage,
@@ -231,7 +229,7 @@ export function readParts(
 function parse(body: Buffer): unknown {
   const text = body.toString('utf8');
   const parsed = peekJson(text);
-  return parsed === undefined ? text : parsed; // whoever needs an event says what is wrong with it
+  return parsed === undefined ? text : parsed; // the inbox reports invalid JSON later
 }
 
 function typeOf(value: unknown): string | undefined {

@@ -55,8 +55,8 @@ interface MicroserviceServer {
 }
 
 /**
- * Refuses servers that acknowledge a message before it is processed: what a crash interrupts would be lost. A server that
- * is connected only after the start is complained of in the log.
+ * Rejects servers that acknowledge a message before it is processed, because a crash would lose it. For a server that
+ * is connected after startup, the problem is logged instead.
  *
  * @throws ConfigurationError
  */
@@ -70,7 +70,7 @@ export async function refuseUnsafeServers(
   const problems: string[] = [];
   let isStarting = true;
   servers.subscribe((server) => {
-    if (!gets(handlers, server)) return;
+    if (!hasHandlerOn(handlers, server)) return;
     for (const problem of adapters.flatMap((adapter) => adapter.findUnsafeSetting?.(server) ?? [])) {
       if (isStarting) problems.push(problem);
       else new Logger('Inbox').error(problem);
@@ -80,7 +80,7 @@ export async function refuseUnsafeServers(
   if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
 }
 
-function gets(handlers: readonly HandlerMethod[], { transportId }: MicroserviceServer): boolean {
+function hasHandlerOn(handlers: readonly HandlerMethod[], { transportId }: MicroserviceServer): boolean {
   return handlers.some(
     ({ subscription }) =>
       subscription !== undefined &&

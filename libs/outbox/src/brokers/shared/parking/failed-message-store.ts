@@ -25,17 +25,17 @@ import {
   removeParkedSql,
 } from './failed-messages.sql.js';
 
-/** By what a message is known: for each consumer there is at most one row with the id. */
+/** Identifies a failed message. Each consumer has at most one row for a message id. */
 export interface FailedMessageKey {
   /** At most 100 characters. */
   readonly consumer: string;
-  /** The event's id, or, of a message that has none, a digest of it. At most 255 characters. */
+  /** The event's id, or a digest of the message if it has none. At most 255 characters. */
   readonly messageId: string;
 }
 
 export interface MessageFailure extends FailedMessageKey {
   readonly eventType: string | undefined;
-  /** Fit for a text column. */
+  /** Contains only characters that a text column can store. */
   readonly error: string;
   /** @internal */
   readonly aggregateDigest?: string | undefined;
@@ -97,7 +97,10 @@ const SQLITE: Dialect = {
   bindAge: (olderThanMs) => `-${olderThanMs / 1000} seconds`,
 };
 
-/** Failed messages beside the processed events, on PostgreSQL or SQLite. */
+/**
+ * Stores the messages that a consumer could not process, on PostgreSQL or SQLite. Each call commits separately from the
+ * transaction that failed. Parking a message again updates its row.
+ */
 export class FailedMessageStore {
   constructor(
     private readonly client: SqlClient,

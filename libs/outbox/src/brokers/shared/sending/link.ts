@@ -12,15 +12,14 @@ import type { OutgoingEvent } from '../../../core/transport/transport.js';
 const OPEN_TIMEOUT_MS = 30_000;
 const CLOSE_TIMEOUT_MS = 5000;
 
-/** Opens and closes what a transport speaks through: a connection, a channel. */
 export interface LinkActions<T> {
   open(): Promise<T>;
   close(opened: T): Promise<void>;
 }
 
 /**
- * What a transport speaks through. It is opened when it is needed and again after it was lost; the dispatcher, which
- * leaves an unreachable destination alone for a while, decides how often. One attempt at a time, whoever asks.
+ * A connection or channel to a broker, opened on demand and again after it is lost. Concurrent callers share one
+ * attempt. It has no backoff, because the dispatcher pauses an unreachable destination.
  */
 export class Link<T> {
   private opening: Promise<T> | undefined;
@@ -51,14 +50,14 @@ export class Link<T> {
     this.actions.close(broken).catch(() => undefined); // it is already unusable
   }
 
-  /** Forgets what was lost or is not to be used any more; somebody's newer one stays. */
+  /** Forgets a connection without closing it. Does nothing if it has been replaced. */
   drop(lost: T): void {
     if (this.opened === lost) this.opened = undefined;
   }
 
   /**
-   * Runs `publish` with the open link. Where there is none, nothing is sent: the destination is unreachable, also when it
-   * does not answer in time; when the call is interrupted meanwhile, the events are held.
+   * Runs `publish` with the open connection. If connecting fails or times out, the outcomes are `unreachable`. If the
+   * call is interrupted first, they are `held`.
    */
   async publish(
     batch: readonly OutgoingEvent[],
@@ -69,14 +68,14 @@ export class Link<T> {
       (opened) => ({ opened }),
       (error: unknown) => ({ error }),
     );
-    const answer = await untilAborted(attempt, signal, () => ({ error: signal.reason as unknown }));
+    const result = await untilAborted(attempt, signal, () => ({ error: signal.reason as unknown }));
     if (signal.aborted && !isTimeout(signal.reason)) return batch.map(() => held);
-    if ('error' in answer)
-      return batch.map(() => withCause({ kind: 'unreachable', error: describeError(answer.error) }, answer.error));
-    return signal.aborted ? batch.map(() => held) : publish(answer.opened);
+    if ('error' in result)
+      return batch.map(() => withCause({ kind: 'unreachable', error: describeError(result.error) }, result.error));
+    return signal.aborted ? batch.map(() => held) : publish(result.opened);
   }
 
-  /** Also closes what is still being opened. Nothing is opened any more. */
+  /** Closes the link permanently, including a connection that is still being opened. */
   async close(): Promise<void> {
     this.isClosed = true;
     const finished = new AbortController();
@@ -86,7 +85,7 @@ export class Link<T> {
   }
 
   private async closeWhenOpen(): Promise<void> {
-    await this.opening?.catch(() => undefined); // nobody waits for it any more
+    await this.opening?.catch(() => undefined); // a failed attempt leaves nothing to close
     const { opened } = this;
     this.opened = undefined;
     if (opened !== undefined) await this.actions.close(opened);
@@ -106,12 +105,12 @@ export class Link<T> {
   }
 }
 
-/** As the dispatcher aborts a call whose time is over. */
+/** Whether the dispatcher aborted the call because of `publishTimeoutMs`. */
 function isTimeout(reason: unknown): boolean {
   return reason instanceof Error && reason.name === 'TimeoutError';
 }
 
-/** For an event that was sent when its time was over, or its connection: nobody knows what became of it. */
+/** The outcome of an event that was sent, but not acknowledged before the timeout or the loss of the connection. */
 export const unanswered: Retry = {
   kind: 'retry',
   error: 'the destination did not respond in time, and may have the event.',

@@ -5,10 +5,9 @@ import type { OutgoingEvent } from '../../../core/transport/transport.js';
 const DESTINATION_CHARACTERS = 8;
 
 /**
- * By what a broker may drop a second copy: the same for every retry, and another one for each redrive, or a broker that has the
- * event would swallow what somebody asked for on purpose. It differs for each destination, because two of them may lie in one
- * stream or queue, and each is promised a copy. Begins with the event's id; at most 57 letters, digits, `-` and `_`.
- * Consumers go by the event's id.
+ * The id by which a broker drops duplicates. It is the same for every retry. It differs for each redrive, which the
+ * broker must not drop, and for each destination, because two may share a stream or queue. It starts with the event id,
+ * and has at most 57 letters, digits, `-` and `_`. Consumers deduplicate by the event id instead.
  */
 export function dedupeId({ envelope, destination, redrives }: OutgoingEvent): string {
   const place = createHash('sha256').update(destination).digest('base64url').slice(0, DESTINATION_CHARACTERS);

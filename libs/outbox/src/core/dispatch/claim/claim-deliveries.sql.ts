@@ -27,14 +27,16 @@ import {
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 
 /**
- * Leases due deliveries of one destination under a new token and counts their attempt. Spent ones become dead letters.
+ * Leases due deliveries of one destination under a new token and counts their attempt. Those without attempts left
+ * become dead letters. The rendered SQL of the three variants is in test/core/dispatch/queue/claim-statement/.
  *
- * An ordered delivery is taken only if it is the head of its aggregate, or together with all deliveries before it. An old
- * snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself (docs/decisions/0001).
+ * An ordered delivery is taken only if it is the head of its aggregate, or together with all deliveries before it. An
+ * old snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself
+ * (docs/decisions/0001).
  *
- * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate limit.
- * One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step that no other
- * step reads, and inlines one that is read once.
+ * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate
+ * limit. One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step
+ * that no other step reads, and inlines one that is read once.
  */
 export function claimDeliveriesSql(names: OutboxNames, variant: ClaimVariant = 'all'): string {
   return `with
@@ -93,7 +95,7 @@ function leaseOrReap(names: OutboxNames): string {
     d.is_isolated, d.failed_at, d.redriven_at, d.receiver`;
 }
 
-/** For each kind of which something was left, how far the claim came; the earlier of the two. */
+/** The due time that the claim reached if it left deliveries behind: the earlier of the ordered and the unordered one. */
 const LAST_US = `(select extract(epoch from min(reached)) * 1000000 from (
     select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
     from (select ordering_key, available_at, is_head, id in (select unnest(ids) from taken) as is_taken from seen) s

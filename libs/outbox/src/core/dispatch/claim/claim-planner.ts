@@ -21,14 +21,20 @@ export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | '
 export interface PlannedClaim {
   readonly request: WindowRequest;
   readonly scanStart: ScanStart;
-  /** Monotonic time from before it was sent. */
-  readonly askedAt: number;
-  /** The counts of Breakers at that time. */
+  /** Monotonic time just before the claim was sent. */
+  readonly requestedAt: number;
+  /** `Breakers.openings` and `Breakers.closings` at that time, to detect an outdated result. */
   readonly openings: number;
   readonly closings: number;
 }
 
-/** Builds claim requests, and remembers what their answers say about the queue. */
+/**
+ * Builds claim requests, and remembers what their results show about the queue. `nextClaim` decides when to claim
+ * again.
+ *
+ * Some claims are preceded by a sweep, which resumes deliveries that a claim cannot see: postponed ones, and heads that
+ * are wrongly marked as waiting. A sweep runs on each poll, and regularly while deliveries are postponed.
+ */
 export class ClaimPlanner {
   private readonly lowWater = new LowWater();
   /** Monotonic time of the next retry: Infinity if nothing waits, undefined if the database must be asked. */
@@ -37,7 +43,7 @@ export class ClaimPlanner {
   private sweepAt = Number.POSITIVE_INFINITY;
   /** An isolated delivery is held, or a claim that may return one is under way. */
   private isIsolating = false;
-  /** Until a claim has found the circuit breaker closed. */
+  /** True until a claim has found the circuit breaker closed. */
   private expectsProbe = true;
   private isBacklogFailing = false;
   /** Monotonic times. */
@@ -79,7 +85,7 @@ export class ClaimPlanner {
     const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
     const resumes = this.endpoints?.takeResumes();
     const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
-    return { request, scanStart, askedAt: monotonicMs(), openings, closings };
+    return { request, scanStart, requestedAt: monotonicMs(), openings, closings };
   }
 
   /**
@@ -97,7 +103,7 @@ export class ClaimPlanner {
     return nextClaim(result, {
       wasFullScan: request.fromUs === undefined,
       knowsNextRetry: this.nextDueAt !== undefined,
-      wasRateRefunded: planned.askedAt <= this.refundedAt,
+      wasRateRefunded: planned.requestedAt <= this.refundedAt,
       hasProbeEnded: planned.closings !== this.breakers.closings,
       contentionJitter: this.contentions > 0 ? this.parts.random() : undefined,
     });
@@ -175,7 +181,7 @@ export class ClaimPlanner {
     this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
   }
 
-  /** Each claim is preceded by one portion. If the process stops first, the others wait for their backoff. */
+  /** Makes one batch of early retries due before each claim. If the process stops, the rest wait for their backoff. */
   private async makeRetriesDue(): Promise<void> {
     const { store, destination, log } = this.parts;
     const pending = [...this.earlyRetries];
@@ -209,7 +215,7 @@ export class ClaimPlanner {
     return this.breakers.giveProbeBack({ receiver, endpoint: undefined, isProbe: true, isFailing: true });
   }
 
-  /** Answers can arrive out of order, so a later time never replaces an earlier one. */
+  /** Results can arrive out of order, so a later time never replaces an earlier one. */
   private expectWorkIn(ms: number): void {
     this.nextDueAt = Math.min(this.nextDueAt ?? Number.POSITIVE_INFINITY, monotonicMs() + ms);
   }
@@ -221,28 +227,28 @@ function hasUnusedProbe(result: ClaimAnswer): boolean {
   return result.kind === 'nothing' && result.isProbe && result.throttledMs === undefined;
 }
 
-/** The whole index is looked at this often at least: for late committers, ended leases and retries that became due. */
+/** A full scan runs at least this often, to find late commits, expired leases and retries that became due. */
 const FULL_SCAN_INTERVAL_MS = 1000;
 
-/** Where one claim starts to look. */
+/** Where one claim starts to scan the queue. */
 export interface ScanStart {
-  /** µs since 1970; undefined to look at everything. */
+  /** µs since 1970; undefined for a full scan. */
   readonly fromUs: number | undefined;
   /** Increases with each full scan and each reset. */
   readonly generation: number;
 }
 
 /**
- * Remembers how far the claims of this process have come, because the index of the queue keeps what was delivered until
- * it is vacuumed, and a long transaction anywhere in the database can put that off for hours. Only a hint: a claim that
- * was not full is followed by one that looks at everything, and so is every second.
+ * Lets a claim start where the previous one ended. The queue's index keeps delivered rows until it is vacuumed, which a
+ * long transaction can delay for hours. The mark is only a hint: a full scan follows every claim that was not full, and
+ * runs once a second.
  */
 export class LowWater {
   private markUs: number | undefined;
   private generation = 0;
   private fullScanAt = Number.NEGATIVE_INFINITY;
 
-  /** For the next claim. Several may be under way. */
+  /** Returns where the next claim starts. Several claims may be in flight. */
   next(): ScanStart {
     const isDue = monotonicMs() - this.fullScanAt >= FULL_SCAN_INTERVAL_MS;
     if (this.markUs !== undefined && !isDue) return { fromUs: this.markUs, generation: this.generation };
@@ -251,17 +257,15 @@ export class LowWater {
     return { fromUs: undefined, generation: this.generation };
   }
 
-  /** The next claim looks at everything. */
+  /** Makes the next claim a full scan. */
   reset(): void {
     this.markUs = undefined;
     this.generation += 1;
   }
 
-  /**
-   * @param lastUs of a claim that took as much as it might, so that what is left lies behind; undefined for any other.
-   */
+  /** @param lastUs the due time that a full claim reached; undefined for any other claim. */
   note({ fromUs, generation }: ScanStart, lastUs: number | undefined): void {
-    // What a newer look at everything finds counts more than how far an older one had come.
+    // Ignore a claim that started before the latest full scan or reset.
     if (generation !== this.generation) return;
     if (lastUs === undefined) this.markUs = undefined;
     else this.markUs = fromUs === undefined ? lastUs : Math.max(this.markUs ?? lastUs, lastUs);

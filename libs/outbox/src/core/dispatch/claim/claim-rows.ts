@@ -16,11 +16,11 @@ export interface ClaimFacts {
   readonly isFailing?: boolean | null;
   readonly isPaused?: boolean;
   readonly resumeMs?: number;
-  /** Nothing was taken, because lanes must be shared first. */
+  /** Nothing was taken, because shareLanesSql must run first. */
   readonly needsLanes?: boolean;
   /** The time until the rate limit allows the next delivery. */
   readonly throttledMs?: number | null;
-  /** How far the claim came, in µs since 1970; null if it left nothing. */
+  /** The due time that the claim reached, in µs since 1970; null if it took everything that was due. */
   readonly lastUs?: number | null;
   /** The key of each delivery that waits behind another one, and the time of the first. */
   readonly blocked?: { readonly keys: readonly string[]; readonly fromUs: number } | null;
@@ -33,7 +33,7 @@ export function factsOf(rows: readonly TextRow[]): ClaimFacts {
 }
 
 /** @param madeProgress whether a claim that met only waiting deliveries can expect the next one to get further. */
-export function toAnswer(
+export function toClaimResult(
   destination: string,
   rows: readonly TextRow[],
   facts: ClaimFacts,
@@ -68,7 +68,7 @@ export function toAnswer(
   return { kind: 'nothing', isProbe, isFailing, nextDueMs: facts.nextDueMs ?? undefined };
 }
 
-/** 64-bit numbers without a sign, as text: the shorter is the smaller. */
+/** Compares unsigned 64-bit ids as text: a shorter id is smaller. */
 function byId(one: { readonly id: string }, other: { readonly id: string }): number {
   return one.id.length - other.id.length || (one.id < other.id ? -1 : 1);
 }
@@ -101,7 +101,7 @@ export const CLAIM_COLUMNS = {
 } as const;
 
 const NO_HEADERS = '{}';
-/** Seconds in double precision are off by less than this; a time is cut to milliseconds, as by node-postgres. */
+/** Offsets the floating-point error before a time is truncated to milliseconds, as node-postgres does. */
 const ROUNDING_MS = 0.0005;
 const REAPED = String(DEAD);
 
@@ -123,7 +123,7 @@ function toReapedDelivery(row: TextRow): ReapedDelivery {
   };
 }
 
-/** A row that cannot be read is handed on with its problem, so that it is parked alone and its batch goes on. */
+/** An unreadable row is returned with a `problem`, so that it becomes a dead letter without failing its batch. */
 function toClaimedDelivery(row: TextRow): ClaimedDelivery {
   const { envelope, problem, sensitivePaths } = readEnvelope(row);
   return {
@@ -180,7 +180,7 @@ function optionalNumber(row: TextRow, column: keyof typeof CLAIM_COLUMNS): numbe
   return value == null ? undefined : Number(value);
 }
 
-/** @throws TypeError for null, which no such column of a readable row is. */
+/** @throws TypeError if the column is null. */
 function text(row: TextRow, column: keyof typeof CLAIM_COLUMNS): string {
   const value = row[CLAIM_COLUMNS[column]];
   if (value == null) throw new TypeError(`${column} is null`);

@@ -4,7 +4,7 @@ import type { ClaimAnswer } from '../queue/delivery-store.js';
 /** A pause is checked this often at least, because another process or an operator may have ended it. */
 const LONGEST_PAUSE_MS = 1000;
 
-/** What the answer to a claim, or the outcome of a probe, means for the next claim. */
+/** What the result of a claim, or the outcome of a probe, means for the next claim. */
 export type NextClaim =
   /** Nothing else is due. */
   | { readonly kind: 'when-woken' }
@@ -118,7 +118,7 @@ export class ClaimState {
     if (state === 'stopped') return;
     switch (next.kind) {
       case 'when-woken':
-        // A wake-up while Filling leaves no trace, and this answer can be older than its event.
+        // Filling ignores wake-ups, and this result may predate the event of one, so claim once more.
         if (state === 'filling') this.enter('woken');
         break;
       case 'at-once':

@@ -101,25 +101,26 @@ export function chargeGate(names: OutboxNames): string {
 // The steps of a claim that choose its deliveries. The conditions are for the alias `d`.
 
 /**
- * With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an ordered delivery is due. With
- * `narrow`, it looks for the followers of every head, and not only of those that are known to have some.
+ * `all` is the normal claim. With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an
+ * ordered delivery is due. With `narrow`, it looks for the followers of every head, and not only of those that are
+ * known to have some.
  */
 export type ClaimVariant = 'all' | 'narrow' | 'unordered';
 
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
 
-/** Its last attempt ended without an outcome, and no other suspect can have caused that. */
+/** The delivery's last attempt ended without an outcome, and no other delivery can have caused the crash. */
 export const IS_SPENT = `(d.lease_until is not null and d.attempts >= ${p.maxAttempts}
     and (d.is_isolated or not ${p.isolatesSuspects}))`;
 
-/** It may be what stops the process: its lease expired twice in a row, or its next attempt is the last. */
+/** A suspect is a delivery that may crash the process: its lease expired twice in a row, or before its last attempt. */
 export const IS_SUSPECT = `(${p.isolatesSuspects} and d.lease_until is not null and not ${IS_SPENT}
     and (d.expiries > 0 or d.attempts + 1 >= ${p.maxAttempts}))`;
 
-/** The most deliveries of one kind that a claim looks at. */
+/** A claim examines at most this many ordered and this many unordered deliveries. */
 export const MOST_SEEN = `least(${p.batchSize}, ${p.maxChains})`;
 
-/** Of a row of `heads`: whether to look for its followers. */
+/** A condition on a row of `heads`: the claim should look for its followers. */
 function leadsChain(variant: ClaimVariant): string {
   const mayHaveFollowers = variant === 'narrow' ? 'ordering_key is not null' : '(has_waiters or behind > 0)';
   return `${mayHaveFollowers} and not is_suspect and not is_spent`;
@@ -159,7 +160,7 @@ function lockOldest(names: OutboxNames, kind: string): string {
   limit ${MOST_SEEN} for update skip locked`;
 }
 
-/** Both variant, with whether each can start a chain, and how many others of its aggregate were seen. */
+/** The locked deliveries, with whether each can start a chain, and how many others of its aggregate were seen. */
 export function seen(names: OutboxNames, variant: ClaimVariant): string {
   const unordered = 'select u.*, true as is_head, 0::bigint as behind from due_unordered u';
   if (variant === 'unordered') return unordered;

@@ -5,12 +5,12 @@ import type { Published } from '../finalize/settle-outcomes.js';
 import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
 import type { Visit } from '../retry/receiver-store.js';
 
-/** A claim, from its answer until its last outcome is written. */
+/** A claim, from its arrival until its last outcome is written. */
 export interface HeldClaim {
   readonly lease: LeaseKeeper;
-  /** The destination, as the claim found it. */
+  /** The state of the destination at the time of the claim. */
   readonly visit: Visit;
-  /** The count of Breakers when it was requested. After another opening, nothing more of it starts. */
+  /** `Breakers.openings` at the time of the claim. If the circuit breaker opens again, no further publish starts. */
   readonly openings: number;
   /** Whether it has several deliveries of one aggregate. */
   readonly hasFollowers: boolean;
@@ -35,7 +35,7 @@ export function chainsOf({ deliveries }: Claim): Chain[] {
   return chains;
 }
 
-/** Why the publishes of a claim are interrupted. */
+/** The abort reason of publishes whose lease was lost. */
 export class LeaseLost extends DeliveryError {}
 
 /**
@@ -57,11 +57,11 @@ export class LeaseKeeper {
   /** @param claimedAt monotonic time from before the claim was sent, so that our deadline is never later than PostgreSQL's. */
   constructor(
     private readonly store: DispatchStore,
-    /** With the deliveries whose outcome is not written yet. */
+    /** Lists only the deliveries whose outcome is not written yet. */
     public claim: Claim,
     private readonly leaseMs: number,
     claimedAt: number,
-    /** Interrupts too: the process is about to end. */
+    /** Aborts when the shutdown grace period ends, which also interrupts the publishes. */
     private readonly cutOff: AbortSignal,
   ) {
     // One listener for each publish that runs.
@@ -119,7 +119,7 @@ export class LeaseKeeper {
   }
 
   private async renew(): Promise<void> {
-    const askedAt = monotonicMs();
+    const requestedAt = monotonicMs();
     const { deliveries } = this.claim;
     const ids = deliveries.map(({ id }) => id);
     this.renewals += 1;
@@ -127,9 +127,9 @@ export class LeaseKeeper {
       const held = new Set(await this.store.renewHeld(this.claim, ids, this.leaseMs));
       for (const delivery of deliveries) if (!held.has(delivery.id)) this.lost.add(chainOf(delivery));
       if (held.size === 0) this.lose('another dispatcher took the deliveries over, or they were removed');
-      else this.deadline = askedAt + this.leaseMs;
+      else this.deadline = requestedAt + this.leaseMs;
     } catch {
-      // PostgreSQL did not answer. The deadline decides: a later renewal may still come in time.
+      // The renewal failed. The lease holds until its deadline, so a later renewal may still succeed.
       this.isHeld();
     } finally {
       this.renewals -= 1;

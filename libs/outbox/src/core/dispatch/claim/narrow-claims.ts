@@ -28,9 +28,9 @@ export class NarrowClaims {
   }
 
   /** Narrowing ends with the backlog, or when its chains are too short to fill a batch. */
-  noteNarrow(answer: ClaimAnswer): void {
-    if (answer.kind === 'contended') return;
-    const deliveries = answer.kind === 'claimed' ? answer.claim.deliveries : [];
+  noteNarrow(result: ClaimAnswer): void {
+    if (result.kind === 'contended') return;
+    const deliveries = result.kind === 'claimed' ? result.claim.deliveries : [];
     const chains = new Set(deliveries.map((delivery) => delivery.orderingKey ?? delivery)).size;
     this.isNarrow = chains > 0 && deliveries.length >= chains * SHORTEST_MEAN_LENGTH;
     this.claimsUntilTry = this.claimsBetweenTries;

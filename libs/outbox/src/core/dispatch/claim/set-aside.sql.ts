@@ -67,9 +67,9 @@ function overtake(names: OutboxNames): string {
 }
 
 /**
- * Removes waiting deliveries from `…_ready`. The head is marked under its lock, so whoever finishes it sees the mark, and
- * its trigger resumes the aggregate. A head that was never rescheduled becomes due here if the clock went back since it was
- * written.
+ * Removes waiting deliveries from `…_ready`. The head is marked under its lock, so the transaction that finalizes it
+ * sees the mark, and its trigger resumes the aggregate. A head that was never rescheduled becomes due here if the clock
+ * went back since it was written.
  */
 function setAside(names: OutboxNames): string {
   const { delivery } = names;

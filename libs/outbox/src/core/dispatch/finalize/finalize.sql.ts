@@ -10,11 +10,12 @@ const delivered = FINALIZE_DELIVERED.placeholders;
 const OURS = `id = any (${delivered.ids}) and lease_version = ${delivered.token} and status <> ${DONE}`;
 
 /**
- * Completes what was delivered. A success is kept even for a dead letter, if the token is still its own: it was reaped
- * while the publish was running. A delivery that has had a failed attempt is archived with its history, unless it is kept.
+ * Completes delivered events. A success is kept even for a dead letter, if the token is still its own: it was reaped
+ * while the publish was running. A delivery that has had a failed attempt is archived with its history, unless it is
+ * kept.
  *
- * Uses the primary key. One row for each delivery that carried the token. An erased one counts as lost, so that the dispatcher
- * does not start the erased events behind it.
+ * Uses the primary key. One row for each delivery that carried the token. An erased one counts as lost, so that the
+ * dispatcher does not start the erased events behind it.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
   if (completion === 'keep') {
@@ -56,9 +57,9 @@ export const FINALIZE_UNDELIVERED = namedParameters({
 });
 
 /**
- * Writes what became of the deliveries of a claim that were not delivered. A lease is needed, ended or not, so that the
- * same outcomes written twice refund an attempt once. Attempts lost to expired leases are refunded too: this delivery did not
- * stop its process.
+ * Writes retries, dead letters and releases. The row must still have a lease, even an expired one, so that a repeated
+ * write does not refund an attempt twice. Attempts lost to expired leases are refunded too: this delivery did not stop
+ * its process.
  *
  * Uses the primary key. Returns one row, `changed`: how many deliveries carried the token.
  */

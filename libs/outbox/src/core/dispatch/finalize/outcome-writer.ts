@@ -99,7 +99,7 @@ export class OutcomeWriter {
     return groups;
   }
 
-  /** Writes the groups together with a claim. Returns no answer if that fails; the outcomes are then written alone. */
+  /** Writes the groups together with a claim. Returns undefined if that fails; the outcomes are then written alone. */
   async write(groups: readonly Group[], request: WindowRequest | undefined): Promise<ClaimAnswer | undefined> {
     const { log, store } = this.parts;
     try {
@@ -123,7 +123,7 @@ export class OutcomeWriter {
     for (let attempt = 0; !isWritten && lease.isHeld(); attempt += 1) {
       await waitFor(fullJitterMs(attempt, RETRY_BASE_MS, RETRY_CAP_MS, random), lease.signal);
       isWritten = await log
-        .withAvailability('finalize', () => this.writeApart(group))
+        .withAvailability('finalize', () => this.writeSeparately(group))
         .then(
           () => true,
           () => false,
@@ -135,7 +135,7 @@ export class OutcomeWriter {
   }
 
   /** If the database rejects the data of one outcome, the others are written one by one, except those behind it. */
-  private async writeApart(group: Group): Promise<void> {
+  private async writeSeparately(group: Group): Promise<void> {
     const { store, log } = this.parts;
     const rejection = (outcomes: Finalization): Promise<unknown> =>
       store.finalizeMany([{ claim: group.claim, outcomes }], undefined).then(

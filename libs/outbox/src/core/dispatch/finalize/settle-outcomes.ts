@@ -26,7 +26,7 @@ export interface CallOutcome {
 /** A delivery with its outcome. */
 export interface Published extends CallOutcome {
   readonly delivery: ClaimedDelivery;
-  /** The label of its endpoint. */
+  /** The label of the delivery's endpoint. */
   endpoint?: string;
   /** Set if it was not sent because of its endpoint. Its outcome is then `held`. */
   postponement?: Postponement;
@@ -63,7 +63,6 @@ export function failureReport(destination: string, result: Published, text: stri
   };
 }
 
-/** What the decision needs to know beside the outcome. */
 export interface SettlementRules {
   readonly destination: ResolvedDestination;
   readonly onDead: (type: string | undefined) => OnDead;
@@ -77,7 +76,7 @@ type Settlement =
   | { readonly kind: 'dead'; readonly error: string }
   | { readonly kind: 'retry' | 'wait'; readonly error: string; readonly delayMs: number };
 
-/** Turns the outcomes of a batch into what is written: the one place where attempts, ages and policies decide. */
+/** Decides what to write for each outcome. Attempt limits, age limits and `onDead` are applied only here. */
 export function settleOutcomes(results: readonly Published[], rules: SettlementRules): Finalization {
   const delivered: string[] = [];
   const rescheduled: Rescheduled[] = [];

@@ -18,12 +18,11 @@ import type { Admission, Postponement } from '../retry/endpoint-gate.js';
 import type { RunOptions, RunParts } from '../run-parts.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
-/** From this many expired leases on, the process has also stopped while the delivery was isolated. */
+/** This many expired leases mean that the process has crashed even while the delivery was isolated. */
 const EXPIRIES_IN_ISOLATION = 3;
 /** A delivery that gets no slot of the transport within this time goes back to the queue, for other processes. */
 const LONGEST_SLOT_WAIT_MS = 5000;
 
-/** What became of one call. */
 export interface ChainsPublished {
   readonly results: Published[];
   readonly next: NextClaim | undefined;
@@ -31,9 +30,9 @@ export interface ChainsPublished {
   readonly slotFreed: Promise<void> | undefined;
 }
 
-interface Called {
+interface CallResult {
   /** Empty if the call did not start. */
-  readonly answers: readonly CallOutcome[];
+  readonly callOutcomes: readonly CallOutcome[];
   readonly slotFreed?: Promise<void> | undefined;
 }
 
@@ -69,11 +68,11 @@ export async function publishChains(
     const values = sendables.flatMap(({ delivery: { envelope, sensitivePaths } }) =>
       sensitivePaths === undefined ? [] : sensitiveValues(envelope?.payload, sensitivePaths),
     );
-    const { answers: given, slotFreed }: Called = isSent
+    const { callOutcomes: given, slotFreed }: CallResult = isSent
       ? await call(parts, options, claim, sendables)
-      : { answers: unsent };
-    const answers = values.length === 0 ? given : given.map((answer) => maskOutcome(answer, values));
-    const results = takeResults(chains, sendables, answers);
+      : { callOutcomes: unsent };
+    const callOutcomes = values.length === 0 ? given : given.map((callOutcome) => maskOutcome(callOutcome, values));
+    const results = takeResults(chains, sendables, callOutcomes);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];
     return { results, slotFreed, next: await parts.monitor.observe({ claim: claim.lease.claim, visits, results }) };
@@ -104,20 +103,23 @@ function nextSendables(parts: RunParts, claim: HeldClaim, chains: readonly Chain
 function takeResults(
   chains: readonly Chain[],
   sendables: readonly Sendable[],
-  answers: readonly CallOutcome[],
+  callOutcomes: readonly CallOutcome[],
 ): Published[] {
-  const answerTo = new Map(sendables.map(({ delivery }, index) => [delivery, answers[index] ?? NOT_TRIED]));
+  const outcomeByDelivery = new Map(
+    sendables.map(({ delivery }, index) => [delivery, callOutcomes[index] ?? NOT_TRIED]),
+  );
   const results: Published[] = [];
   for (const chain of chains) {
     const before = results.length;
     let isBroken = false;
     for (const delivery of chain) {
-      let answer = answerTo.get(delivery) ?? unreadable(delivery);
+      let callOutcome = outcomeByDelivery.get(delivery) ?? unreadable(delivery);
       // Only the first failure may hold the aggregate, even if a transport went on against its promise.
-      if (isBroken && answer?.outcome.kind !== 'delivered') answer = { ...(answer ?? NOT_TRIED), outcome: held };
-      if (answer === undefined) break;
-      isBroken ||= answer.outcome.kind !== 'delivered';
-      results.push({ delivery, outcome: answer.outcome, isUnclassified: answer.isUnclassified });
+      if (isBroken && callOutcome?.outcome.kind !== 'delivered')
+        callOutcome = { ...(callOutcome ?? NOT_TRIED), outcome: held };
+      if (callOutcome === undefined) break;
+      isBroken ||= callOutcome.outcome.kind !== 'delivered';
+      results.push({ delivery, outcome: callOutcome.outcome, isUnclassified: callOutcome.isUnclassified });
     }
     chain.splice(0, results.length - before);
   }
@@ -141,16 +143,17 @@ async function call(
   { mode, draining, cutOff }: RunOptions,
   claim: HeldClaim,
   sendables: readonly Sendable[],
-): Promise<Called> {
+): Promise<CallResult> {
   const { destination, telemetry, random, calls } = parts;
   const { transport, name, publishTimeoutMs } = destination;
   const lease = claim.lease.signal;
   const [first] = sendables;
-  if (first === undefined || !mayStart(parts, claim, sendables, draining)) return { answers: [] };
+  if (first === undefined || !mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
   const { id, expiries = 0 } = first.delivery;
   // This process has claimed the delivery again after its lease expired. The earlier call supplies the outcome.
-  if (calls.has(id)) return { answers: (await calls.get(id)) ?? [] };
-  // Each destination isolates its own suspect. Without the delay, one could die in step with the poison event of another.
+  if (calls.has(id)) return { callOutcomes: (await calls.get(id)) ?? [] };
+  // Each destination isolates its own suspect. The random delay keeps a harmless one from always running at the same
+  // time as another destination's event that crashes the process.
   if (expiries >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
@@ -158,15 +161,15 @@ async function call(
   const release = await (slot && mode !== 'once'
     ? within(LONGEST_SLOT_WAIT_MS, 'no slot', slot, draining).catch(() => 'late' as const)
     : slot);
-  if (release === 'late') return { answers: [], slotFreed: slot?.then((unused) => unused?.()) };
+  if (release === 'late') return { callOutcomes: [], slotFreed: slot?.then((unused) => unused?.()) };
   try {
-    if (!mayStart(parts, claim, sendables, draining)) return { answers: [] };
+    if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
     const running = telemetry.publishing(sendables, () =>
       callTransport(transport, events, publishTimeoutMs, { lease, cutOff }),
     );
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
-    return { answers: await running.finally(() => calls.delete(id)) };
+    return { callOutcomes: await running.finally(() => calls.delete(id)) };
   } finally {
     release?.();
   }
@@ -187,14 +190,15 @@ function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedD
 }
 
 /** Masks sensitive values in the text of an outcome, before it is logged or stored. Hooks still get the original error. */
-function maskOutcome(answer: CallOutcome, values: readonly string[]): CallOutcome {
-  const { outcome } = answer;
-  if (outcome.kind === 'delivered' || outcome.kind === 'held') return answer;
-  if (outcome.kind === 'defer') return { ...answer, outcome: { ...outcome, reason: maskText(outcome.reason, values) } };
-  return { ...answer, outcome: withCause({ ...outcome, error: maskText(outcome.error, values) }, outcome.cause) };
+function maskOutcome(callOutcome: CallOutcome, values: readonly string[]): CallOutcome {
+  const { outcome } = callOutcome;
+  if (outcome.kind === 'delivered' || outcome.kind === 'held') return callOutcome;
+  if (outcome.kind === 'defer')
+    return { ...callOutcome, outcome: { ...outcome, reason: maskText(outcome.reason, values) } };
+  return { ...callOutcome, outcome: withCause({ ...outcome, error: maskText(outcome.error, values) }, outcome.cause) };
 }
 
-/** How long a transport may take at shutdown to say what became of its events. */
+/** How long a transport may take at shutdown to return its outcomes. */
 const LAST_WAIT_MS = 100;
 
 /**
@@ -210,7 +214,7 @@ async function callTransport(
   const call = new AbortController();
   const timers: NodeJS.Timeout[] = [];
   let hasTimedOut = false;
-  let end: (answers: readonly CallOutcome[]) => void = () => undefined;
+  let end: (callOutcomes: readonly CallOutcome[]) => void = () => undefined;
   const ended = new Promise<readonly CallOutcome[]>((resolve) => {
     end = resolve;
   });
@@ -236,12 +240,12 @@ async function callTransport(
   lease.addEventListener('abort', onInterruption, { once: true });
   if (lease.aborted) onInterruption();
   void publish(transport, events, call.signal).then(end);
-  const answers = await ended;
+  const callOutcomes = await ended;
   for (const timer of timers) clearTimeout(timer);
   lease.removeEventListener('abort', onInterruption);
   cutOff.removeEventListener('abort', onCutOff);
-  if (hasTimedOut) return answers.map(timedOut);
-  return lease.aborted && !(lease.reason instanceof LeaseLost) ? answers.map(withoutAttempt) : answers;
+  if (hasTimedOut) return callOutcomes.map(timedOut);
+  return lease.aborted && !(lease.reason instanceof LeaseLost) ? callOutcomes.map(withoutAttempt) : callOutcomes;
 }
 
 async function publish(
@@ -255,28 +259,30 @@ async function publish(
     const error = `the transport returned ${outcomes.length} outcomes for ${events.length} events`;
     return sameForAll(events, { kind: 'retry', error }, true);
   } catch (error) {
-    // An interrupted call may well reject; that says nothing about the event, and nothing new about the transport.
+    // A rejection is expected after an abort, so it does not count as unclassified.
     if (signal.aborted) return sameForAll(events, { kind: 'retry', error: describeReason(signal.reason) }, false);
     const chosen = outcomeOfThrown(error, 'the publish failed');
-    // With several events, nobody knows which of them the error is about.
+    // With several events, the error cannot be attributed to one of them.
     if (events.length === 1 && chosen.kind !== 'retry') return sameForAll(events, chosen, false);
     return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
   }
 }
 
-function timedOut(answer: CallOutcome): CallOutcome {
-  const { outcome } = answer;
+function timedOut(callOutcome: CallOutcome): CallOutcome {
+  const { outcome } = callOutcome;
   return outcome.kind === 'retry'
-    ? { ...answer, outcome: { mayBeOutage: true, ...outcome, cause: outcome.cause } }
-    : answer;
+    ? { ...callOutcome, outcome: { mayBeOutage: true, ...outcome, cause: outcome.cause } }
+    : callOutcome;
 }
 
-/** That this process ends is no failure of the event. (After a lost lease the attempt counts: it may have cost the lease.) */
-function withoutAttempt(answer: CallOutcome): CallOutcome {
-  return answer.outcome.kind === 'retry' ? { outcome: held, isUnclassified: answer.isUnclassified } : answer;
+/** A shutdown is not the event's fault, so it spends no attempt. A lost lease does, because the event may have caused it. */
+function withoutAttempt(callOutcome: CallOutcome): CallOutcome {
+  return callOutcome.outcome.kind === 'retry'
+    ? { outcome: held, isUnclassified: callOutcome.isUnclassified }
+    : callOutcome;
 }
 
-/** A transport may be written in JavaScript: what is no outcome must not spoil the batch. */
+/** Replaces an invalid outcome, which a JavaScript transport can return, so that it does not fail the whole batch. */
 function checked(outcome: PublishOutcome): CallOutcome {
   if (isOutcome(outcome)) return { outcome, isUnclassified: false };
   return {

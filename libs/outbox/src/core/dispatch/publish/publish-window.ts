@@ -15,14 +15,28 @@ const SMOOTHING = 0.1;
 export interface Job {
   readonly claim: HeldClaim;
   readonly chains: readonly Chain[];
-  /** Its deliveries behind the heads, as of its last call. */
+  /** The number of deliveries behind the heads, as of the job's last call. */
   followers: number;
   /** Monotonic time at which it last started to wait or to run. */
   since: number;
   hasRun: boolean;
 }
 
-/** Accounts for the slots of one destination: what runs, what waits for a slot, and how much more may be claimed. */
+/**
+ * Accounts for the slots of one destination: what runs, what waits for a slot, and how much more may be claimed.
+ *
+ * Three schedulers limit calls. A delivery passes them in this order, and keeps each slot while it requests the next.
+ * They are separate because each shares a different resource:
+ *
+ * 1. PublishWindow shares a destination's concurrency among aggregates, first in, first out. A job that waits for a
+ *    second goes back to the queue.
+ * 2. EndpointSlots shares the same number of calls among endpoints and hosts, if the transport has `locate`. A delivery
+ *    without a slot is postponed, so a slow endpoint cannot fill the window.
+ * 3. ListenerSlots shares the application's connection pool among listeners, through `Transport.acquireSlot`. A
+ *    delivery that waits for five seconds goes back to the queue.
+ *
+ * `dispatchOnce()` makes no second claim, so its deliveries wait at each level instead.
+ */
 export class PublishWindow {
   private readonly takesBatches: boolean;
   private readonly slots: number;

@@ -55,7 +55,7 @@ export class TransportConnection {
     }
   }
 
-  /** One attempt at a time, whoever asks. One that hangs counts as failed, and is waited for again after the pause. */
+  /** Callers share one attempt. An attempt that hangs counts as failed, and is awaited again after the pause. */
   private async connect(draining: AbortSignal): Promise<void> {
     const { publishTimeoutMs } = this.parts.destination;
     this.connecting ??= this.startConnecting();
@@ -80,7 +80,7 @@ export class TransportConnection {
         this.connecting = undefined;
       }
     })();
-    connecting.catch(() => undefined); // reported to whoever waits; nobody may wait any more when it fails late
+    connecting.catch(() => undefined); // a late failure has no caller left to handle it
     return connecting;
   }
 }

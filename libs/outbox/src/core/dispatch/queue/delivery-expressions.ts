@@ -29,17 +29,17 @@ export function timeOfUs(parameter: string): string {
 
 /** The newest entries that a delivery keeps; a row must stay small. */
 const LONGEST_HISTORY = 20;
-/** Of each error, in characters. `last_error` has all of the newest one. */
+/** Errors in the history are cut to this many characters. `last_error` has the full text of the newest. */
 const LONGEST_ERROR = 500;
 
-/** An expression: the history of delivery `d` with the attempt that has just failed. An attempt that is refunded is none. */
+/** An expression: the history of delivery `d` with the attempt that has just failed. Refunded attempts are not recorded. */
 export function withFailedAttempt(error: string): string {
   return withEntry(
     `jsonb_build_object('at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR}))`,
   );
 }
 
-/** An expression: the history of delivery `d` with a person's decision to send it again. */
+/** An expression: the history of delivery `d` with an entry for a redrive. */
 export function withRedrive(by: string): string {
   return withEntry(`jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${by})`);
 }

@@ -6,15 +6,12 @@ export interface ClaimRequest {
   /** The dispatcher's name, for operators. Only the token affects correctness. */
   readonly owner: string;
   readonly leaseMs: number;
-  /** Most deliveries taken, of ordered and of unordered ones each. */
+  /** The maximum number of deliveries. It applies separately to ordered and unordered ones. */
   readonly batchSize: number;
-  /** Most payload bytes taken, of ordered and of unordered deliveries each; the first is taken whatever its size. */
+  /** The maximum payload bytes, separately for ordered and unordered deliveries. The first is taken whatever its size. */
   readonly batchBytes: number;
   readonly maxAttempts: number;
-  /**
-   * A hint: nothing that is due is expected among the deliveries that became available before this time, in
-   * µs since 1970. Undefined to look at all of them.
-   */
+  /** The claim may skip deliveries that became due before this time, in µs since 1970. Undefined scans all of them. */
   readonly fromUs?: number | undefined;
 }
 
@@ -35,15 +32,15 @@ export interface ClaimedDelivery {
   readonly failedAtMs?: number | undefined;
   /** The key of the endpoint or host at which it last failed, or for which it was postponed. */
   readonly receiver?: string | undefined;
-  /** Set if the envelope is not. */
+  /** Set if `envelope` is undefined. */
   readonly eventId?: string | undefined;
   /** The size of the payload. */
   readonly payloadBytes?: number;
   /** Leases in a row that expired before this claim. Writing an outcome refunds their attempts. */
   readonly expiries?: number;
-  /** It may be what stopped a process. A dispatcher holds one such delivery at a time. */
+  /** The delivery may have crashed a process. A dispatcher holds one such delivery at a time. */
   readonly isIsolated?: boolean;
-  /** Undefined when the row in the log is missing or cannot be read; `problem` says why. */
+  /** Undefined when the row in the log is missing or cannot be read; `problem` has the reason. */
   readonly envelope: EventEnvelope | undefined;
   readonly problem: string | undefined;
   /** Where the payload has sensitive values, as the member names that lead to each. */
@@ -74,10 +71,7 @@ export interface Claim {
   readonly atMs?: number | undefined;
   readonly deliveries: readonly ClaimedDelivery[];
   readonly reaped: readonly ReapedDelivery[];
-  /**
-   * When the last of the deliveries became available, in µs since 1970, if the claim took as many as it might;
-   * undefined when it has left none that is due.
-   */
+  /** For a full claim, the due time of its last delivery in µs since 1970. Undefined if it took everything that was due. */
   readonly lastUs: number | undefined;
 }
 
@@ -85,9 +79,8 @@ export interface Claim {
 export type ClaimAnswer =
   | { readonly kind: 'claimed'; readonly claim: Claim }
   /**
-   * Nothing is due, or this was to be the probe (`isProbe`) and got nothing; give it back then. `nextDueMs`: how long
-   * until something that waits for its time is due; undefined when nothing waits. `throttledMs`: something is due, but the
-   * rate limit allows nothing for that long.
+   * Nothing was claimed. With `isProbe`, the claim holds the probe, which the caller must release. `nextDueMs` is the
+   * time until the next retry, if there is one. `throttledMs` is the time until the rate limit allows a due delivery.
    */
   | {
       readonly kind: 'nothing';
@@ -96,7 +89,7 @@ export type ClaimAnswer =
       readonly nextDueMs?: number | undefined;
       readonly throttledMs?: number;
     }
-  /** Ordered deliveries were in the way. Ask again: at once if it `madeProgress`, otherwise in a moment. */
+  /** Ordered deliveries were in the way. Claim again: at once if it `madeProgress`, otherwise in a moment. */
   | { readonly kind: 'contended'; readonly madeProgress?: boolean }
   /** An operator has paused the destination. */
   | { readonly kind: 'paused-by-hand' }
@@ -157,7 +150,7 @@ export interface WindowRequest extends ClaimRequest {
 export interface Resume {
   readonly receiver: string;
   readonly count: number;
-  /** Otherwise an open circuit breaker allows none. */
+  /** Whether to resume them even while the circuit breaker is open. */
   readonly ignoresBreaker: boolean;
 }
 
@@ -207,8 +200,8 @@ export interface DispatchStore {
   /** Gives time back to the rate limit. */
   refundRate(destination: string, ms: number): Promise<void>;
   /**
-   * Makes due what waits for nothing: the head of an aggregate that a trigger should have resumed, and up to `perReceiver`
-   * postponed deliveries of each receiver that can take them. Returns whether any delivery was postponed.
+   * Resumes deliveries that a claim cannot see: the head of an aggregate that a trigger should have resumed, and up to
+   * `perReceiver` postponed deliveries of each receiver that can take them. Returns whether any delivery was postponed.
    */
   sweep(destination: string, perReceiver: number): Promise<boolean>;
 }

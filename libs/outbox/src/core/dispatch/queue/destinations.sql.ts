@@ -3,7 +3,7 @@ import { milliseconds } from '../../database/sql-time.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_UNORDERED } from './delivery-expressions.js';
 
-/** Makes destination $1 and its lanes exist. Neither locks nor waits for rows that exist; zero rows mean that they were there. */
+/** Creates the rows of destination $1 and its lanes if they are missing. Neither locks nor waits for existing rows. */
 export function prepareDestinationSql(names: OutboxNames): string {
   return `with known as (
   insert into ${names.destination} (destination)
@@ -21,7 +21,10 @@ export function refundRateSql(names: OutboxNames): string {
   return `update ${names.destination} set resume_at = resume_at - ${milliseconds('$2::float8')} where destination = $1 and failures = 0`;
 }
 
-/** Those of the destinations $1 that have a pending delivery. Reads the start of `…_unordered` and `…_lane`; locks nothing. */
+/**
+ * Returns the destinations among $1 that have a pending delivery. Reads the start of `…_unordered` and `…_lane`; locks
+ * nothing.
+ */
 export function findBusySql(names: OutboxNames): string {
   const any = (kind: string, order: string): string =>
     `(select d.id from ${names.delivery} d where d.destination = n.destination and ${kind} order by ${order} limit 1) is not null`;
@@ -30,14 +33,14 @@ where ${any(IS_UNORDERED, 'd.available_at, d.id')}
   or ${any(`d.status = ${PENDING} and d.lane is not null`, 'd.lane, d.id')}`;
 }
 
-/** Adds $2 deliveries to the flow of destination $1, and says that it moves. Locks its row. */
+/** Adds $2 to the delivered count of destination $1, and records the time. Locks its row. */
 export function noteProgressSql(names: OutboxNames): string {
   return `update ${names.destination} set delivered = delivered + $2, progressed_at = clock_timestamp() where destination = $1`;
 }
 
 /**
- * Marks the unmarked destinations that are not among $1, and unmarks those that are. Locks the rows that change, and skips
- * locked ones, which another process is serving. No rows: the marks were right.
+ * Marks the destinations that are not among $1 as unconfigured, and unmarks the others. Locks the rows that change, and
+ * skips locked ones, which another process is serving. No rows: the marks were right.
  */
 export function markUnconfiguredSql({ destination }: OutboxNames): string {
   return `update ${destination} set unconfigured_at = case when unconfigured_at is null then now() end
@@ -47,7 +50,7 @@ where destination in (
 )`;
 }
 
-/** Reads the destination table and locks nothing. No rows: no starting dispatcher has lacked a destination. */
+/** Lists the destinations that are marked as unconfigured. Locks nothing. */
 export function listMarksSql({ destination }: OutboxNames): string {
   return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} where unconfigured_at is not null`;
 }

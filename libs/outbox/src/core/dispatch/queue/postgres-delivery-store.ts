@@ -4,7 +4,7 @@ import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../../dat
 import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
-import { type ClaimFacts, factsOf, toAnswer } from '../claim/claim-rows.js';
+import { type ClaimFacts, factsOf, toClaimResult } from '../claim/claim-rows.js';
 import { claimValues } from '../claim/claim-steps.js';
 import { RENEW_LEASES, renewLeasesSql, SHARE_LANES, shareLanesSql } from '../claim/leases.sql.js';
 import { NarrowClaims } from '../claim/narrow-claims.js';
@@ -230,7 +230,7 @@ export class PostgresDeliveryStore implements DispatchStore {
     }
     if (facts.needsLanes) this.withOrder.add(destination);
     if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
-    const answer = toAnswer(destination, rows, facts, { madeProgress: hasChanged ?? true });
+    const answer = toClaimResult(destination, rows, facts, { madeProgress: hasChanged ?? true });
     if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
     else this.narrowingOf(destination).noteOrdinary(request, facts);
     return { results: results.slice(first.length), answer };

@@ -7,7 +7,7 @@ import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });
 export const RESUME_ALL = namedParameters({ destination: 'text', perReceiver: 'int' });
 
-/** Makes due what a list of Resume objects selects. Uses `…_by_receiver` and skips locked rows. */
+/** Resumes the postponed deliveries that `resumes` selects. Uses `…_by_receiver` and skips locked rows. */
 export function resumeChosenSql(names: OutboxNames): string {
   const p = RESUME_CHOSEN.placeholders;
   return `with wanted as (
@@ -20,8 +20,9 @@ ${resumeWanted(names, p.destination)}`;
 }
 
 /**
- * The same for every receiver with postponed deliveries. One whose circuit breaker is open gets one delivery when its probe
- * is due: the newest or a random one, because bad events may be at the front. Reads a few index entries per receiver.
+ * Like resumeChosenSql, for every receiver with postponed deliveries. One whose circuit breaker is open gets one
+ * delivery when its probe is due: the newest or a random one, because bad events may be at the front. Reads a few index
+ * entries per receiver.
  * Returns one row: whether any delivery was postponed.
  */
 export function resumeAllSql(names: OutboxNames): string {

@@ -12,13 +12,14 @@ import { deferralMs, type Failure } from './retry-rule.js';
 const MOST_REPORTED = 10_000;
 
 /**
- * Opens and closes the circuit breakers of one destination, and tells the log and the hooks. Their state is in the database.
- * A write that fails is not repeated: the next failure opens the breaker, and an unreturned probe ends with its lease.
+ * Opens and closes the circuit breakers of one destination, and reports changes to the log and the hooks. Their state
+ * is in the database. A write that fails is not repeated: the next failure opens the breaker, and an unreturned probe
+ * ends with its lease.
  */
 export class Breakers {
   /** How often this process has opened the destination's own breaker. Deliveries claimed before that are not started. */
   openings = 0;
-  /** How often it has ended a probe of the destination without opening it again. An older `paused` answer is out of date. */
+  /** How often it has ended a probe of the destination without opening it again. An older `paused` result is out of date. */
   closings = 0;
   /** The keys of the receivers that this process has reported as down. */
   private readonly reported = new Set<string>();
@@ -55,9 +56,9 @@ export class Breakers {
   /** @param pauseMs undefined if calls to the receiver continue. */
   reportDown(visit: Visit, failure: Failure, pauseMs: number | undefined): void {
     const { receiver, isProbe } = visit;
-    const isNews = this.announceDown(visit, failure.cause ?? new DeliveryError(storableText(failure.error)));
+    const isFirstReport = this.announceDown(visit, failure.cause ?? new DeliveryError(storableText(failure.error)));
     const isStillDown = isProbe && receiver.kind === 'destination' && failure.isOutage === 'yes';
-    if (isNews || isStillDown) this.parts.log.receiverDown(receiver, failure, pauseMs);
+    if (isFirstReport || isStillDown) this.parts.log.receiverDown(receiver, failure, pauseMs);
   }
 
   /** The receiver has accepted an event after failures. */
@@ -87,7 +88,7 @@ export class Breakers {
     this.announceDown(undefined, error);
   }
 
-  /** An endpoint or host is accepting events, so its next outage is news. */
+  /** An endpoint or host is accepting events, so its next outage is reported again. */
   forget(key: string): void {
     this.reported.delete(key);
   }
@@ -115,7 +116,7 @@ export class Breakers {
     return { baseMs, capMs: Math.max(destination.pauseCapMs, baseMs), jitter: halfJitterMs(1, random) };
   }
 
-  /** Returns whether it is news to this process. */
+  /** Calls the hook and returns true, unless this process has already reported the outage. */
   private announceDown(visit: Visit | undefined, error: unknown): boolean {
     const { destination, hooks } = this.parts;
     const key = visit?.receiver.key ?? '';

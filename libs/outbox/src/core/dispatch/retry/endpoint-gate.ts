@@ -47,7 +47,7 @@ export class EndpointGate {
   private readonly slots: EndpointSlots;
   /** By key: receivers that are known to have postponed deliveries. */
   private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
-  /** The keys of receivers that an event has left, as when its URL changed. What is postponed for them may have left too. */
+  /** The former receivers of events whose URL has changed. Their postponed deliveries may have a new URL too. */
   private readonly left = new Set<string>();
   /** The read that has not started yet. Events that arrive together share one statement. */
   private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
@@ -93,7 +93,7 @@ export class EndpointGate {
     return entry;
   }
 
-  /** A postponement has been written. */
+  /** Call it after the postponement is stored, so that a later claim resumes the delivery. */
   noteWritten(postponement: Postponement): void {
     if (postponement.isBusy) this.awaited.set(postponement.receiver.key, postponement);
   }
@@ -197,9 +197,10 @@ export class EndpointGate {
 const RESERVED_SHARE = 1 / 4;
 
 /**
- * Shares the concurrent calls of one process among endpoints, within a total and a limit per host. An endpoint without a call
- * gets any free slot. It gets further ones only while it has fewer than twice the free slots outside the reserve. One endpoint
- * thus holds at most half of a limit, and slow ones leave the reserve to the others.
+ * Shares the concurrent calls of one process among endpoints, within a total and a limit per host. An endpoint without
+ * a call gets any free slot. It gets further ones only while it has fewer than twice the free slots outside the
+ * reserve. One endpoint thus holds at most half of a limit, and slow ones leave the reserve to the others.
+ * PublishWindow explains how this combines with the other limits.
  */
 class EndpointSlots {
   private readonly byEndpoint = new Map<string, number>();

@@ -125,7 +125,7 @@ export class ReceiverMonitor {
     const note = {
       destination: destination.name,
       receiver,
-      // Failures beside a delivery are not failures in a row.
+      // If the same call also delivered an event, its failures count as one.
       count: results.some(isDelivered) ? 1 : failed.length,
       queuedAtMs: (claim.atMs ?? 0) - Math.max(...failed.map((one) => waitedMs(one.result.delivery))),
       isDown: failure.isOutage === 'yes',
@@ -142,7 +142,7 @@ function isDelivered({ outcome }: Published): boolean {
   return outcome.kind === 'delivered';
 }
 
-/** A probe says nothing about a receiver that it was not sent to, or about an endpoint whose host is down. */
+/** A probe proves nothing about a receiver that it was not sent to, or about an endpoint whose host is down. */
 function hasReached({ receiver }: Visit, { results }: Call): boolean {
   return results.some(
     ({ outcome }) => outcome.kind !== 'held' && !(receiver.kind === 'endpoint' && failureOf(outcome)?.scope === 'host'),

@@ -17,7 +17,7 @@ export interface FailureNote {
   readonly count: number;
   /** When the oldest of them was queued or redriven. */
   readonly queuedAtMs: number;
-  /** The event cannot have caused it. */
+  /** The failure is an outage, which the event cannot have caused. */
   readonly isDown: boolean;
   readonly isProbe: boolean;
   /** Undefined if it concerns only the event. */
@@ -45,7 +45,7 @@ export interface ReceiverState {
   readonly hasPostponed: boolean;
 }
 
-/** What all dispatchers know about receivers. */
+/** Stores the failures and circuit breakers of receivers, shared by all dispatchers. */
 export interface ReceiverStore extends BreakerStore {
   /** Returns the streak with this failure; undefined for a destination that was never prepared. */
   noteFailure(note: FailureNote): Promise<FailureStreak | undefined>;
@@ -99,7 +99,7 @@ export interface Visit {
   readonly endpoint: Endpoint | undefined;
   /** The call has the lease on the probe of its open circuit breaker. */
   readonly isProbe: boolean;
-  /** An acceptance would be news. It is cleared when one has been recorded. */
+  /** The receiver has accepted nothing since its last failure. Cleared when a delivery has been recorded. */
   isFailing: boolean;
 }
 

@@ -41,7 +41,7 @@ export function tripBreakerSql(names: OutboxNames, table: ReceiverTable = 'desti
 returning least(${pauseMs}, greatest(0, ${inMs('t.resume_at - clock_timestamp()')}))::float8 as pause_ms`;
 }
 
-/** Zero rows mean that it was closed. */
+/** Zero rows mean that the circuit breaker was already closed. */
 export function closeBreakerSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
   const assignments = "failures = 0, resume_at = 'epoch', last_error = null, is_down = false";
   return `${updateReceiver(names, table, OF_RECEIVER.placeholders, assignments)} and t.failures > 0`;
@@ -84,8 +84,8 @@ on conflict do nothing`;
 }
 
 /**
- * Records a failure and returns the FailureStreak. It starts anew if nothing has waited through the last one. Uses
- * `…_by_receiver`.
+ * Records a failure and returns the FailureStreak. A new streak starts if no delivery has been waiting since the
+ * previous failure. Uses `…_by_receiver`.
  */
 export function noteFailureSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
   const p = NOTE_FAILURE.placeholders;

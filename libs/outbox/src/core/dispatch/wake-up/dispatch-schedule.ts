@@ -12,7 +12,6 @@ interface CronPackage {
   CronJob: { from(parameters: { cronTime: string; onTick: () => void; name: string }): CronJob };
 }
 
-/** What is used of the options. */
 export type ScheduleOptions = Pick<ResolvedDispatcher, 'schedule' | 'pollIntervalMs' | 'pollIntervalWithoutWakeUpMs'>;
 
 /** Ticks come after this share of the interval at the earliest. */
@@ -22,14 +21,14 @@ const SHORTEST_SHARE = 0.75;
  * Ticks within the poll interval or by a cron expression, and shows it in the application's SchedulerRegistry when
  * there is one, so that it can be listed and stopped there like any other schedule.
  *
- * The poll is jittered: instances that started together, or lost their wake-ups together, do not look together.
+ * The poll is jittered: instances that started together, or lost their wake-ups together, do not poll together.
  */
 export class DispatchSchedule {
   private scheduler: Scheduler | undefined;
   private timer: NodeJS.Timeout | undefined;
   private cronJob: CronJob | undefined;
   private areWakeUpsArriving = false;
-  /** Waits so long for the next tick, whatever it waited for before; undefined while nothing polls. */
+  /** Reschedules the next tick. Undefined unless the loop is polling. */
   private poll: ((afterMs: number) => void) | undefined;
 
   constructor(
@@ -40,7 +39,7 @@ export class DispatchSchedule {
     private readonly random: Random = systemRandom,
   ) {}
 
-  /** @throws ConfigurationError for a cron expression that is none, or when the cron package is not installed. */
+  /** @throws ConfigurationError for a cron expression that is invalid, or when the cron package is not installed. */
   async start(tick: () => void): Promise<void> {
     const { schedule } = this.options;
     if (schedule === false) return;
@@ -55,7 +54,7 @@ export class DispatchSchedule {
     }
   }
 
-  /** While wake-ups of other processes do not arrive, it polls as often as it would without them. */
+  /** Selects the poll interval: the shorter one applies while wake-ups from other processes do not arrive. */
   relyOnWakeUps(areArriving: boolean): void {
     if (this.areWakeUpsArriving === areArriving) return;
     this.areWakeUpsArriving = areArriving;
@@ -63,18 +62,18 @@ export class DispatchSchedule {
     if (this.scheduler === undefined || this.isRegistered()) this.poll?.(this.random() * this.intervalMs());
   }
 
-  /** The registry may have been emptied, or the schedule deleted by the application, before. */
+  /** The application may already have deleted the schedule from the registry. */
   async stop(): Promise<void> {
     this.poll = undefined;
-    this.takeDownTimer();
+    this.clearTimer();
     if (this.cronJob !== undefined && this.scheduler?.doesExist('cron', this.name))
       this.scheduler.deleteCronJob(this.name);
     await this.cronJob?.stop();
   }
 
-  /** What stands in the registry is always the timer that runs: deleting it there ends the ticks. */
+  /** Registers each new timer, so that deleting the schedule from the registry stops the ticks. */
   private tickAfter(afterMs: number, tick: () => void): void {
-    this.takeDownTimer();
+    this.clearTimer();
     this.timer = setTimeout(() => {
       this.poll?.(this.intervalMs() * (SHORTEST_SHARE + this.random() * (1 - SHORTEST_SHARE)));
       tick();
@@ -82,7 +81,7 @@ export class DispatchSchedule {
     this.scheduler?.addInterval(this.name, this.timer);
   }
 
-  private takeDownTimer(): void {
+  private clearTimer(): void {
     if (this.timer !== undefined && this.isRegistered()) this.scheduler?.deleteInterval(this.name);
     clearTimeout(this.timer);
   }
@@ -114,7 +113,7 @@ export class DispatchSchedule {
   }
 }
 
-/** What is used of `@nestjs/schedule`'s SchedulerRegistry; the package is optional, so its types are not imported. */
+/** The used members of `@nestjs/schedule`'s SchedulerRegistry; the package is optional, so its types are not imported. */
 export interface Scheduler {
   addInterval(name: string, interval: NodeJS.Timeout): void;
   deleteInterval(name: string): void;

@@ -9,7 +9,7 @@ import { waitFor } from '../../support/runtime/wait.js';
 import { within } from '../../support/runtime/within.js';
 
 interface ListenClient extends EventEmitter, PostgresConnection {
-  /** Not documented, hence optional. */
+  /** A private member of node-postgres, so it may be missing. */
   readonly connection?: { readonly stream?: { destroy(): void } };
   connect(): Promise<void>;
   end(): Promise<void>;
@@ -22,17 +22,17 @@ interface PoolWithClient {
   readonly Client: ListenClientClass;
 }
 
-/** Time for a farewell; a server that is not there any more never answers it. */
-const FAREWELL_MS = 1000;
+/** Limits a graceful disconnect, to which an unreachable server never responds. */
+const DISCONNECT_TIMEOUT_MS = 1000;
 
-/** One listening connection: opened once, lost or closed once, then of no use. */
+/** One LISTEN connection. It cannot be reopened after it is lost or closed. */
 export class WakeUpConnection {
-  /** Rejects when the connection breaks. One that dies without a word never does: it has to be asked. */
+  /** Rejects when the connection reports an error or ends. Only a probe detects a silent failure. */
   readonly lost: Promise<never>;
-  /** Whether a pooler stands between. Known when it is open. */
+  /** Whether the connection goes through a pooler. Set by `open`. */
   isPooled = false;
-  /** Whether any notification came, a probe of whomever included. Set back by who asks. */
-  hasHeard = false;
+  /** Whether any notification has arrived, including another process's probe. WakeUpListener resets it. */
+  hasReceived = false;
 
   private readonly client: ListenClient;
   private isBroken = false;
@@ -41,7 +41,7 @@ export class WakeUpConnection {
   constructor(
     dataSource: DataSource,
     private readonly channel: string,
-    /** Told the payload of each notification that is no probe. */
+    /** Receives the payload of each notification except probes. */
     private readonly onNotification: (payload: string) => void,
   ) {
     this.client = newClient(dataSource);
@@ -49,19 +49,19 @@ export class WakeUpConnection {
       this.client.on('error', reject);
       this.client.on('end', () => reject(new ConnectionError('the listening connection was closed')));
     });
-    // Reported where it is raced; this only keeps a late one from counting as unhandled.
+    // WakeUpListener reports the error. This handler also prevents an unhandled rejection.
     this.lost.catch(() => {
       this.isBroken = true;
     });
   }
 
-  /** Resolves when PostgreSQL, or a pooler in its name, has answered to LISTEN. */
+  /** Resolves when PostgreSQL or a pooler has acknowledged LISTEN. */
   async open(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { client, channel } = this;
     const listen = async (): Promise<void> => {
       await client.connect();
       this.isPooled = await detectPooler(client);
-      client.on('notification', (message: Notification) => this.hear(message));
+      client.on('notification', (message: Notification) => this.receive(message));
       await client.query(`listen ${quoteIdentifier(channel)}; listen ${quoteIdentifier(probeChannel(channel))}`);
     };
     await within(timeoutMs, `the listening connection was not established within ${timeoutMs} ms`, listen(), signal);
@@ -74,16 +74,15 @@ export class WakeUpConnection {
     });
   }
 
-  /** Resolves when the server has answered something. */
-  async answer(): Promise<void> {
+  async ping(): Promise<void> {
     await this.client.query('select 1');
   }
 
-  /** Says goodbye, and gives the connection up when nobody answers. Never rejects. */
+  /** Disconnects gracefully, or destroys the socket if the server does not respond. Never rejects. */
   async close(): Promise<void> {
     this.client.removeAllListeners('notification');
     const answered = new AbortController();
-    await Promise.race([this.sayGoodbye(), waitFor(FAREWELL_MS, answered.signal)]);
+    await Promise.race([this.disconnect(), waitFor(DISCONNECT_TIMEOUT_MS, answered.signal)]);
     answered.abort();
     const stream = this.client.connection?.stream;
     // pg-native has no stream. Unless it is ended, it keeps polling a closed socket, which crashes the process.
@@ -91,7 +90,7 @@ export class WakeUpConnection {
     else stream.destroy();
   }
 
-  private async sayGoodbye(): Promise<void> {
+  private async disconnect(): Promise<void> {
     if (this.isBroken) return;
     const channels = [this.channel, probeChannel(this.channel)].map(quoteIdentifier);
     try {
@@ -99,12 +98,12 @@ export class WakeUpConnection {
       if (this.isPooled) await this.client.query(channels.map((channel) => `unlisten ${channel}`).join('; '));
       await this.client.end();
     } catch {
-      // It broke meanwhile, and has nothing to end.
+      // The connection has already failed.
     }
   }
 
-  private hear({ channel, payload = '' }: Notification): void {
-    this.hasHeard = true;
+  private receive({ channel, payload = '' }: Notification): void {
+    this.hasReceived = true;
     if (channel === this.channel) this.onNotification(payload);
     else if (payload === this.awaited?.probe) this.awaited.arrived();
   }

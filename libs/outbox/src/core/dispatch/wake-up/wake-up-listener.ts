@@ -12,24 +12,23 @@ import { WakeUpConnection } from './wake-up-connection.js';
 export interface WakeUpListenerEvents {
   /** The payload of a notification, or undefined right after (re)connecting: what was missed is unknown. */
   readonly onWake: (payload: string | undefined) => void;
-  /** True: it is proven that notifications arrive. False: they do not any more. Called when it changes. */
+  /** Called with true when a notification proves that the connection works, and with false when it has failed. */
   readonly onListening: (isListening: boolean) => void;
   /** The connection failed; it will be replaced. Called once until it listens again, however long that takes. */
   readonly onLost: (error: unknown) => void;
-  /** A pooler answers to LISTEN, but no notification ever came through it. Called once. */
+  /** A pooler accepts LISTEN, but no notification ever came through it. Called once. */
   readonly onPooled: () => void;
 }
 
-/** All in milliseconds. */
 export interface WakeUpListenerTimes {
-  /** Longest time without a notification before one is asked for. */
+  /** A probe is sent after this long without a notification. */
   readonly checkIntervalMs: number;
-  /** For each step: to connect and listen, to see a probe come in, to answer. */
+  /** The timeout for connecting, for the arrival of a probe, and for a ping. */
   readonly checkTimeoutMs: number;
-  /** Full jitter above the half: the wait after failure n is uniform in 0.5 to 1 of min(cap, base × 2^n). */
+  /** The wait after failure n is uniform in 0.5 to 1 of min(cap, base × 2^n). */
   readonly reconnectBaseMs: number;
   readonly reconnectCapMs: number;
-  /** Until it is tried again whether notifications come through a pooler. */
+  /** The delay before retrying a pooler that delivered no notifications. */
   readonly pooledRetryMs: number;
 }
 
@@ -52,18 +51,18 @@ class DeafConnectionError extends ConnectionError {
 }
 
 /**
- * Listens for wake-ups on a connection of its own, and never believes that it does: a connection can die without a
- * word, and a pooler answers to LISTEN without ever delivering. So a probe is sent on another connection right after
- * LISTEN, and again whenever nothing was heard for a while; when it does not come in, the connection is replaced,
- * without limit of time. Any notification counts as heard, so that of many listeners one probes for all.
+ * Listens for wake-ups on a dedicated connection, and verifies that they arrive: a connection can fail silently, and a
+ * pooler can accept LISTEN without delivering anything. A probe notification is sent on another connection after LISTEN
+ * and after each quiet period. If it does not arrive, the connection is replaced, as often as necessary. Any
+ * notification counts as proof, so the probe of one process serves all of them.
  */
 export class WakeUpListener {
   private readonly stopped = new AbortController();
   private running: Promise<void> = Promise.resolve();
   private failures = 0;
   private isListening = false;
-  private hasEverHeard = false;
-  private hasSaidPooled = false;
+  private hasEverReceived = false;
+  private hasReportedPooler = false;
 
   /** @param sender sends the probes, on connections other than the listening one. */
   constructor(
@@ -95,7 +94,7 @@ export class WakeUpListener {
     }
   }
 
-  /** Resolves when told to stop or the DataSource is destroyed; rejects when the connection is lost or does not hear. */
+  /** Resolves on `stop()` or when the DataSource is destroyed. Rejects if the connection is lost or receives no probe. */
   private async listenOnce(): Promise<void> {
     const connection = new WakeUpConnection(this.dataSource, this.channel, this.events.onWake);
     const over = new AbortController();
@@ -107,7 +106,7 @@ export class WakeUpListener {
       this.events.onWake(undefined);
       await Promise.race([connection.lost, this.keepChecking(connection, over.signal)]);
     } finally {
-      // The checks of a connection end with it: what it once heard says nothing of the next one.
+      // Stop this connection's checks, so that they cannot mark its replacement as working.
       this.stopped.signal.removeEventListener('abort', end);
       end();
       unregister();
@@ -117,16 +116,16 @@ export class WakeUpListener {
 
   private async keepChecking(connection: WakeUpConnection, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      if (!connection.hasHeard) await this.probe(connection, signal);
-      if (connection.hasHeard && !signal.aborted) this.noteHeard();
-      connection.hasHeard = false;
+      if (!connection.hasReceived) await this.probe(connection, signal);
+      if (connection.hasReceived && !signal.aborted) this.noteReceived();
+      connection.hasReceived = false;
       await waitFor(this.jittered(this.times.checkIntervalMs), signal);
     }
   }
 
   /**
-   * Resolves when the probe came in, or when nobody could send it (the pool is busy or broken) and the connection at
-   * least answers: then nothing is proven, nor disproven.
+   * Resolves when the probe arrives. If a busy or broken pool cannot send it, a successful ping is enough to keep the
+   * connection.
    */
   private async probe(connection: WakeUpConnection, signal: AbortSignal): Promise<void> {
     const { checkTimeoutMs } = this.times;
@@ -137,24 +136,24 @@ export class WakeUpListener {
       () => {
         isSent = true;
       },
-      () => undefined, // judged by `isSent`; whoever uses that pool hears of its troubles
+      () => undefined, // `isSent` stays false; the pool's other users report its errors
     );
     try {
       await within(checkTimeoutMs, `no notification arrived within ${checkTimeoutMs} ms`, arrival, signal);
     } catch (error) {
       if (isSent) throw new DeafConnectionError(connection.isPooled, error);
-      const complaint = `the listening connection did not respond within ${checkTimeoutMs} ms`;
-      await within(checkTimeoutMs, complaint, connection.answer(), signal);
+      const timeoutMessage = `the listening connection did not respond within ${checkTimeoutMs} ms`;
+      await within(checkTimeoutMs, timeoutMessage, connection.ping(), signal);
     }
   }
 
-  private noteHeard(): void {
+  private noteReceived(): void {
     this.failures = 0;
-    this.hasEverHeard = true;
-    this.believe(true);
+    this.hasEverReceived = true;
+    this.setListening(true);
   }
 
-  private believe(isListening: boolean): void {
+  private setListening(isListening: boolean): void {
     if (this.isListening === isListening) return;
     this.isListening = isListening;
     this.events.onListening(isListening);
@@ -163,10 +162,10 @@ export class WakeUpListener {
   /** @returns how long to wait before the next try. */
   private pauseAfter(error: unknown): number {
     const { reconnectBaseMs, reconnectCapMs, pooledRetryMs } = this.times;
-    this.believe(false);
-    if (error instanceof DeafConnectionError && error.isPooled && !this.hasEverHeard) {
-      if (!this.hasSaidPooled) this.events.onPooled();
-      this.hasSaidPooled = true;
+    this.setListening(false);
+    if (error instanceof DeafConnectionError && error.isPooled && !this.hasEverReceived) {
+      if (!this.hasReportedPooler) this.events.onPooled();
+      this.hasReportedPooler = true;
       return this.jittered(pooledRetryMs);
     }
     if (this.failures === 0) this.events.onLost(error);
@@ -174,7 +173,7 @@ export class WakeUpListener {
     return this.jittered(Math.min(reconnectCapMs, reconnectBaseMs * 2 ** this.failures));
   }
 
-  /** At least half of it, so that instances which lost their connections at once do not come back at once. */
+  /** Returns 50 to 100% of `ms`, so that instances which lost their connections together do not reconnect together. */
   private jittered(ms: number): number {
     return ms * (0.5 + this.random() / 2);
   }

@@ -23,7 +23,7 @@ export interface WakeUpParts {
 /** The running loop of this process. */
 export interface WokenLoop {
   wake(destination: string): void;
-  /** Told whether notifications of other processes arrive; until then they do not. */
+  /** Called when notifications from other processes start or stop arriving. Initially they do not arrive. */
   relyOnWakeUps(areArriving: boolean): void;
 }
 
@@ -34,7 +34,7 @@ export interface WokenLoop {
 export class WakeUp {
   private readonly notifier: WakeUpNotifier | undefined;
   private unsubscribe: () => void = () => undefined;
-  private pacer: LookPacer | undefined;
+  private pacer: WakeUpPacer | undefined;
   private listener: WakeUpListener | undefined;
 
   constructor(private readonly parts: WakeUpParts) {
@@ -43,15 +43,15 @@ export class WakeUp {
       this.notifier = new WakeUpNotifier(new ApplicationPool(dataSource), wakeUpChannel(names), logger);
   }
 
-  /** @param loop that of this process; undefined when none runs. */
+  /** @param loop undefined if this process runs no dispatch loop. */
   start(loop: WokenLoop | undefined): void {
     const { emitted, destinations, logger, betweenProcesses } = this.parts;
     if (loop !== undefined) {
-      const looks = new Signal<string>((error) =>
+      const wakeUps = new Signal<string>((error) =>
         logger.error(logLine('wake-up failed, continuing', { error: describeError(error) })),
       );
-      looks.subscribe((destination) => loop.wake(destination));
-      this.pacer = new LookPacer(destinations, (destination) => looks.announce(destination));
+      wakeUps.subscribe((destination) => loop.wake(destination));
+      this.pacer = new WakeUpPacer(destinations, (destination) => wakeUps.announce(destination));
       if (betweenProcesses) this.listen(loop, this.pacer);
     }
     this.unsubscribe = emitted.subscribe((destination) => {
@@ -60,15 +60,15 @@ export class WakeUp {
     });
   }
 
-  /** The loop takes nothing more: from here on the others are told, first of what was committed and not looked for. */
+  /** Stops waking the local loop. Later commits notify other processes instead. */
   async leaveLoop(): Promise<void> {
     this.pacer?.stop();
     this.pacer = undefined;
     await this.listener?.stop();
   }
 
-  /** The loop has given back what it held: whoever else runs may take it. */
-  async tellOthers(): Promise<void> {
+  /** Wakes other processes, so that they claim the deliveries that this one has released. */
+  async notifyOtherProcesses(): Promise<void> {
     for (const destination of this.parts.destinations) this.notifier?.notify(destination);
     // TypeORM closes its pool next, and a closed pool never serves a request that is still queued.
     await this.notifier?.stop();
@@ -76,13 +76,13 @@ export class WakeUp {
 
   /** Resolves when everything that was committed before is announced. */
   async stop(): Promise<void> {
-    // Commits that were answered already call back in this turn of the event loop.
+    // Lets the callbacks of commits that have already finished run first.
     await new Promise((resolve) => setImmediate(resolve));
     this.unsubscribe();
     await this.notifier?.stop();
   }
 
-  private listen(loop: WokenLoop, pacer: LookPacer): void {
+  private listen(loop: WokenLoop, pacer: WakeUpPacer): void {
     const { dataSource, names, logger } = this.parts;
     let isLost = false;
     this.listener = new WakeUpListener(dataSource, wakeUpChannel(names), new ApplicationPool(dataSource), {
@@ -105,27 +105,27 @@ export class WakeUp {
   }
 }
 
-/** Wake-ups of one destination since its last look. */
+/** The wake-ups of one destination since the loop was last woken. */
 interface Waiting {
   readonly timer: NodeJS.Timeout;
   wakeUps: number;
 }
 
 /**
- * Turns wake-ups into looks: the first of a quiet period at once, then one for all that come close together, and one
- * more a few milliseconds after the last. The first look may have come before the rows of a slower committer were
- * visible, or have skipped what another dispatcher held locked for a moment, with a snapshot that is older than the event.
+ * Coalesces wake-ups. It wakes the loop at once after a quiet period, then once for each burst, and once more shortly
+ * after the last. The final call finds events that an earlier claim missed, because they were not visible yet or were
+ * briefly locked by another dispatcher.
  */
-export class LookPacer {
+export class WakeUpPacer {
   private readonly waiting = new Map<string, Waiting>();
   private isStopped = false;
 
   constructor(
     private readonly destinations: ReadonlySet<string>,
-    private readonly look: (destination: string) => void,
+    private readonly wakeLoop: (destination: string) => void,
   ) {}
 
-  /** @param destination all of them when undefined; one that is not known here is left alone. */
+  /** @param destination undefined wakes all destinations. An unknown name is ignored. */
   wake(destination: string | undefined): void {
     if (destination === undefined) for (const each of this.destinations) this.wakeOne(each);
     else if (this.destinations.has(destination)) this.wakeOne(destination);
@@ -139,32 +139,32 @@ export class LookPacer {
   private wakeOne(destination: string): void {
     if (this.isStopped) return;
     const waiting = this.waiting.get(destination);
-    if (waiting === undefined) this.lookFor(destination, 1);
+    if (waiting === undefined) this.wakeAndWait(destination, 1);
     else waiting.wakeUps += 1;
   }
 
-  private lookFor(destination: string, wakeUps: number): void {
-    const timer = setTimeout(() => this.lookAgain(destination), gapMs(wakeUps));
+  private wakeAndWait(destination: string, wakeUps: number): void {
+    const timer = setTimeout(() => this.endWait(destination), gapMs(wakeUps));
     this.waiting.set(destination, { timer, wakeUps: 0 });
-    this.look(destination);
+    this.wakeLoop(destination);
   }
 
-  private lookAgain(destination: string): void {
+  private endWait(destination: string): void {
     const wakeUps = this.waiting.get(destination)?.wakeUps ?? 0;
     this.waiting.delete(destination);
-    if (wakeUps > 0) this.lookFor(destination, wakeUps);
-    else this.look(destination);
+    if (wakeUps > 0) this.wakeAndWait(destination, wakeUps);
+    else this.wakeLoop(destination);
   }
 }
 
-/** Longest wait for the last statement; a database that does not answer must not keep the process. */
+/** An unresponsive database must not delay the shutdown for longer than this. */
 const STOP_TIMEOUT_MS = 2000;
 
 /**
- * Wakes dispatchers of other processes after a COMMIT. The first notification of a quiet period goes at once, what
- * follows is coalesced to one per 5 to 25 ms and process, and never more than one is on its way, so that they
- * take at most one connection of the application's pool. Outside every business transaction, because a notification
- * inside takes a lock of the whole server at commit. It may fail: polling finds the events all the same.
+ * Wakes the dispatchers of other processes after a commit. The first notification is sent at once, and later ones are
+ * coalesced to one every 5 to 25 ms. Only one is in flight, so they use at most one connection of the application's
+ * pool. They are sent outside the business transaction, where NOTIFY would take a server-wide lock at commit. If one
+ * fails, polling finds the events.
  */
 export class WakeUpNotifier {
   private readonly waiting = new Set<string>();
@@ -179,14 +179,14 @@ export class WakeUpNotifier {
     private readonly logger: Logger,
   ) {}
 
-  /** Cheap, never throws. */
+  /** Returns at once and never throws. */
   notify(destination: string): void {
     this.waiting.add(destination);
     this.wakeUps += 1;
     this.sending ??= this.sendAll();
   }
 
-  /** Sends what waits without further delay, and waits until it is sent. */
+  /** Sends the pending notifications immediately, and waits for them. */
   async stop(): Promise<void> {
     this.stopping.abort();
     if (this.sending === undefined) return;
@@ -203,7 +203,7 @@ export class WakeUpNotifier {
       this.wakeUps = 0;
       await Promise.all([this.send(destinations), gap]);
     }
-    // In the same turn as the look above: what is announced from here on starts anew.
+    // No await separates this from the loop's condition, so a new notification cannot be missed.
     this.sending = undefined;
   }
 
@@ -219,12 +219,12 @@ export class WakeUpNotifier {
   }
 }
 
-/** Long enough for a transaction that was about to commit, short enough that nobody notices. */
+/** Long enough for a concurrent transaction to commit, without adding noticeable latency. */
 const SHORTEST_GAP_MS = 5;
-/** Where commits come faster than one a millisecond, few looks that find many events leave the database to its writers. */
+/** Under a high commit rate, fewer and larger claims leave more database capacity to the writers. */
 const LONGEST_GAP_MS = 25;
 
-/** Milliseconds until the next look or notification, a millisecond for each wake-up that the last one answered. */
+/** The delay until the next claim or notification: one millisecond for each wake-up that the last one covered. */
 export function gapMs(wakeUps: number): number {
   return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps), LONGEST_GAP_MS);
 }

@@ -1,7 +1,10 @@
 import type { InboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../schema-component.js';
 
-/** As on PostgreSQL, in SQLite's types. Without a row id, because the primary key is all that is looked up by. */
+/**
+ * The same tables as on PostgreSQL, in SQLite's types. Processed events need no row id, because lookups use the primary
+ * key.
+ */
 export function processedEventsOnSqlite(names: InboxNames): SchemaStep {
   return {
     version: 1,

@@ -2,11 +2,12 @@ import type { InboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../schema-component.js';
 
 /**
- * One row for each event that a consumer has processed. The primary key is what makes a second delivery wait, and then
- * find out; collation "C", so that an upgrade of the operating system's collations cannot damage it. The index on the
- * time serves the deletion of old rows, oldest first.
+ * One row for each event that a consumer has processed. The primary key makes a concurrent duplicate wait and then
+ * conflict. Its collation is "C", so an upgrade of the operating system cannot corrupt it. Retention uses the index on
+ * the time.
  *
- * Beside it one row for each message that failed: how often, why, and, once it is parked, the message itself as it came.
+ * A second table has one row for each failed message: its attempts, its error and, once it is parked, its original
+ * content.
  */
 export function processedEvents(names: InboxNames): SchemaStep {
   return {

@@ -3,15 +3,12 @@ import type { SchemaStep } from '../schema-component.js';
 import { statusViewBeforeRelay } from '../status-view.js';
 import { firstStatusView } from './outbox-0001-event-log-and-delivery-queue.js';
 
-/**
- * What people who operate an outbox see and do: destinations that are paused by hand, how much goes through each, the failed
- * attempts of a delivery, what was given up on purpose, and a record of every change by hand.
- */
+/** Adds what operators need: pauses, throughput counters, the history of attempts, discarded deliveries and the audit log. */
 export function operations(names: OutboxNames): SchemaStep {
   return {
     version: 2,
     name: 'operations',
-    // Columns with defaults only: a library that does not know them goes on as before. It does not heed a pause.
+    // The new columns have defaults, so earlier releases keep working. They ignore a pause.
     compatibleFrom: 1,
     up: [
       `alter table ${names.destination}

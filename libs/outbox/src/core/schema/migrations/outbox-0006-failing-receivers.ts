@@ -20,7 +20,7 @@ const EVIDENCE_COLUMNS = {
 
 const IS_CANCELLATION = "action in ('cancel', 'application-cancel')";
 
-/** Those of the search are not partial, because the planner ignores the statistics of a partial index. */
+/** The search indexes are not partial, because the planner ignores the statistics of a partial index. */
 const AUDIT_INDEXES = {
   op_manual: "(id) where action <> 'application-cancel'",
   op_time: "((coalesce(to_timestamp((details ->> 'emittedEpoch')::float8), at)))",
