@@ -34,9 +34,10 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'errors/runtime-errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
   'cli/cli-error.ts: extends Error': 'The CLI converts it to a message and an exit code.',
   'ops/input/typed-text.ts: extends Error': 'The CLI converts it to a usage error, and the dashboard to status 400.',
-  'relay/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
-  'dispatch/publish-call.ts: new DOMException': 'The documented abort reason, as from AbortSignal.timeout().',
-  'store/queue/claimed-row.ts: new TypeError':
+  'wal/reader/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
+  'core/dispatch/publish/publish-chains.ts: new DOMException':
+    'The documented abort reason, as from AbortSignal.timeout().',
+  'core/dispatch/claim/claim-rows.ts: new TypeError':
     'Narrows a type. The columns are NOT NULL, or the error becomes the text of a dead letter.',
   'store/partitions/postgres-partition-store.ts: new TypeError':
     'Narrows a type. The caller skips unbounded partitions.',

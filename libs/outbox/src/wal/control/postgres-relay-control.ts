@@ -48,24 +48,15 @@ const SEIZED_MS = 60_000;
  * queued, in the order of its aggregate. Only the deliveries that `queued` counts can be duplicates, and only `wal-
  * only` can lose events. An advisory lock allows one switch at a time.
  *
- * | From      | To       | Method          | Blocks emits        | Events that the reader has not read
- * |
- * | --------- | -------- | --------------- | ------------------- | -----------------------------------------------
- * |
- * | poll      | wal      | switchToWal     | no                  | there are none
- * |
- * | wal       | wal-only | switchToWalOnly | with a table lock   | awaited; on timeout, `reader-behind`
- * |
- * | wal-only  | wal      | leaveWalOnly    | with advisory lock  | awaited; on timeout, `reader-behind`
- * |
- * | wal       | poll     | switchToPoll    | with a table lock   | awaited; on timeout, queued from the event log
- * |
- * | wal-only  | poll     | switchToPoll    | with advisory lock  | awaited, or reported as `lost` with a lost slot
- * |
- * | wal       | wal      | replaceLostSlot | with a table lock   | queued from the event log
- * |
- * | wal-only  | wal-only | replaceLostSlot | with both locks     | reported as `lost`, unless they are in the log
- * |
+ * | From      | To       | Method          | Blocks emits        | Events that the reader has not read             |
+ * | --------- | -------- | --------------- | ------------------- | ----------------------------------------------- |
+ * | poll      | wal      | switchToWal     | no                  | there are none                                  |
+ * | wal       | wal-only | switchToWalOnly | table lock          | awaited; on timeout, `reader-behind`            |
+ * | wal-only  | wal      | leaveWalOnly    | advisory lock       | awaited; on timeout, `reader-behind`            |
+ * | wal       | poll     | switchToPoll    | table lock          | awaited; on timeout, queued from the event log  |
+ * | wal-only  | poll     | switchToPoll    | advisory lock       | awaited, or reported as `lost` with a lost slot |
+ * | wal       | wal      | replaceLostSlot | table lock          | queued from the event log                       |
+ * | wal-only  | wal-only | replaceLostSlot | both locks          | reported as `lost`, unless they are in the log  |
  *
  * RelayService goes from `poll` to `wal-only` in two steps.
  */
