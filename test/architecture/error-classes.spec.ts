@@ -6,8 +6,8 @@ import ts from 'typescript';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { lazySource } from '../../libs/outbox/src/core/inbox/resolve-source.js';
 import { within } from '../../libs/outbox/src/core/support/runtime/within.js';
+import { parseTarget } from '../../libs/outbox/src/http/transport/address-policy.js';
 import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/http/transport/index.js';
-import { parseTarget } from '../../libs/outbox/src/http/transport/target.js';
 import {
   ConnectionError,
   DestinationUnavailableError,

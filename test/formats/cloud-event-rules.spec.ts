@@ -1,8 +1,7 @@
 import { CloudEvent, ValidationError } from 'cloudevents';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { envelopeToCloudEvent } from '../../libs/outbox/src/core/event/cloud-event.js';
-import { requireCloudEvent } from '../../libs/outbox/src/core/event/cloud-event-rules.js';
+import { envelopeToCloudEvent, requireCloudEvent } from '../../libs/outbox/src/core/event/cloud-event.js';
 import type { EventEnvelope } from '../../libs/outbox/src/core/event/envelope.js';
 import { requireSource } from '../../libs/outbox/src/core/transport/transport.js';
 

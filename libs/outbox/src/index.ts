@@ -24,16 +24,21 @@ export type { FailureCause } from './core/database/failure-cause.js';
 export type { DispatchSummary } from './core/dispatch/dispatch-summary.js';
 export { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 export type { EmitOptions } from './core/emit/emit-options.js';
+export type { ComputedEmitsEventOptions, EmitsEventOptions } from './core/emit/emits-event.decorator.js';
 export { EmitsEvent, type MappedEvent } from './core/emit/emits-event.decorator.js';
-export type { ComputedEmitsEventOptions, EmitsEventOptions } from './core/emit/emits-event-metadata.js';
 export { OutboxService } from './core/emit/outbox.service.js';
 export type { CancelTarget } from './core/emit/store/event-store.js';
-export type { EventEnvelope, EventHeaders } from './core/event/envelope.js';
+export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
 export type { EventClass, OnDead, Upcast } from './core/event/event-definition.js';
-export { createEvent, type EventFields, type EventPayload } from './core/event/event-fields.js';
 export type { HandlerAttempt, ListenerAttempt } from './core/event/event-handlers.js';
-export { AggregateId, OutboxEvent, type OutboxEventOptions } from './core/event/outbox-event.decorator.js';
-export type { ReceivedEvent } from './core/event/received-event.js';
+export {
+  AggregateId,
+  createEvent,
+  type EventFields,
+  type EventPayload,
+  OutboxEvent,
+  type OutboxEventOptions,
+} from './core/event/outbox-event.decorator.js';
 export { Sensitive } from './core/event/sensitive/sensitive.decorator.js';
 export type { AroundHandler } from './core/inbox/handler-context.js';
 export { InboxService } from './core/inbox/inbox.service.js';

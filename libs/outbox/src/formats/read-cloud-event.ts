@@ -1,6 +1,10 @@
-import { cloudEventToReceivedEvent } from '../core/event/cloud-event.js';
-import { type CloudEvent, InvalidCloudEventError, requireCloudEvent } from '../core/event/cloud-event-rules.js';
-import type { ReceivedEvent } from '../core/event/received-event.js';
+import {
+  type CloudEvent,
+  cloudEventToReceivedEvent,
+  InvalidCloudEventError,
+  requireCloudEvent,
+} from '../core/event/cloud-event.js';
+import type { ReceivedEvent } from '../core/event/envelope.js';
 import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
 import { decodeBody, parseBody } from './json-body.js';
 import { isJson, mediaTypeOf } from './media-type.js';

@@ -13,9 +13,9 @@ import type {
   DispatchStore,
 } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
-import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/event-rows.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { insertOrderedEventsSql } from '../../../../libs/outbox/src/core/emit/store/insert-events.sql.js';
+import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
 import { orderingKey } from '../../../../libs/outbox/src/core/event/ordering-key.js';
 import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/schema-sql.js';
 import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/postgres-dead-letter-store.js';

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { Failure } from '../../core/inbox/failure.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { describeError } from '../../core/support/errors/describe-error.js';

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/event-handlers.js';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
 import { copyInput } from '../../core/inbox/copy-input.js';
 import type { Failure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';

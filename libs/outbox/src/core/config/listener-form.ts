@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { DestinationOptions } from './module-options.js';
 
 /** The settings of a destination that can be given beside its listener. */

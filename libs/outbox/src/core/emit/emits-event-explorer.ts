@@ -4,11 +4,11 @@ import type { ResolvedOptions } from '../config/resolved-options.js';
 import { outboxToken } from '../config/tokens.js';
 import { requireEventDefinition } from '../event/event-definition.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { adviseOnRoute } from './advise-on-route.js';
-import { specsOf } from './emits-event-metadata.js';
+import { specsOf } from './emits-event.decorator.js';
 import { OutboxService } from './outbox.service.js';
+import { adviseOnRoute } from './prepare-event.js';
 
-/** Refuses, while the application starts, a decorated method whose event nobody would receive. */
+/** Fails startup if a method with `@EmitsEvent` emits an event that has no route. */
 export class EmitsEventExplorer implements OnModuleInit {
   constructor(
     private readonly discovery: DiscoveryService,

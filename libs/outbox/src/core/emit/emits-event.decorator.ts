@@ -1,16 +1,15 @@
 import 'reflect-metadata';
-import { Inject } from '@nestjs/common';
+import { Inject, type InjectionToken } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
-import type { EventFields } from '../event/event-fields.js';
+import type { EventFields } from '../event/outbox-event.decorator.js';
+import { InvalidEventError } from '../support/errors/event-errors.js';
 import type { OptionNames } from '../support/errors/option-names.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
-import { EMIT_OPTION_NAMES } from './emit-options.js';
-import { addSpec, type ComputedEmitsEventOptions, type EmitsEventSpec, specsOf } from './emits-event-metadata.js';
-import { emissionOf } from './map-result.js';
-import { OutboxService } from './outbox.service.js';
+import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './emit-options.js';
+import { type Emission, OutboxService } from './outbox.service.js';
 
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
@@ -21,10 +20,10 @@ type AsyncMethod<R> = (...args: never[]) => Promise<R>;
 
 type Wrapped = (this: Record<symbol, unknown> | undefined, ...args: unknown[]) => Promise<unknown>;
 
-/** Declarations of each wrapped method, by the wrapping function itself: a second decorator adds to the first. */
+/** The declarations of each wrapper, so that a second decorator on a method reuses the wrapper of the first. */
 const specsByWrapper = new WeakMap<object, EmitsEventSpec[]>();
 
-/** Takes a method whose promise gives `R`, and keeps its signature. */
+/** Decorates a method that resolves to `R`, and keeps its signature. */
 type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
   target: object,
   member: string | symbol,
@@ -164,4 +163,90 @@ function isEntityManager(value: unknown): value is EntityManager {
     value !== null &&
     (value as { '@instanceof'?: unknown })['@instanceof'] === Symbol.for('EntityManager')
   );
+}
+
+/** The arguments of one `@EmitsEvent`, and the method that it decorates. */
+interface EmitsEventSpec {
+  readonly eventClass: EventClass;
+  /** Maps the method's result and arguments to a MappedEvent. */
+  readonly map: (result: unknown, ...args: unknown[]) => unknown;
+  readonly options: ComputedEmitsEventOptions<never>;
+  readonly className: string;
+  readonly method: string;
+}
+
+/** The options of `emit()`, and the outbox that stores the events. */
+export interface EmitsEventOptions extends EmitOptions {
+  /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
+  readonly dataSource?: InjectionToken;
+}
+
+/** EmitsEventOptions in which each option of `emit()` may be a function of the method's result and arguments. */
+export type ComputedEmitsEventOptions<R> = Pick<EmitsEventOptions, 'dataSource'> & {
+  // biome-ignore lint/suspicious/noExplicitAny: the user declares the types of the arguments, as in `map`.
+  readonly [K in keyof EmitOptions]?: EmitOptions[K] | ((result: R, ...args: any[]) => EmitOptions[K]);
+};
+
+const SPECS = Symbol('nestjs-transactional-outbox:emits-event');
+
+function addSpec(prototype: object, spec: EmitsEventSpec): void {
+  Reflect.defineMetadata(SPECS, [...specsOf(prototype), spec], prototype);
+}
+
+/** All declarations of a class, inherited ones included. */
+export function specsOf(prototype: object): readonly EmitsEventSpec[] {
+  return (Reflect.getMetadata(SPECS, prototype) as readonly EmitsEventSpec[] | undefined) ?? [];
+}
+
+const OPTIONS = Object.keys(EMIT_OPTION_NAMES) as (keyof EmitOptions)[]; // Object.keys forgets the type of the keys
+
+/** The events of one declaration with their options. Option functions are not called if there is no event. */
+function emissionOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): Emission {
+  const events = eventsOf(spec, result, args);
+  const options: Record<string, unknown> = {};
+  for (const name of events.length === 0 ? [] : OPTIONS) {
+    const option: unknown = spec.options[name];
+    options[name] =
+      typeof option === 'function'
+        ? runCallback(`The "${name}" function of @EmitsEvent on ${spec.className}.${spec.method}`, () =>
+            option(result, ...args),
+          )
+        : option;
+  }
+  return { events, options };
+}
+
+function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): readonly object[] {
+  const mapped = spec.map(result, ...args);
+  if (mapped === undefined || mapped === null) return [];
+  if (mapped instanceof Promise) {
+    // The promise is never awaited, and its rejection must not end the process.
+    mapped.catch(() => undefined);
+    throw notAnEvent(spec, 'a promise');
+  }
+  return (Array.isArray(mapped) ? (mapped as readonly unknown[]) : [mapped]).map((one) => toEvent(spec, one));
+}
+
+/** Fields become an instance, so that its validation rules and its definition apply. */
+function toEvent(spec: EmitsEventSpec, value: unknown): object {
+  if (value instanceof spec.eventClass) return value;
+  if (typeof value !== 'object' || value === null) throw notAnEvent(spec, value === null ? 'null' : typeof value);
+  return Object.assign(construct(spec.eventClass, spec), value);
+}
+
+function notAnEvent(spec: EmitsEventSpec, given: string): InvalidEventError {
+  return new InvalidEventError(
+    `@EmitsEvent(${spec.eventClass.name}) on ${spec.className}.${spec.method}: the mapping returned ${given}. Return the event, its fields, a list of them, or undefined for no event. The mapping must be synchronous.`,
+  );
+}
+
+function construct(eventClass: EventClass, spec: EmitsEventSpec): object {
+  try {
+    return new eventClass();
+  } catch (error) {
+    throw new InvalidEventError(
+      `@EmitsEvent(${eventClass.name}) on ${spec.className}.${spec.method}: the class cannot be constructed without arguments. Return an instance from the mapping.`,
+      error,
+    );
+  }
 }

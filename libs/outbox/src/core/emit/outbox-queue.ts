@@ -1,8 +1,8 @@
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import { newEventId } from '../event/event-id.js';
+import { newEventId } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
 import { orderingKey } from '../event/ordering-key.js';
-import { withMarks } from '../event/sensitive/stored-marks.js';
+import { withMarks } from '../event/sensitive/mask.js';
 import type { CheckedErasure } from '../manual-changes/erasure-request.js';
 import type { OutboxService } from './outbox.service.js';
 

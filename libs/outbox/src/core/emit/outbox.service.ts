@@ -8,16 +8,14 @@ import { InvalidEventError } from '../support/errors/event-errors.js';
 import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
 import { UnknownOptions } from '../support/errors/unknown-options.js';
 import type { Signal } from '../support/runtime/signal.js';
+import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
-import { isTracing } from '../telemetry/scope.js';
-import { carriesTrace } from '../telemetry/trace-headers.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import { asNotStored } from '../transaction/not-stored.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { BoundTicket, TransactionContext } from '../transaction/transaction-context.js';
-import { cancelTargetOf, storeOptionsOf } from './check-options.js';
-import { EMIT_OPTION_NAMES, type EmitOptions } from './emit-options.js';
+import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, storeOptionsOf } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
@@ -48,7 +46,7 @@ export class OutboxService {
     private readonly store: EventStore,
     private readonly erasure: EventErasure,
     private readonly options: ResolvedOptions,
-    /** Told the name of each destination that has new events, after their COMMIT. */
+    /** Announces each destination that has new events, after their COMMIT. */
     private readonly emitted: Signal<string>,
     private readonly detector: SilentChangeDetector | undefined,
     private readonly telemetry: OutboxTelemetry,
@@ -141,7 +139,7 @@ export class OutboxService {
   }
 
   /**
-   * What `@EmitsEvent` does: runs `work` in a transaction and stores the events that it returns, in one statement.
+   * Implements `@EmitsEvent`: runs `work` in a transaction and stores the events that it returns, in one statement.
    *
    * @param managers those among the method's arguments; the first that has an active transaction here is joined.
    * @internal
@@ -152,7 +150,7 @@ export class OutboxService {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
           await this.storeAll(emissions, async (store, prepared) => {
-            // A validator may query the database, which a closing call no longer admits.
+            // A validator may query the database, which is rejected once the call starts to close.
             await prepared;
             // The span of a traced emit has to report the outcome of the statement.
             return this.context.withLastTicket((ticket) =>
@@ -176,7 +174,7 @@ export class OutboxService {
   }
 
   /**
-   * Stores an event that needs no checks, in a transaction of its own. One that middleware holds would commit after
+   * Stores an event that needs no checks, in a transaction of its own. A transaction of middleware would commit after
    * the response.
    *
    * @internal
@@ -195,7 +193,7 @@ export class OutboxService {
     }
   }
 
-  /** Takes the content of the events at once, and writes it when `withTicket` provides the transaction. */
+  /** Serializes the events synchronously, and writes them when `withTicket` provides the transaction. */
   private storeAll(
     emissions: readonly Emission[],
     withTicket: (store: Store<string[]>, prepared: Promise<unknown>) => Promise<string[]>,
@@ -205,7 +203,7 @@ export class OutboxService {
       prepared.catch(() => undefined); // reported below, unless there is no transaction
       return withTicket(async (ticket) => this.writeAll(ticket, await prepared), prepared);
     };
-    // Events that all belong to a trace of the caller's choice have been created there.
+    // No emit span is needed if the caller supplied trace headers for every event.
     if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);
     const events = emissions.flatMap((emission) => emission.events);
     return this.telemetry.emitting(events, store);
@@ -248,7 +246,7 @@ export class OutboxService {
     return events.map((event) => event.id);
   }
 
-  /** One function for each destination, so that a transaction remembers it once however much it emits. */
+  /** Returns the same function for a destination each time, so that a transaction registers it only once. */
   private wakeUpFor(destination: string): () => void {
     const known = this.wakeUps.get(destination);
     if (known !== undefined) return known;
@@ -258,13 +256,13 @@ export class OutboxService {
   }
 }
 
-/** Events with what was said about them. */
+/** The events and options of one `emit()` or one `@EmitsEvent`. */
 export interface Emission {
   readonly events: readonly object[];
   readonly options: EmitOptions;
 }
 
-export interface EmittingResult<T> {
+interface EmittingResult<T> {
   readonly result: T;
   readonly emissions: readonly Emission[];
 }

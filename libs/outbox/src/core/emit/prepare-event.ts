@@ -1,32 +1,30 @@
+import type { RouteOptions } from '../config/module-options.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import type { EventHeaders } from '../event/envelope.js';
+import { causationHeaders } from '../event/causation.js';
+import { type EventHeaders, newEventId, newEventIdAt } from '../event/envelope.js';
 import {
   aggregateIdProperty,
+  definitionOf,
   type EventClass,
   type EventDefinition,
-  findEventDefinition,
+  requireEventDefinition,
 } from '../event/event-definition.js';
-import { newEventId, newEventIdAt } from '../event/event-id.js';
 import { orderingKey } from '../event/ordering-key.js';
 import { toPayloadJson } from '../event/payload-json.js';
-import { sensitivePaths } from '../event/sensitive/sensitive-paths.js';
-import { withMarks } from '../event/sensitive/stored-marks.js';
+import { withMarks } from '../event/sensitive/mask.js';
+import { sensitivePaths } from '../event/sensitive/sensitive.decorator.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors/event-errors.js';
 import { wallClockMs } from '../support/runtime/clock.js';
-import { adviseOnRoute } from './advise-on-route.js';
-import type { EmitOptions } from './emit-options.js';
-import { headersJson } from './headers-json.js';
-import { matchRoutes } from './match-routes.js';
+import { carriesTrace } from '../telemetry/instrumentation.js';
+import { type EmitOptions, requireLength, runCallback } from './emit-options.js';
 import type { StorableEvent } from './store/event-store.js';
 import { readAsReceived, validateEvent } from './validate-event.js';
-
-const MAX_ID_CHARACTERS = 255;
 
 /**
  * Checks one event completely before any SQL is sent, so that the caller's transaction stays usable when it is refused.
  * The content is taken before the first await, because the caller may change the event afterwards.
  *
- * @param trace headers of the active span; the caller's own go before.
+ * @param trace headers of the active span; trace headers from the caller take precedence.
  * @throws InvalidEventError, UnserializablePayloadError, LimitExceededError, UnroutedEventError
  */
 export async function prepareEvent(
@@ -57,7 +55,7 @@ export async function prepareEvent(
     await validate?.();
     return storable;
   } catch (error) {
-    await validation; // a broken rule is the likely cause of any other error
+    await validation; // a validation failure is the likely cause of any other error
     throw error;
   }
 }
@@ -83,14 +81,6 @@ function contentOf(
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
   };
-}
-
-export function definitionOf(event: object): EventDefinition {
-  const definition = findEventDefinition(event.constructor);
-  if (definition !== undefined) return definition;
-  throw new InvalidEventError(
-    `${event.constructor?.name ?? 'this value'} is not an outbox event. Emit an instance of a class decorated with @OutboxEvent.`,
-  );
 }
 
 function idFor({ deliverAt, delayMs }: EmitOptions): string {
@@ -121,9 +111,71 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
   return text;
 }
 
-/** Counts as PostgreSQL does: an emoji is one character, although JavaScript stores it in two units. */
-export function requireLength(field: string, value: string): void {
-  if (value.length <= MAX_ID_CHARACTERS) return;
-  const characters = [...value].length;
-  if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, 'characters');
+const MAX_HEADER_BYTES = 16_384;
+
+/** Merges an event's headers. Those of the call override those of the module, which override the automatic ones. */
+export function headersJson(
+  event: object,
+  emit: EmitOptions,
+  options: ResolvedOptions,
+  trace: EventHeaders | undefined,
+): string {
+  let headers = emit.headers ?? {};
+  let json = toCheckedJson(headers);
+  if (options.headers !== undefined) {
+    headers = { ...moduleHeaders(event, options.headers), ...headers };
+    json = toCheckedJson(headers);
+  }
+  // Automatic headers are omitted if they do not fit, so that they never fail an emit.
+  for (const automatic of [trace && !carriesTrace(headers) ? trace : undefined, causationHeaders()]) {
+    if (automatic === undefined) continue;
+    const extended = automatic === trace ? { ...headers, ...trace } : { ...automatic, ...headers };
+    const { text, bytes } = toPayloadJson(extended, Number.MAX_SAFE_INTEGER, 'headers');
+    if (bytes <= MAX_HEADER_BYTES) [headers, json] = [extended, text];
+  }
+  return json;
+}
+
+function moduleHeaders(event: object, headersOf: NonNullable<ResolvedOptions['headers']>): EventHeaders {
+  const name = 'The "headers" function of OutboxModule';
+  const headers = runCallback(name, () => headersOf(event)) ?? {};
+  if (typeof headers !== 'object' || Symbol.iterator in headers) {
+    throw new InvalidEventError(`${name} must return a plain object or undefined. Nothing was stored.`);
+  }
+  return Object.fromEntries(Object.entries(headers).filter((entry): entry is [string, string] => entry[1] != null));
+}
+
+function toCheckedJson(headers: EventHeaders): string {
+  for (const [name, value] of Object.entries(headers)) {
+    if (typeof value !== 'string')
+      throw new InvalidEventError(`header "${name}" is not a string. Header values must be strings.`);
+  }
+  const { text, bytes } = toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
+  if (bytes > MAX_HEADER_BYTES) throw new LimitExceededError('headers', bytes, MAX_HEADER_BYTES, 'bytes');
+  return text;
+}
+
+/**
+ * Returns the destinations of the routes that accept an event.
+ *
+ * @throws InvalidEventError unless each `when` returns a boolean, so that a missing `return` cannot drop events.
+ */
+function matchRoutes(routes: readonly RouteOptions[], event: object, headers: EventHeaders): string[] {
+  const matching = routes.filter((route) => {
+    if (route.when === undefined) return true;
+    const name = `The "when" function of the route from ${event.constructor.name} to ${JSON.stringify(route.to)}`;
+    const result = runCallback(name, () => route.when?.(event, headers));
+    if (typeof result === 'boolean') return result;
+    throw new InvalidEventError(`${name} returned ${typeof result}, so nothing was stored. Return true or false.`);
+  });
+  return [...new Set(matching.flatMap(({ to }) => to))];
+}
+
+/** The advice in the error message for an event type without a route. */
+export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptions): string {
+  const listener = unroutedListeners.find(({ events }) =>
+    events.some((event) => requireEventDefinition(event).type === type),
+  );
+  if (listener === undefined) return 'Add it to "routes" of OutboxModule, or add its listener to "providers".';
+  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: { transport: new InProcessTransport() }.`;
 }

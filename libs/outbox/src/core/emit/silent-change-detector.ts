@@ -9,9 +9,9 @@ interface ChangeEvent {
 }
 
 /**
- * Helps during development against the fault that an outbox cannot prevent: forgetting to emit. Warns when a
- * transaction changed rows of a watched entity and committed without an event. Sees what goes through TypeORM's
- * entities, not raw SQL. It never throws and never delays a transaction.
+ * A development aid that detects a forgotten emit. Warns when a transaction changed rows of a watched entity and
+ * committed without an event. It sees changes to TypeORM entities, but not raw SQL. It never throws and never delays a
+ * transaction.
  */
 export class SilentChangeDetector {
   private readonly changed = new WeakMap<QueryRunner, Set<string>>();

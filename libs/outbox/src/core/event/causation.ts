@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { EventHeaders } from './envelope.js';
+import { type EventHeaders, TRACE_HEADERS } from './envelope.js';
 
 const CORRELATION_ID = 'correlation-id';
 const CAUSATION_ID = 'causation-id';
@@ -33,5 +33,5 @@ export function causationHeaders(): EventHeaders | undefined {
 
 /** Whether the library sets this header anew for each event, for its cause or its trace. */
 export function isPerEventHeader(name: string): boolean {
-  return [CORRELATION_ID, CAUSATION_ID, 'traceparent', 'tracestate'].includes(name);
+  return [CORRELATION_ID, CAUSATION_ID, ...TRACE_HEADERS].includes(name);
 }

@@ -1,14 +1,11 @@
-import { type CloudEvent, requireCloudEvent } from './cloud-event-rules.js';
-import type { EventEnvelope, EventHeaders } from './envelope.js';
+import { fullFormats } from 'ajv-formats/dist/formats.js';
+import { InvalidEventError } from '../support/errors/event-errors.js';
+import { type EventEnvelope, type EventHeaders, type ReceivedEvent, TRACE_HEADERS } from './envelope.js';
 import { peekJson } from './exact-json.js';
 import { isObject } from './json-object.js';
-import type { ReceivedEvent } from './received-event.js';
 
 /** Digits of a padded sequence: CloudEvents asks that `sequence` sorts as text, and 19 hold every bigint. */
 const SEQUENCE_DIGITS = 19;
-
-/** Headers with an attribute of their own, because CloudEvents names them (distributed tracing extension). */
-const TRACE_HEADERS: readonly string[] = ['traceparent', 'tracestate'];
 
 /**
  * The event as a CloudEvent 1.0. `subject` and the extension `partitionkey` are the aggregate's id; `aggregatetype`,
@@ -40,7 +37,7 @@ export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): C
   });
 }
 
-/** Reads a validated CloudEvent of any producer; what only ours sends is undefined for the others. */
+/** Reads a validated CloudEvent of any producer; fields that only this library sends may be undefined. */
 export function cloudEventToReceivedEvent(event: CloudEvent): ReceivedEvent {
   const version = event.dataversion;
   return {
@@ -62,7 +59,7 @@ function isTrace([name, value]: readonly [string, string]): boolean {
   return value !== '' && TRACE_HEADERS.includes(name);
 }
 
-/** By entries, because an assignment to "__proto__" would set the prototype instead of a header. */
+/** Uses `fromEntries`, because an assignment to "__proto__" would set the prototype instead of a header. */
 function readHeaders(event: CloudEvent): EventHeaders {
   const others = Object.entries(parseHeaders(readText(event, 'outboxheaders')));
   const traces = TRACE_HEADERS.flatMap((name) => {
@@ -72,7 +69,7 @@ function readHeaders(event: CloudEvent): EventHeaders {
   return Object.fromEntries([...others, ...traces]);
 }
 
-/** Headers are an extra: a foreign producer's `outboxheaders` that is no JSON object counts as none. */
+/** Parses `outboxheaders`. Another producer may send a value that is not a JSON object, which is ignored. */
 export function parseHeaders(text: string | undefined): EventHeaders {
   const parsed = text === undefined ? undefined : peekJson(text);
   const entries = isObject(parsed) ? Object.entries(parsed) : [];
@@ -86,4 +83,101 @@ export function parseSequence(text: string | undefined): bigint | undefined {
 function readText(event: CloudEvent, attribute: string): string | undefined {
   const value = event[attribute];
   return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+/** A CloudEvent 1.0 with JSON data. Other members are extensions. */
+export interface CloudEvent {
+  readonly id: string;
+  readonly source: string;
+  readonly type: string;
+  readonly subject?: string;
+  readonly time?: string;
+  readonly data?: unknown;
+  readonly [attribute: string]: unknown;
+}
+
+type Attributes = Readonly<Record<string, unknown>>;
+
+/** The message names the first attribute that breaks a rule. */
+export class InvalidCloudEventError extends InvalidEventError {}
+
+// The package gives all formats one union type. These are the members that the three formats have.
+const FORMATS = {
+  'uri-reference': (text: string): boolean => (fullFormats['uri-reference'] as RegExp).test(text),
+  uri: fullFormats.uri as (text: string) => boolean,
+  'date-time': (fullFormats['date-time'] as { validate: (text: string) => boolean }).validate,
+};
+
+interface TextAttribute {
+  readonly name: string;
+  readonly isRequired?: boolean;
+  readonly format?: keyof typeof FORMATS;
+}
+
+const TEXT_ATTRIBUTES: readonly TextAttribute[] = [
+  { name: 'id', isRequired: true },
+  { name: 'source', isRequired: true, format: 'uri-reference' },
+  { name: 'specversion', isRequired: true },
+  { name: 'type', isRequired: true },
+  { name: 'datacontenttype' },
+  { name: 'dataschema', format: 'uri' },
+  { name: 'subject' },
+  { name: 'time', format: 'date-time' },
+];
+
+/** Members that are not extensions. The last two belong to CloudEvents 0.3. */
+const RESERVED: ReadonlySet<string> = new Set([
+  ...TEXT_ATTRIBUTES.map(({ name }) => name),
+  'data',
+  'data_base64',
+  'datacontentencoding',
+  'schemaurl',
+]);
+
+const EXTENSION_NAME = /^[a-z0-9]+$/;
+
+/**
+ * Accepts the same events as the CloudEvents SDK for JavaScript, which limits the versions of Node that it installs on.
+ *
+ * @throws InvalidCloudEventError
+ */
+export function requireCloudEvent(attributes: Attributes): CloudEvent {
+  const problem = findProblem(attributes);
+  if (problem !== undefined) throw new InvalidCloudEventError(problem);
+  return attributes as CloudEvent; // findProblem() has checked each member
+}
+
+export function isUriReference(value: unknown): boolean {
+  return typeof value === 'string' && value !== '' && FORMATS['uri-reference'](value);
+}
+
+function findProblem(attributes: Attributes): string | undefined {
+  if (attributes.schemaurl) return 'schemaurl is not an attribute of version 1.0';
+  for (const name of Object.keys(attributes)) {
+    if (RESERVED.has(name)) continue;
+    if (!EXTENSION_NAME.test(name)) return `invalid extension name: ${name}`;
+    if (!isExtensionValue(attributes[name])) return `invalid extension value: ${attributes[name]}`;
+  }
+  for (const attribute of TEXT_ATTRIBUTES) {
+    const problem = findTextProblem(attribute, attributes[attribute.name]);
+    if (problem !== undefined) return problem;
+  }
+  const { data } = attributes;
+  return typeof data === 'number' && !Number.isFinite(data) ? 'data must be a finite number' : undefined;
+}
+
+function findTextProblem({ name, isRequired, format }: TextAttribute, value: unknown): string | undefined {
+  // Producers send an empty time for an unknown one.
+  if (value === undefined || (name === 'time' && !value)) {
+    return isRequired ? `must have required property '${name}'` : undefined;
+  }
+  if (typeof value !== 'string') return `${name} must be string`;
+  if (value === '') return `${name} must NOT have fewer than 1 characters`;
+  return format === undefined || FORMATS[format](value) ? undefined : `${name} must match format "${format}"`;
+}
+
+function isExtensionValue(value: unknown): boolean {
+  return (
+    typeof value === 'string' || typeof value === 'boolean' || typeof value === 'object' || Number.isInteger(value)
+  );
 }

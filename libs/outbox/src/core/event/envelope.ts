@@ -1,3 +1,5 @@
+import { v7 } from 'uuid';
+
 /** String metadata of an event, such as the trace context, tenant or correlation id. */
 export type EventHeaders = Readonly<Record<string, string>>;
 
@@ -19,4 +21,36 @@ export interface EventEnvelope {
   readonly sequence: bigint | undefined;
   /** Database time at which the row was written. */
   readonly createdAt: Date;
+}
+
+/** The W3C Trace Context headers. Other propagated headers, such as baggage, are not meant for every receiver. */
+export const TRACE_HEADERS: readonly string[] = ['traceparent', 'tracestate'];
+
+/** An event as a consumer receives it. Optional fields depend on the producer. */
+export interface ReceivedEvent {
+  /** The stable event id, which the consumer uses to detect duplicates. */
+  readonly id: string;
+  /** The producer (CloudEvents `source`). */
+  readonly source: string;
+  readonly type: string;
+  readonly payload: unknown;
+  /** Set by a source whose payload differs between deliveries. A duplicate must match this instead of the payload. */
+  readonly stableContent?: unknown;
+  readonly headers: EventHeaders;
+  readonly version: number;
+  readonly aggregateType: string | undefined;
+  readonly aggregateId: string | undefined;
+  /** Position among the ordered events of its aggregate, from 1 without gaps. */
+  readonly sequence: bigint | undefined;
+  readonly createdAt: Date | undefined;
+}
+
+/** A new event id: UUID version 7 (RFC 9562), so that ids of one process sort by the time they were made. */
+export function newEventId(): string {
+  return v7();
+}
+
+/** An id for a scheduled event. It carries the due time, so that the event enters the log's partition of that day. */
+export function newEventIdAt(dueAtMs: number): string {
+  return v7({ msecs: Math.floor(dueAtMs) });
 }

@@ -1,5 +1,7 @@
+import { InvalidEventError } from '../support/errors/event-errors.js';
 import 'reflect-metadata';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { copyJson } from './json-object.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
 // biome-ignore lint/suspicious/noExplicitAny: a class type must accept every constructor signature.
@@ -55,7 +57,7 @@ export function setAggregateIdProperty(prototype: object, property: string | sym
 
 /** The definition that `@OutboxEvent` gave this very class, or undefined. A subclass needs a decorator of its own. */
 export function findEventDefinition(eventClass: unknown): EventDefinition | undefined {
-  // What stands in a property "constructor" need not be a class.
+  // An object's "constructor" property need not be a class.
   if (typeof eventClass !== 'function') return undefined;
   return Reflect.getOwnMetadata(DEFINITION, eventClass) as EventDefinition | undefined;
 }
@@ -84,4 +86,40 @@ export function requireEventDefinition(eventClass: EventClass): EventDefinition 
 /** Name of the property that carries `@AggregateId`, its own or an inherited one. */
 export function aggregateIdProperty(eventClass: EventClass): string | symbol | undefined {
   return Reflect.getMetadata(AGGREGATE_ID, eventClass.prototype) as string | symbol | undefined;
+}
+
+/** @throws ConfigurationError unless the steps lead to `version` without a gap. */
+export function requireUpcastChain(where: string, version: number, upcast: Upcast): void {
+  for (let from = version - Object.keys(upcast).length; from < version; from += 1) {
+    if (from >= 1 && typeof upcast[from] === 'function') continue;
+    throw new ConfigurationError(
+      `${where}: "upcast" has the keys ${Object.keys(upcast).join(', ')}, but the class is version ${version}. Give it one function for each earlier version, without gaps; key 1 converts version 1 to version 2.`,
+    );
+  }
+}
+
+/**
+ * Chooses among the classes of one type, given in ascending order of version. A class without `upcast` also reads older
+ * versions, and newer ones if it is the only class, because most changes only add fields.
+ */
+export function chooseVersion(classes: readonly EventDefinition[], version: number): EventDefinition | undefined {
+  return (
+    classes.find((one) => one.version === version) ??
+    classes.find(({ upcast }) => upcast?.[version] !== undefined) ??
+    classes.find((one) => one.upcast === undefined && (one.version > version || classes.length === 1))
+  );
+}
+
+/** Converts a copy of the payload to the version of the class. */
+export async function upcastPayload(upcast: Upcast, version: number, payload: unknown): Promise<unknown> {
+  const step = upcast[version];
+  return step === undefined ? payload : upcastPayload(upcast, version + 1, await step(copyJson(payload)));
+}
+
+export function definitionOf(event: object): EventDefinition {
+  const definition = findEventDefinition(event.constructor);
+  if (definition !== undefined) return definition;
+  throw new InvalidEventError(
+    `${event.constructor?.name ?? 'this value'} is not an outbox event. Emit an instance of a class decorated with @OutboxEvent.`,
+  );
 }

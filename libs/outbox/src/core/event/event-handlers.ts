@@ -1,6 +1,6 @@
-import type { ReceivedEvent } from './received-event.js';
+import type { ReceivedEvent } from './envelope.js';
 
-/** Under which an application provides its EventHandlers. Shared by all copies of this package. */
+/** Injection token of an application's EventHandlers. Shared by all copies of this package. */
 export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');
 
 /** One call of a handler, as `@InboxAttempt()` provides it. */
@@ -24,7 +24,7 @@ export interface BatchDelivery {
   readonly attempt: number;
 }
 
-/** `held`: it was not tried to the end, and spends no attempt. */
+/** `held` means that the event was not tried or was interrupted, which costs no attempt. */
 export type BatchOutcome = 'processed' | 'duplicate' | 'held' | { readonly error: unknown };
 
 /** Limits the handlers that run at once. Both methods return a function that frees the slot. */
@@ -36,7 +36,7 @@ export interface HandlerSlots {
   occupy(consumer: string): () => void;
 }
 
-/** What one consumer of this application can do with events. */
+/** The in-process transport's access to the listeners of this application. */
 export interface EventHandlers {
   /**
    * Undefined if the consumer takes no connection. Like the other optional methods, it is absent in an older copy of
@@ -52,6 +52,6 @@ export interface EventHandlers {
   /** Types that the handlers of a consumer take; undefined when it has none. */
   typesOf(consumer: string): ReadonlySet<string> | undefined;
 
-  /** Processes an event once. Rejects with what kept it from being processed; nothing is recorded then. */
+  /** Processes an event once. If it rejects, the event is not recorded as processed. */
   handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'>;
 }

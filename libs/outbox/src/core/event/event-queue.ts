@@ -1,6 +1,6 @@
 import type { FieldPath } from './sensitive/sensitive.decorator.js';
 
-/** Under which each outbox provides its EventQueue. */
+/** Injection token of each outbox's EventQueue. */
 export const EVENT_QUEUE = Symbol.for('nestjs-transactional-outbox:event-queue');
 
 /** An event that the inbox has received, for the dispatcher to deliver to one listener. */
@@ -26,7 +26,10 @@ export interface EventQueue {
   delivers(destination: string): boolean;
   /** Resolves after the commit, with false for a duplicate. */
   add(event: QueuedEvent): Promise<boolean>;
-  /** Deletes the received events of an aggregate, in the current transaction if there is one. Also counts those that name none. */
+  /**
+   * Deletes the received events of an aggregate, in the current transaction if there is one. `unattributed` counts
+   * received events without an aggregate.
+   */
   erase(
     request: Readonly<Record<'aggregateType' | 'aggregateId' | 'by' | 'reason', string>> & {
       readonly dryRun?: boolean;

@@ -36,7 +36,10 @@ export function parseExactJson(text: string): unknown {
   return value;
 }
 
-/** The same for the text of a `jsonb` value, which has no repeated names and no exponents, and rarely needs the scan. */
+/**
+ * Like `parseExactJson`, for the text of a `jsonb` value, which has no repeated names and no exponents, and rarely
+ * needs the scan.
+ */
 export function parseStoredJson(text: string): unknown {
   return /(?:^|[ [])-?[\d.]{16}/.test(text) ? parseExactJson(text) : JSON.parse(text);
 }

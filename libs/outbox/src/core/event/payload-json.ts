@@ -4,13 +4,13 @@ import { LimitExceededError, UnserializablePayloadError } from '../support/error
 const MAX_DEPTH = 500;
 
 /** JSON text of a payload and its size as UTF-8. */
-export interface PayloadJson {
+interface PayloadJson {
   readonly text: string;
   readonly bytes: number;
 }
 
 /**
- * Turns a payload into JSON and refuses whatever JSON would change or drop in silence, or jsonb could not keep.
+ * Turns a payload into JSON and rejects values that JSON would silently change or drop, or that jsonb cannot store.
  *
  * Follows JSON.stringify for `toJSON` (so a valid Date becomes ISO text) and leaves out object properties that are
  * `undefined`, which is what an absent optional field is. Refuses: BigInt, symbols, functions, NaN and infinities,
@@ -68,7 +68,7 @@ function copyObject(value: object, path: string, key: string, ancestors: Set<obj
       const replaced: unknown = guarded(path, () => toJson.call(value, key));
       if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, path, key, ancestors);
       if (replaced !== value && ancestors.has(replaced)) throw circularReference(path);
-      // As JSON.stringify does, which asks once: toJSON may answer with another instance of the same class.
+      // Like JSON.stringify, call toJSON only once: it may return another instance of the same class.
       return copyMembers(replaced, path, ancestors);
     }
     return copyMembers(value, path, ancestors);

@@ -1,7 +1,6 @@
 import { type ValidationError, validate } from 'class-validator';
-import { sensitiveValues } from './sensitive/mask.js';
-import { maskText } from './sensitive/mask-text.js';
-import { sensitivePaths } from './sensitive/sensitive-paths.js';
+import { maskText, sensitiveValues } from './sensitive/mask.js';
+import { sensitivePaths } from './sensitive/sensitive.decorator.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */

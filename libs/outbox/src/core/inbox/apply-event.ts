@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import { toEventInstance } from './event-instance.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';

@@ -1,8 +1,8 @@
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventDefinition } from '../event/event-definition.js';
+import { chooseVersion, upcastPayload } from '../event/event-definition.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isObject } from '../event/json-object.js';
-import type { ReceivedEvent } from '../event/received-event.js';
-import { chooseVersion, upcastPayload } from '../event/versions.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError } from '../support/errors/inbox-errors.js';
 import { RetryLaterError } from '../support/errors/retry-control.js';

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import { describeError, storableText } from '../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { logLine } from '../support/runtime/log-line.js';

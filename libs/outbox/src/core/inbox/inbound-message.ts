@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/event-handlers.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import { describeError } from '../support/errors/describe-error.js';
 import { InboxRefusedError } from '../support/errors/inbox-errors.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';

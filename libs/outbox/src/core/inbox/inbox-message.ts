@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 
 /** An event for one consumer. */
 export interface InboxMessage {

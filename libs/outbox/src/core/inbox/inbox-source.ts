@@ -1,5 +1,5 @@
 import type { InjectionToken } from '@nestjs/common';
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 
 /** An HTTP request or a broker message, as a source sees it. */
 export interface SourceMessage {

@@ -1,11 +1,9 @@
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventClass, EventDefinition } from '../event/event-definition.js';
 import { instantiate } from '../event/instantiate.js';
 import { isObject } from '../event/json-object.js';
-import type { ReceivedEvent } from '../event/received-event.js';
-import { sensitiveValues } from '../event/sensitive/mask.js';
-import { maskText } from '../event/sensitive/mask-text.js';
-import { type FieldPath, marksOf } from '../event/sensitive/sensitive.decorator.js';
-import { sensitivePaths } from '../event/sensitive/sensitive-paths.js';
+import { maskText, sensitiveValues } from '../event/sensitive/mask.js';
+import { type FieldPath, marksOf, sensitivePaths } from '../event/sensitive/sensitive.decorator.js';
 
 /** A handler, as far as its event classes are known. */
 export interface WithClasses {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
 import { toPayloadJson } from '../event/payload-json.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import type { FieldPath } from '../event/sensitive/sensitive.decorator.js';
 import type { ApplyEvent } from './apply-event.js';
 import { positionOf } from './order/position.js';

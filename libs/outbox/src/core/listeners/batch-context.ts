@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isPerEventHeader } from '../event/causation.js';
-import type { EventHeaders } from '../event/envelope.js';
+import type { EventHeaders, ReceivedEvent } from '../event/envelope.js';
 import { isPlainObject } from '../event/json-object.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 

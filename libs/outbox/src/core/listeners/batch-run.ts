@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome } from '../event/event-handlers.js';
 import { copyJson } from '../event/json-object.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { positionOf } from '../inbox/order/position.js';
 import { InboxUnavailableError } from '../support/errors/inbox-errors.js';

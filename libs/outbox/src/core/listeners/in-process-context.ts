@@ -1,5 +1,5 @@
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/event-handlers.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 
 /** The `@Ctx()` value for an event that is delivered in process. For a batch, it describes the first event. */
 export class InProcessContext {

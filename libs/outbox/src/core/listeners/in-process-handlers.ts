@@ -1,3 +1,4 @@
+import type { ReceivedEvent } from '../event/envelope.js';
 import type {
   BatchDelivery,
   BatchOutcome,
@@ -5,7 +6,6 @@ import type {
   HandlerAttempt,
   HandlerSlots,
 } from '../event/event-handlers.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';

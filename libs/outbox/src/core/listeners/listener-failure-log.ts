@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import { describeError } from '../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { monotonicMs } from '../support/runtime/clock.js';

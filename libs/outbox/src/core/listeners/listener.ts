@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { ListenerForm } from '../config/listener-form.js';
 import { isInaccessible } from '../database/sql-state.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt, ListenerAttempt } from '../event/event-handlers.js';
-import type { ReceivedEvent } from '../event/received-event.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';

@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import { positionOf } from '../inbox/order/position.js';
 
 /** One event of a batch listener, and what decides which call it shares. */

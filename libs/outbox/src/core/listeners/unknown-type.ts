@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../event/received-event.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import { logFailure } from '../inbox/failure.js';
 import { RetryLaterError } from '../support/errors/retry-control.js';
 import { wallClockMs } from '../support/runtime/clock.js';

@@ -1,21 +1,38 @@
-import { type Attributes, type Counter, context, type Histogram, ROOT_CONTEXT, trace } from '@opentelemetry/api';
+import {
+  type Attributes,
+  type Counter,
+  context,
+  type Histogram,
+  ROOT_CONTEXT,
+  type Span,
+  SpanKind,
+  trace,
+} from '@opentelemetry/api';
+import type { EventEnvelope } from '../event/envelope.js';
 import { monotonicMs } from '../support/runtime/clock.js';
-import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
-import { endSpan } from './end-span.js';
-import { type Publishing, startPublishSpan } from './publish-span.js';
-import { isTracing, libraryMeter } from './scope.js';
+import {
+  ATTRIBUTES,
+  DURATION_BUCKETS,
+  emitSpanOf,
+  endSpan,
+  isTracing,
+  libraryMeter,
+  libraryTracer,
+  SAME_TRACE_MAX_AGE_MS,
+  SYSTEM,
+} from './instrumentation.js';
 
-/** How an attempt can end, as it is counted. */
+/** The values of the `outbox.delivery.outcome` attribute. */
 const OUTCOMES = ['delivered', 'retry', 'defer', 'unreachable', 'dead'] as const;
 type AttemptOutcome = (typeof OUTCOMES)[number];
 
-/** What a call of a transport says of one event. */
-interface Answer {
+/** A transport's result for one event. */
+interface PublishResult {
   readonly outcome: { readonly kind: AttemptOutcome | 'held' };
   readonly isUnclassified: boolean;
 }
 
-/** What the dispatch to one destination reports. */
+/** The metrics and spans of publishing to one destination. */
 export class DestinationTelemetry {
   private readonly duration: Histogram;
   private readonly sent: Counter;
@@ -24,7 +41,7 @@ export class DestinationTelemetry {
   private readonly unclassifiedErrors: Counter;
   private readonly operation: Attributes;
 
-  /** @param attributes say which destination it is. */
+  /** @param attributes identify the destination. */
   constructor(private readonly attributes: Attributes) {
     this.operation = {
       ...attributes,
@@ -58,24 +75,24 @@ export class DestinationTelemetry {
   }
 
   /** Runs a call of the transport, which must not reject, in the span of its event, or of each event of a batch. */
-  async publishing<A extends Answer>(
-    publishings: readonly Publishing[],
+  async publishing<A extends PublishResult>(
+    attempts: readonly PublishAttempt[],
     call: () => Promise<readonly A[]>,
   ): Promise<readonly A[]> {
-    const spans = isTracing() ? publishings.map((one) => startPublishSpan(one, this.operation)) : [];
+    const spans = isTracing() ? attempts.map((one) => startPublishSpan(one, this.operation)) : [];
     const [only] = spans;
     const startedAt = monotonicMs();
-    // The spans of an instrumented client can be below one span only.
-    const answers = await (only !== undefined && spans.length === 1
+    // An instrumented client's spans can have only one parent, so a batch sets none.
+    const results = await (only !== undefined && spans.length === 1
       ? context.with(trace.setSpan(ROOT_CONTEXT, only), call)
       : call());
-    this.recordCall((monotonicMs() - startedAt) / 1000, answers);
+    this.recordCall((monotonicMs() - startedAt) / 1000, results);
     for (const [index, span] of spans.entries()) {
-      const answer = answers[index];
-      span.setAttribute(ATTRIBUTES.outcome, answer?.outcome.kind ?? 'held');
-      endSpan(span, answer && errorTypeOf(answer));
+      const result = results[index];
+      span.setAttribute(ATTRIBUTES.outcome, result?.outcome.kind ?? 'held');
+      endSpan(span, result && failureTypeOf(result));
     }
-    return answers;
+    return results;
   }
 
   attempted(outcome: AttemptOutcome, count: number): void {
@@ -90,11 +107,11 @@ export class DestinationTelemetry {
     if (count > 0) this.unclassifiedErrors.add(count, this.attributes);
   }
 
-  private recordCall(seconds: number, answers: readonly Answer[]): void {
+  private recordCall(seconds: number, results: readonly PublishResult[]): void {
     const counts = new Map<string | undefined, number>();
-    for (const answer of answers) {
-      if (answer.outcome.kind === 'held') continue;
-      const errorType = errorTypeOf(answer);
+    for (const result of results) {
+      if (result.outcome.kind === 'held') continue;
+      const errorType = failureTypeOf(result);
       counts.set(errorType, (counts.get(errorType) ?? 0) + 1);
     }
     if (counts.size === 0) return;
@@ -108,7 +125,7 @@ export class DestinationTelemetry {
     return errorType === undefined ? this.operation : { ...this.operation, [ATTRIBUTES.errorType]: errorType };
   }
 
-  /** A counter that comes into being with its first 1 never was seen to grow: an alert on its growth would be silent. */
+  /** Exports the counters as 0. An alert on an increase would miss a series that first appears with the value 1. */
   private beginAtZero(): void {
     for (const outcome of OUTCOMES) this.attempts.add(0, { ...this.attributes, [ATTRIBUTES.outcome]: outcome });
     this.lost.add(0, this.attributes);
@@ -116,8 +133,46 @@ export class DestinationTelemetry {
   }
 }
 
-/** Undefined where nothing went wrong: what is deferred or held back is only not yet possible. */
-function errorTypeOf({ outcome: { kind }, isUnclassified }: Answer): string | undefined {
+/** The `error.type` of a result. Deferred and held events are not failures. */
+function failureTypeOf({ outcome: { kind }, isUnclassified }: PublishResult): string | undefined {
   if (isUnclassified) return 'unclassified';
   return kind === 'delivered' || kind === 'defer' || kind === 'held' ? undefined : kind;
+}
+
+interface PublishAttempt {
+  /** Milliseconds since the delivery was written, by the database's clock. */
+  readonly ageMs: number;
+  /** Whether the delivery has failed before, perhaps without spending an attempt. */
+  readonly hasFailed?: boolean;
+  readonly event: {
+    readonly envelope: Pick<EventEnvelope, 'id' | 'type' | 'headers'>;
+    readonly attempt: number;
+    readonly redrives: number;
+  };
+}
+
+/**
+ * The first attempt of a recent event belongs to the trace in which its event was emitted. Any other one begins a trace
+ * of its own, with a link to that one. The span kind is CLIENT, because the message carries the context of the emit,
+ * not of the publish.
+ */
+function startPublishSpan({ ageMs, hasFailed, event }: PublishAttempt, operation: Attributes): Span {
+  const { id, type, headers } = event.envelope;
+  const emitSpan = emitSpanOf(headers);
+  const isRecent = event.attempt === 1 && !hasFailed && event.redrives === 0 && ageMs <= SAME_TRACE_MAX_AGE_MS;
+  const parent = emitSpan !== undefined && isRecent ? trace.setSpanContext(ROOT_CONTEXT, emitSpan) : ROOT_CONTEXT;
+  return libraryTracer().startSpan(
+    `publish ${operation[ATTRIBUTES.destination]}`,
+    {
+      kind: SpanKind.CLIENT,
+      attributes: {
+        ...operation,
+        [ATTRIBUTES.messageId]: id,
+        [ATTRIBUTES.eventType]: type,
+        [ATTRIBUTES.attempt]: event.attempt,
+      },
+      links: emitSpan === undefined || isRecent ? [] : [{ context: emitSpan }],
+    },
+    parent,
+  );
 }

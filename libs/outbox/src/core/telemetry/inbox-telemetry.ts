@@ -1,22 +1,35 @@
 import {
   type Attributes,
+  type Context,
   type Counter,
   context,
   type Histogram,
+  type Link,
   type ObservableResult,
+  type Span,
+  SpanKind,
   trace,
 } from '@opentelemetry/api';
+import type { EventHeaders } from '../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { ATTRIBUTES, DURATION_BUCKETS, SYSTEM } from './attributes.js';
-import { endSpan, errorTypeOf } from './end-span.js';
-import { type Processing, startProcessSpan } from './process-span.js';
-import { isTracing, libraryMeter } from './scope.js';
+import { monotonicMs, wallClockMs } from '../support/runtime/clock.js';
+import {
+  ATTRIBUTES,
+  DURATION_BUCKETS,
+  emitSpanOf,
+  endSpan,
+  errorTypeOf,
+  isTracing,
+  libraryMeter,
+  libraryTracer,
+  SAME_TRACE_MAX_AGE_MS,
+  SYSTEM,
+} from './instrumentation.js';
 
 const OUTCOMES = ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'] as const;
 type InboxOutcome = (typeof OUTCOMES)[number];
 
-/** What one inbox reports. Make it after the application has set its SDK up. */
+/** The metrics and spans of one inbox. Create it after the application has set up the OpenTelemetry SDK. */
 export class InboxTelemetry {
   private readonly duration: Histogram;
   private readonly consumed: Counter;
@@ -51,7 +64,7 @@ export class InboxTelemetry {
     });
   }
 
-  /** A counter that comes into being with its first 1 never was seen to grow: an alert on its growth would be silent. */
+  /** Exports the counters as 0. An alert on an increase would miss a series that first appears with the value 1. */
   beginAtZero(consumers: readonly string[]): void {
     for (const consumer of consumers) {
       for (const outcome of OUTCOMES) this.messages.add(0, attributesOf(consumer, outcome));
@@ -87,7 +100,7 @@ export class InboxTelemetry {
     }
   }
 
-  /** A batch was committed. Its duration belongs to no single message, and is that of the dispatcher's publish. */
+  /** Counts a committed batch. Its duration is reported by the dispatcher, as that of the publish. */
   batchCommitted(
     consumer: string,
     { processed, duplicate }: Readonly<Record<'processed' | 'duplicate', number>>,
@@ -97,7 +110,7 @@ export class InboxTelemetry {
     this.messages.add(duplicate, attributesOf(consumer, 'duplicate'));
   }
 
-  /** A message was turned away before it could be processed. */
+  /** Counts a message that was rejected before processing. */
   refused(consumer: string, error: unknown): void {
     this.messages.add(1, attributesOf(consumer, outcomeOf(error)));
   }
@@ -143,4 +156,35 @@ function outcomeOf(error: unknown): InboxOutcome {
   if (error instanceof InboxConflictError) return 'conflict';
   if (error instanceof InboxRefusedError) return 'refused';
   return error instanceof InboxUnavailableError ? 'unavailable' : 'failed';
+}
+
+interface Processing {
+  readonly consumer: string;
+  readonly event: {
+    readonly id: string;
+    readonly type: string;
+    readonly headers?: EventHeaders | undefined;
+    readonly createdAt?: Date | undefined;
+  };
+}
+
+/** A recent message is processed in the trace in which its event was emitted; an older one is linked with it. */
+function startProcessSpan({ consumer, event }: Processing, operation: Attributes): Span {
+  const { parent, links } = relationOf(event);
+  const attributes = { ...operation, [ATTRIBUTES.messageId]: event.id, [ATTRIBUTES.eventType]: event.type };
+  return libraryTracer().startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links }, parent);
+}
+
+/** Chooses the parent and links. A span may already be active, such as that of the request that brought the message. */
+function relationOf({ headers, createdAt }: Processing['event']): { readonly parent: Context; readonly links: Link[] } {
+  const surrounding = context.active();
+  const emitSpan = emitSpanOf(headers);
+  if (emitSpan === undefined) return { parent: surrounding, links: [] };
+  const active = trace.getSpanContext(surrounding);
+  const isRecent = createdAt === undefined || wallClockMs() - createdAt.getTime() <= SAME_TRACE_MAX_AGE_MS;
+  if (!isRecent || active?.traceId === emitSpan.traceId) return { parent: surrounding, links: [{ context: emitSpan }] };
+  return {
+    parent: trace.setSpanContext(surrounding, emitSpan),
+    links: active === undefined ? [] : [{ context: active }],
+  };
 }

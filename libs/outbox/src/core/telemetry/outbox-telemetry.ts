@@ -1,15 +1,19 @@
 import { type Attributes, type Counter, context, SpanKind, trace } from '@opentelemetry/api';
 import type { EventHeaders } from '../event/envelope.js';
 import { findEventDefinition } from '../event/event-definition.js';
-import { ATTRIBUTES, SYSTEM } from './attributes.js';
-import { type BacklogFigures, observeBacklog } from './backlog-gauges.js';
 import { DestinationTelemetry } from './destination-telemetry.js';
-import { endSpan, errorTypeOf } from './end-span.js';
-import { observeRelay, type RelayFigures } from './relay-gauges.js';
-import { isTracing, libraryMeter, libraryTracer } from './scope.js';
-import { traceHeadersOf } from './trace-headers.js';
+import {
+  ATTRIBUTES,
+  endSpan,
+  errorTypeOf,
+  isTracing,
+  libraryMeter,
+  libraryTracer,
+  SYSTEM,
+  traceHeadersOf,
+} from './instrumentation.js';
 
-/** What one outbox reports, from the moment an event is emitted. Make it after the application has set its SDK up. */
+/** The metrics and spans of one outbox. Create it after the application has set up the OpenTelemetry SDK. */
 export class OutboxTelemetry {
   private readonly base: Attributes;
   private readonly emittedEvents: Counter;
@@ -27,20 +31,70 @@ export class OutboxTelemetry {
     return new DestinationTelemetry({ ...this.base, [ATTRIBUTES.destination]: destination });
   }
 
-  /** @returns ends the observation. */
+  /** Reads the backlog whenever metrics are collected. Returns a function that stops observing. */
   observeBacklog(read: () => Promise<readonly BacklogFigures[]>): () => void {
-    return observeBacklog(this.base, read);
-  }
-
-  /** @returns ends the observation. */
-  observeRelay(read: () => Promise<RelayFigures | undefined>): () => void {
-    return observeRelay(this.base, read);
+    const meter = libraryMeter();
+    const oldestAge = meter.createObservableGauge('outbox.backlog.oldest_age', {
+      unit: 's',
+      description: 'Age of the oldest event that is neither delivered nor dead, or 0 if there is none.',
+    });
+    const deliveries = meter.createObservableGauge('outbox.backlog.deliveries', {
+      unit: '{delivery}',
+      description: 'Undelivered events, by state: pending, processing, expired or dead.',
+    });
+    const maxAttempts = meter.createObservableGauge('outbox.backlog.max_attempts', {
+      unit: '{attempt}',
+      description: 'The most attempts of an event that is neither delivered nor dead, or 0 if there is none.',
+    });
+    const gauges = [oldestAge, deliveries, maxAttempts];
+    const observe: Parameters<typeof meter.addBatchObservableCallback>[0] = async (result) => {
+      for (const figures of await read()) {
+        const attributes = { ...this.base, [ATTRIBUTES.destination]: figures.destination };
+        result.observe(oldestAge, (figures.oldestUndeliveredMs ?? 0) / 1000, attributes);
+        result.observe(maxAttempts, Math.max(0, ...figures.attempts.keys()), attributes);
+        const { pending, processing, expiredLeases: expired, dead } = figures;
+        for (const [state, count] of Object.entries({ pending, processing, expired, dead }))
+          result.observe(deliveries, count, { ...attributes, [ATTRIBUTES.state]: state });
+      }
+    };
+    meter.addBatchObservableCallback(observe, gauges);
+    return () => meter.removeBatchObservableCallback(observe, gauges);
   }
 
   /**
-   * Runs the storing of events in a span, whose context all of them carry from then on.
+   * Reads the relay whenever metrics are collected. In poll mode `read` returns undefined, and nothing is reported.
+   * Returns a function that stops observing.
+   */
+  observeRelay(read: () => Promise<RelayFigures | undefined>): () => void {
+    const meter = libraryMeter();
+    const reader = meter.createObservableGauge('outbox.relay.reader', {
+      unit: '{reader}',
+      description: '1 if a WAL reader is active, otherwise 0.',
+    });
+    const unread = meter.createObservableGauge('outbox.relay.unread', {
+      unit: 'By',
+      description: "WAL written since the reader's position.",
+    });
+    const retained = meter.createObservableGauge('outbox.relay.retained', {
+      unit: 'By',
+      description: 'WAL that the server retains for the reader.',
+    });
+    const observe: Parameters<typeof meter.addBatchObservableCallback>[0] = async (result) => {
+      const figures = await read();
+      if (figures === undefined) return;
+      const { isRead, unreadBytes, retainedBytes } = figures;
+      result.observe(reader, isRead ? 1 : 0, this.base);
+      if (unreadBytes !== undefined) result.observe(unread, unreadBytes, this.base);
+      if (retainedBytes !== undefined) result.observe(retained, retainedBytes, this.base);
+    };
+    meter.addBatchObservableCallback(observe, [reader, unread, retained]);
+    return () => meter.removeBatchObservableCallback(observe, [reader, unread, retained]);
+  }
+
+  /**
+   * Runs `store` in an emit span, whose context is stored in the headers of the events.
    *
-   * @param store given the headers to add; undefined when no span is active. Answers the ids of the events.
+   * @param store receives the trace headers, or undefined if no span is active, and returns the event ids.
    */
   async emitting(
     events: readonly object[],
@@ -79,4 +133,22 @@ export class OutboxTelemetry {
     for (const type of types) counts.set(type, (counts.get(type) ?? 0) + 1);
     for (const [type, count] of counts) this.emittedEvents.add(count, { ...this.base, [ATTRIBUTES.eventType]: type });
   }
+}
+
+export interface BacklogFigures {
+  readonly destination: string;
+  readonly oldestUndeliveredMs: number | undefined;
+  readonly pending: number;
+  readonly processing: number;
+  readonly expiredLeases: number;
+  readonly dead: number;
+  /** Undelivered events by their number of attempts. */
+  readonly attempts: ReadonlyMap<number, number>;
+}
+
+export interface RelayFigures {
+  readonly isRead: boolean;
+  /** Undefined when that is not known, as without a slot. */
+  readonly unreadBytes: number | undefined;
+  readonly retainedBytes: number | undefined;
 }

@@ -1,4 +1,4 @@
-import { isUriReference } from '../event/cloud-event-rules.js';
+import { isUriReference } from '../event/cloud-event.js';
 import type { EventEnvelope } from '../event/envelope.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import type { PublishOutcome } from './publish-outcome.js';

@@ -1,5 +1,5 @@
-import { isEventBridgeEvent, isSnsNotification, snsAttributes } from '../../core/event/aws-envelope.js';
 import { parseTimestamp } from '../../core/event/declared-dates.js';
+import { isEventBridgeEvent, isSnsNotification, snsAttributes } from '../../core/event/declared-type.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
 import type { InboxSource, SourceEvent, SourceMessage, SourceOptions } from '../../core/inbox/inbox-source.js';

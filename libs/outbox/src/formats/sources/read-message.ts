@@ -1,15 +1,15 @@
+import { parseHeaders, parseSequence } from '../../core/event/cloud-event.js';
+import { parseTimestamp } from '../../core/event/declared-dates.js';
 import {
+  declaredType,
   isEventBridgeEvent,
   isSnsNotification,
   type SnsNotification,
   snsAttributes,
-} from '../../core/event/aws-envelope.js';
-import { parseHeaders, parseSequence } from '../../core/event/cloud-event.js';
-import { parseTimestamp } from '../../core/event/declared-dates.js';
-import { declaredType } from '../../core/event/declared-type.js';
+} from '../../core/event/declared-type.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
 import { UNTYPED, withDeclaredType } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';

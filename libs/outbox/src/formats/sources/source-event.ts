@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../core/event/received-event.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
 import { NO_TYPE } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';

@@ -1,6 +1,11 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Readable } from 'node:stream';
 import type { AbstractHttpAdapter } from '@nestjs/core';
+import { peekJson, quoteRoundedNumbers } from '../../core/event/exact-json.js';
+import { decodeText } from '../../formats/decode-text.js';
+import { FORM, isJson, mediaTypeOf } from '../../formats/media-type.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
-import { bodyParser, type Middleware } from './express-parser.js';
+import { decompress, reportLargeBody } from './inbound-request.js';
 
 type Method = 'post' | 'put' | 'patch' | 'all';
 type RegisterRoute = (register: () => unknown, limit: number, method: Method, path: unknown) => void;
@@ -45,3 +50,83 @@ const watchResponse: Middleware = (request, response, next) => {
   if (request.method !== 'OPTIONS') withholdAcknowledgement(response);
   next();
 };
+
+interface Request extends Pick<IncomingMessage, 'headers' | 'method' | 'url'> {
+  body?: unknown;
+  rawBody?: Buffer;
+  hasMalformedJson?: boolean;
+}
+
+type Middleware = (request: Request, response: ServerResponse, next: (error?: unknown) => void) => void;
+
+const TEXT_TYPE = /^text\/|[/+]xml$/;
+
+/** Keeps any body in `rawBody`. It also sets `body`, which the inbox does not read, and never fails because of it. */
+export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middleware {
+  const rawParser = expressParser(adapter, 'raw', { limit, type: () => true });
+  const formParser = expressParser(adapter, 'urlencoded', { limit, extended: true });
+
+  async function keepBody(request: Request, response: ServerResponse): Promise<void> {
+    const { headers } = request;
+    if (headers['content-length'] === undefined && headers['transfer-encoding'] === undefined) {
+      request.rawBody ??= Buffer.alloc(0);
+    }
+    await readUndecoded(rawParser, request, response);
+    if (!Buffer.isBuffer(request.body)) return; // There is no body, or earlier middleware has read it.
+    const bytes = await decompress(request.body, headers['content-encoding'], limit);
+    const contentType = headers['content-type'] ?? '';
+    const mediaType = mediaTypeOf(contentType);
+    request.rawBody = bytes;
+    request.body = bytes;
+    if (isJson(mediaType)) {
+      const text = decodeText(bytes, contentType) ?? bytes.toString();
+      const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
+      request.hasMalformedJson = json === undefined;
+      if (json !== undefined) request.body = json;
+    } else if (mediaType === FORM) request.body = await parseForm(formParser, bytes, contentType, response);
+    else if (TEXT_TYPE.test(mediaType)) request.body = decodeText(bytes, contentType) ?? bytes;
+  }
+
+  return (request, response, next) => {
+    const fail = (error: unknown): void => {
+      reportLargeBody(error, request.url, limit);
+      next(error);
+    };
+    keepBody(request, response).then(() => next(), fail);
+  };
+}
+
+/** Obtains a parser of the application's own Express version without installing it globally. */
+function expressParser(adapter: AbstractHttpAdapter, type: 'raw' | 'urlencoded', options: object): Middleware {
+  const parsers: Middleware[] = [];
+  const collector = Object.create(adapter, { use: { value: (parser: Middleware) => parsers.push(parser) } });
+  collector.useBodyParser(type, false, options);
+  return parsers[0] as Middleware; // useBodyParser() calls use() once
+}
+
+/** Hides the content encoding from the parser, which rejects encodings that it does not know. */
+function readUndecoded(parser: Middleware, request: Request, response: ServerResponse): Promise<void> {
+  const { headers } = request;
+  const encoding = headers['content-encoding'];
+  if (encoding === undefined) return runMiddleware(parser, request, response);
+  headers['content-encoding'] = 'identity';
+  return runMiddleware(parser, request, response).finally(() => {
+    headers['content-encoding'] = encoding;
+  });
+}
+
+/** The parser needs a stream, and the request has been read. Returns the bytes if the parser rejects them. */
+function parseForm(parser: Middleware, bytes: Buffer, contentType: string, response: ServerResponse): Promise<unknown> {
+  const headers = { 'content-type': contentType, 'content-length': String(bytes.length) };
+  const copy: Request = Object.assign(Readable.from([bytes]), { headers });
+  return runMiddleware(parser, copy, response).then(
+    () => copy.body,
+    () => bytes,
+  );
+}
+
+function runMiddleware(middleware: Middleware, request: Request, response: ServerResponse): Promise<void> {
+  return new Promise((resolve, reject) => {
+    middleware(request, response, (error) => (error ? reject(error) : resolve()));
+  });
+}

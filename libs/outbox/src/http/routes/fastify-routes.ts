@@ -5,9 +5,7 @@ import type { PlatformResponse } from '../../core/support/runtime/rewrite-status
 import { decodeText } from '../../formats/decode-text.js';
 import { isJson } from '../../formats/media-type.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
-import { decompress } from './decompress.js';
-import { headerOf, type InboundRequest, mediaTypeOfRequest } from './inbound-request.js';
-import { reportLargeBody } from './report-large-body.js';
+import { decompress, headerOf, type InboundRequest, mediaTypeOfRequest, reportLargeBody } from './inbound-request.js';
 
 type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
 type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;

@@ -1,8 +1,9 @@
 import { type CanActivate, type ExecutionContext, Logger } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
+import type { EntityManager } from 'typeorm';
 import type { EventQueue } from '../../core/event/event-queue.js';
-import type { ApplyEvent } from '../../core/inbox/apply-event.js';
+import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage } from '../../core/inbox/inbound-message.js';
@@ -11,12 +12,19 @@ import { MAX_ROUTE_BYTES } from '../../core/inbox/nest/consumer.decorator.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
 import { storeForLater } from '../../core/inbox/stored-event.js';
+import { InboxUnavailableError } from '../../core/support/errors/inbox-errors.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { outsideTransaction } from '../../core/transaction/ambient-context.js';
+import {
+  checkDeferredConstraints,
+  isReplaceable,
+  isTestTransaction,
+  rollbackOf,
+} from '../../core/transaction/outer-transaction.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import { allowAcknowledgement, withholdAcknowledgement } from './acknowledgement.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { HttpSender } from './http-sender.js';
-import { applyBehindMiddleware } from './request-transaction.js';
 
 /** Receives events over HTTP, on Express and on Fastify. */
 export class HttpAdapter extends RequestReceiver implements CanActivate {
@@ -34,7 +42,7 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     this.verifier = new WebhookVerifier(handlers.inbox.options);
   }
 
-  /** Makes it the first global guard. Call it before Nest registers the routes. */
+  /** Installs this adapter as the first global guard. Call it before Nest registers the routes. */
   watchResponses(config: ApplicationConfig): this {
     if (this.handlers.guardedMethods.some(({ isRoute }) => isRoute)) config.getGlobalGuards().unshift(this);
     return this;
@@ -129,4 +137,41 @@ function unsupportedContext(context: ExecutionContext, where: string): Configura
   return new ConfigurationError(
     `InboxGuard does not support the context ${context.switchToRpc().getContext()?.constructor.name} of ${where}. The guide "Consuming from brokers" lists the supported servers. OutboxTestingModule does not consume from brokers.`,
   );
+}
+
+const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
+
+/** Whether a route's middleware has ever tried to commit after the 503 below. If it only rolls back, an event needs a 2xx. */
+const commitsAfter503 = new WeakMap<GuardedHandler, boolean>();
+
+/**
+ * For a request that arrives in a transaction of middleware, which commits only after the response. The route uses its own
+ * transaction instead, unless the handler may depend on what the middleware did, such as setting a tenant. It then joins,
+ * and leaves the acknowledgement to the next delivery, which is a duplicate if the commit succeeded.
+ */
+function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
+  return async (handler, event, call) => {
+    const apply = () => applyInTransaction(handler, event, call);
+    if (!outer.queryRunner?.isTransactionActive || isTestTransaction(outer)) return apply();
+    if (isReplaceable(outer)) return outsideTransaction(apply);
+    const applied = await applyInTransaction(handler, event, async (input) => {
+      const result = await call(input);
+      await checkDeferredConstraints(outer);
+      return result;
+    });
+    if (applied.outcome === 'duplicate') return applied;
+    if (commitsAfter503.get(handler) === false) {
+      new Logger('Inbox').warn(
+        `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
+      );
+      return applied;
+    }
+    void rollbackOf(outer).then((rollback) => {
+      if (!commitsAfter503.get(handler)) commitsAfter503.set(handler, rollback?.hasTriedCommit ?? true);
+    });
+    throw new InboxUnavailableError(
+      `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. ${ADVICE}`,
+      handler.inbox.options.retryAfterSeconds,
+    );
+  };
 }

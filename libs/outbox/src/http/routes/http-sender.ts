@@ -1,8 +1,8 @@
 import type { Writable } from 'node:stream';
 import { HttpException } from '@nestjs/common';
 import type { AbstractHttpAdapter } from '@nestjs/core';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/event-handlers.js';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { Failure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
@@ -85,7 +85,7 @@ export class HttpSender implements Sender {
   /** `Retry-After` alone pauses the whole endpoint. The second header limits the delay to this event. */
   private setRetryHeaders(error: InboxUnavailableError): void {
     this.platform.setHeader(this.response, 'retry-after', String(error.retryAfterSeconds));
-    // A replica that is shutting down closes its own pool, which says nothing about the other replicas.
+    // A replica that is shutting down closes its own pool, while the other replicas may be healthy.
     const isOnlyThisReplica = error instanceof DatabaseOutageError && this.handler.inbox.shutdown.signal.aborted;
     if (concernsEveryEvent(error) && !isOnlyThisReplica) return;
     const delayMs = error instanceof RetryLaterError ? error.delayMs : error.retryAfterSeconds * 1000;

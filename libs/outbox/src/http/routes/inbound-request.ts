@@ -1,5 +1,9 @@
+import { promisify } from 'node:util';
+import zlib from 'node:zlib';
+import { Logger, PayloadTooLargeException } from '@nestjs/common';
 import { InboxOutageError } from '../../core/inbox/outage-errors.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
+import { logLine } from '../../core/support/runtime/log-line.js';
 import { isJson, mediaTypeOf } from '../../formats/media-type.js';
 
 /** The members of Express and Fastify requests that the inbox uses. */
@@ -84,6 +88,41 @@ function parserFor(platform: string, mediaType: string): string {
     if (!isJson(mediaType)) return ` and call app.useBodyParser('raw', { type: () => true }) before it listens`;
     return ` and call app.useBodyParser('json', { type: ['application/json', 'application/*+json'] }) before it listens`;
   }
-  // Nest has a parser of its own for this one, which must not be replaced by one that leaves the body unparsed.
+  // Nest has its own parser for application/json, which must not be replaced by one that leaves the body unparsed.
   return mediaType === 'application/json' ? '' : ` and call app.useBodyParser('${mediaType}') before it listens`;
+}
+
+type Decompressor = (bytes: Buffer, options: { maxOutputLength: number }, done: zlib.CompressCallback) => void;
+
+const DECOMPRESSORS: ReadonlyMap<string, Decompressor | undefined> = new Map([
+  ['gzip', zlib.unzip],
+  ['x-gzip', zlib.unzip],
+  ['deflate', zlib.unzip],
+  ['br', zlib.brotliDecompress],
+  ['zstd', Reflect.get(zlib, 'zstdDecompress')], // since Node 22.15
+]);
+
+/**
+ * Undoes the content encoding of a body. Returns the body unchanged if it is not compressed as declared: some senders
+ * put a charset into that header, and a plugin may have decompressed the body already.
+ *
+ * @throws PayloadTooLargeException if the result exceeds `maxBytes`.
+ */
+export async function decompress(bytes: Buffer, encoding: string | undefined, maxBytes: number): Promise<Buffer> {
+  const decompressor = DECOMPRESSORS.get(encoding?.toLowerCase() ?? '');
+  if (decompressor === undefined) return bytes;
+  try {
+    return await promisify(decompressor)(bytes, { maxOutputLength: maxBytes });
+  } catch (error) {
+    if (Object(error).code !== 'ERR_BUFFER_TOO_LARGE') return bytes;
+    throw new PayloadTooLargeException(`The decompressed body exceeds the limit of ${maxBytes} bytes.`);
+  }
+}
+
+/** The parser rejects a large body before the inbox sees it, with an error that names neither the route nor the option. */
+export function reportLargeBody(error: unknown, url: string | undefined, limit: number): void {
+  if (!(error instanceof PayloadTooLargeException) && Object(error).statusCode !== 413) return;
+  // The query can hold a token.
+  const fields = { path: url?.split('?')[0], maxBodyBytes: limit };
+  new Logger('Inbox').warn(logLine('request refused, its body is larger than the limit', fields));
 }

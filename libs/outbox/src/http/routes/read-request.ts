@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../core/event/received-event.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { withExactNumbers } from '../../formats/exact-numbers.js';

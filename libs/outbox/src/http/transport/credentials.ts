@@ -1,10 +1,10 @@
+import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { NonRetryableError, RetryLaterError } from '../../core/support/errors/retry-control.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
 import { untilAborted } from '../../core/support/runtime/until-aborted.js';
 import { type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
-import { requireStaticHeaders } from './static-headers.js';
 import { WebhookSigner } from './webhook-signer.js';
 
 /** Computes an option for each attempt. `signal` aborts when the transport stops waiting. */
@@ -84,4 +84,51 @@ function codeOf(error: unknown): string {
       (text) => typeof text === 'string' && /^([A-Z_]{1,60}|[A-Za-z]{0,40}Error)$/.test(text),
     ) ?? 'no code'
   );
+}
+
+/** Names that the transport or the connection sets; a second value could break framing or the signature. */
+const RESERVED_HEADERS = new Set([
+  'content-type',
+  'content-length',
+  'host',
+  'webhook-id',
+  'webhook-timestamp',
+  'webhook-signature',
+  'connection',
+  'keep-alive',
+  'transfer-encoding',
+  'upgrade',
+  'expect',
+]);
+
+/**
+ * Headers in lower case.
+ *
+ * @throws ConfigurationError with the name, never the value, of a header that is reserved, malformed or given twice.
+ */
+export function requireStaticHeaders(headers: Readonly<Record<string, string>>): Record<string, string> {
+  const accepted = new Map<string, string>();
+  for (const [given, value] of Object.entries(headers)) {
+    const name = given.toLowerCase();
+    if (RESERVED_HEADERS.has(name)) throw invalidHeader(given, 'is set by the transport. Remove it.');
+    if (accepted.has(name)) throw invalidHeader(given, 'is specified twice. Header names are case-insensitive.');
+    if (!isValidHeader(name, value)) throw invalidHeader(given, 'has a name or value that HTTP does not allow.');
+    accepted.set(name, value);
+  }
+  return Object.fromEntries(accepted);
+}
+
+/** Discards Node's error, which could contain the header's value. */
+function isValidHeader(name: string, value: string): boolean {
+  try {
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
+    return typeof value === 'string';
+  } catch {
+    return false;
+  }
+}
+
+function invalidHeader(name: string, problem: string): ConfigurationError {
+  return new ConfigurationError(`HttpTransport: header ${JSON.stringify(name)} ${problem}`);
 }

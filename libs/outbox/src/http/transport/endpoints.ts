@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { EventEnvelope } from '../../core/event/envelope.js';
 import type { Endpoint, OutgoingEvent } from '../../core/transport/transport.js';
+import { parseTarget, TargetRefusedError } from './address-policy.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
-import { parseTarget, TargetRefusedError } from './target.js';
 
 const DIGEST_LENGTH = 12;
 /** The host of a labelled event whose URL is invalid or cannot be loaded. Its outcome still gets the label. */
@@ -10,7 +10,7 @@ const NO_HOST = '(none)';
 
 export type Target = URL | TargetRefusedError;
 
-/** Resolves the `url` function once per attempt: for the dispatcher's question about the endpoint, and for the request. */
+/** Resolves the `url` function once per attempt: `locate()` and the request share the result. */
 export class Endpoints {
   private readonly located = new WeakMap<EventEnvelope, Promise<Target>>();
 

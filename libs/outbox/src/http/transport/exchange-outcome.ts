@@ -1,16 +1,17 @@
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import { TargetRefusedError } from './address-policy.js';
 import type { Ending, ExchangeResult } from './exchange.js';
 import type { ResolvedHttpOptions } from './http-transport-options.js';
 import { classifyResponse } from './response-outcome.js';
-import { TargetRefusedError } from './target.js';
 
 type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs'>;
 
 /**
- * What an exchange means for the event.
+ * Maps the result of a request to the outcome of its event.
  *
- * @param origin Scheme, host and port: all of the URL that a text may show, because paths and queries carry tokens.
+ * @param origin Scheme, host and port: the only parts of the URL that an error may show, because paths and queries
+ *   carry tokens.
  */
 export function exchangeOutcome(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
   const outcome = classify(result, origin, options);
@@ -39,7 +40,7 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
   return outcome;
 }
 
-/** Nothing was sent, so that trying again costs the receiver nothing and the event no attempt. */
+/** The outcome of a request that was never sent. Trying again costs the event no attempt. */
 function unsentOutcome(ending: Ending, origin: string): PublishOutcome {
   if (ending.kind === 'aborted') return held;
   if (ending.kind === 'failed' && ending.error instanceof TargetRefusedError) {

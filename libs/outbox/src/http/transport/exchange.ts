@@ -1,13 +1,13 @@
 import type { Agent, Dispatcher } from 'undici';
 import type { HttpResponseHead } from './response-outcome.js';
 
-export interface PostRequest {
+interface PostRequest {
   readonly url: URL;
   readonly headers: Record<string, string>;
   readonly body: Buffer;
 }
 
-export interface ExchangeLimits {
+interface ExchangeLimits {
   readonly timeoutMs: number;
   readonly maxResponseBytes: number;
 }
@@ -20,18 +20,17 @@ export type Ending =
   | { readonly kind: 'too-long' }
   | { readonly kind: 'failed'; readonly error: unknown };
 
-/** How far an exchange came, and why not further. */
 export interface ExchangeResult {
   /** False: not one byte of the request left this process. True: the receiver may have all of it. */
   readonly wasSent: boolean;
-  /** Status and headers, once they were there. */
+  /** The status and headers, if they were received. */
   readonly head: HttpResponseHead | undefined;
   readonly ending: Ending;
 }
 
 /**
  * One POST within one deadline. Never rejects. Once it has resolved nothing more is sent: a request that still waits
- * for a connection is dropped when its turn comes, and a socket in use is destroyed unless the response was complete.
+ * for a connection is dropped when it gets one, and a socket in use is destroyed unless the response was complete.
  */
 export function exchange(
   agent: Agent,
@@ -58,7 +57,7 @@ export function exchange(
   });
 }
 
-/** What `AbortSignal.timeout` aborts with. */
+/** Whether this is the abort reason of `AbortSignal.timeout`. */
 export function isTimeout(reason: unknown): boolean {
   return reason instanceof DOMException && reason.name === 'TimeoutError';
 }
@@ -81,7 +80,7 @@ class ExchangeRun implements Dispatcher.DispatchHandler {
   }
 
   onResponseStart(_: Dispatcher.DispatchController, status: number, headers: HttpResponseHead['headers']): void {
-    // Interim responses (1xx) come before the one that counts.
+    // Interim responses (1xx) precede the final response.
     if (status >= 200) this.#head = { status, headers };
   }
 
@@ -110,7 +109,7 @@ class ExchangeRun implements Dispatcher.DispatchHandler {
   }
 }
 
-/** Only undici sees it: the outcome was settled before. */
+/** The abort reason for undici. It is never reported, because the result has already been returned. */
 function exchangeOver(): Error {
   return new Error('the exchange is over');
 }

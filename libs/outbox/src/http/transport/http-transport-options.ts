@@ -1,5 +1,5 @@
+import { lookup as systemLookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
-import type { SecureContext } from 'node:tls';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
@@ -9,16 +9,14 @@ import { requireWhole } from '../../core/support/runtime/require-whole.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { isDead } from '../../formats/encoding/cloud-event-message.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
+import { resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
-import { AddressPolicy } from './address-policy.js';
+import { AddressPolicy, guardedLookup, parseTarget, TargetRefusedError } from './address-policy.js';
 import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
 import type { CredentialOptions, PerEvent } from './credentials.js';
-import { guardedLookup, systemLookup } from './guarded-lookup.js';
-import { type ProxyServer, requireProxyUrl } from './proxy-connector.js';
+import { requireStaticHeaders } from './credentials.js';
+import { requireProxyUrl } from './proxy-connector.js';
 import type { HttpResponseHead } from './response-outcome.js';
-import { requireStaticHeaders } from './static-headers.js';
-import { parseTarget, TargetRefusedError } from './target.js';
 import { WebhookSigner } from './webhook-signer.js';
 
 /** The URL, authentication, limits and response handling of HttpTransport. */
@@ -98,27 +96,12 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   lookup: true,
 };
 
-export interface ResolvedHttpOptions extends CredentialOptions {
-  readonly url: URL | ((event: OutgoingEvent) => string | Promise<string>);
-  readonly endpoint: HttpTransportOptions['endpoint'];
-  readonly source: string;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly secureContext: SecureContext | undefined;
-  readonly proxy: ProxyServer | undefined;
-  readonly maxResponseBytes: number;
-  readonly maxRetryAfterMs: number;
-  readonly unreachableDelayMs: number | undefined;
-  readonly connections: number;
-  readonly classify: (response: HttpResponseHead) => PublishOutcome | undefined;
-  /** Undefined: the guard is off. */
-  readonly addressPolicy: AddressPolicy | undefined;
-  readonly lookup: LookupFunction | undefined;
-}
-
 /** Node's timers fire at once above this. */
 const MAX_TIMER_MS = 2_147_483_647;
 
-export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpOptions {
+export type ResolvedHttpOptions = Readonly<ReturnType<typeof resolveHttpOptions>>;
+
+export function resolveHttpOptions(options: HttpTransportOptions) {
   warnAboutUnknownOptions('HttpTransport', options, OPTION_NAMES);
   const addressPolicy = resolvePolicy(options);
   const isFixed = typeof options.url !== 'function';
@@ -142,12 +125,13 @@ export function resolveHttpOptions(options: HttpTransportOptions): ResolvedHttpO
         : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
     classify: options.classify ? isolated(options.classify) : () => undefined,
+    /** Undefined if the SSRF guard is off. */
     addressPolicy,
     lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),
   };
 }
 
-function resolveEndpoint({ url, endpoint }: HttpTransportOptions): ResolvedHttpOptions['endpoint'] {
+function resolveEndpoint({ url, endpoint }: HttpTransportOptions): HttpTransportOptions['endpoint'] {
   if (endpoint === undefined) return undefined;
   if (typeof url === 'function' && typeof endpoint === 'function') return isolated(endpoint);
   throw new ConfigurationError('HttpTransport: "endpoint" must be a function, and requires a "url" function.');

@@ -8,6 +8,7 @@ import { held, type PublishOutcome, withCause } from '../../core/transport/publi
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
 import type { PreparedEvent } from '../../formats/encoding/custom-message.js';
+import { TargetRefusedError } from './address-policy.js';
 import { mayBeCertificateRejection } from './client-tls.js';
 import { type Credentials, loadCredentials } from './credentials.js';
 import { Endpoints } from './endpoints.js';
@@ -15,7 +16,6 @@ import { type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { exchangeOutcome } from './exchange-outcome.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
 import { proxyConnector } from './proxy-connector.js';
-import { TargetRefusedError } from './target.js';
 import { buildConnector, createAgent } from './undici.js';
 
 const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
@@ -41,7 +41,7 @@ export class HttpTransport implements Transport {
     const target = url instanceof URL ? url : new Endpoints(url, this.#options);
     this.#target = target;
     this.locate = target instanceof URL ? undefined : (event) => target.locate(event);
-    // One listener per socket and exchange is what this signal is for; all of them are removed again.
+    // Each socket and request adds a listener and removes it later, so Node's leak warning does not apply.
     setMaxListeners(0, this.#closing.signal);
     // `signal` reaches every socket, so that close() also ends those that are still connecting.
     const connect = {
@@ -52,7 +52,7 @@ export class HttpTransport implements Transport {
     };
     this.#agent = createAgent({
       connections,
-      // One deadline covers the whole exchange; these two of undici's would only restart with every byte.
+      // One deadline covers the whole exchange; undici's own timeouts would restart with every byte.
       headersTimeout: 0,
       bodyTimeout: 0,
       connect:

@@ -1,5 +1,5 @@
+import { wallClockMs } from '../../core/support/runtime/clock.js';
 import { delivered, type PublishOutcome } from '../../core/transport/publish-outcome.js';
-import { retryAfterMs } from './retry-after.js';
 
 /** Response headers by lowercase name. A repeated header is an array. */
 export type HttpResponseHeaders = Readonly<Record<string, string | readonly string[] | undefined>>;
@@ -13,12 +13,12 @@ export interface HttpResponseHead {
 /** Client errors that do not reject the event: a wrong secret (401, 403), a missing route (404, 410), 408, 425 and 429. */
 const TRANSIENT_CLIENT_ERRORS: ReadonlySet<number> = new Set([401, 403, 404, 408, 410, 425, 429]);
 
-/** Statuses that say that the request was not processed. */
+/** Statuses that mean that the request was not processed. */
 const REFUSALS: ReadonlySet<number> = new Set([429, 503]);
 
 /**
- * The default verdict: 2xx delivered; 429 and 503 `unreachable`; 401, 403, 404, 408, 410, 425 and other 5xx `retry`; any of
- * these with a valid `Retry-After` a `defer` of the whole endpoint; 3xx and every other 4xx `dead`.
+ * The default outcomes: 2xx delivered; 429 and 503 `unreachable`; 401, 403, 404, 408, 410, 425 and other 5xx `retry`;
+ * any of these with a valid `Retry-After` a `defer` of the whole endpoint; 3xx and every other 4xx `dead`.
  * `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
  */
 export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
@@ -42,4 +42,23 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (delayMs !== undefined) return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs, scope: 'endpoint' };
   if (REFUSALS.has(status)) return { kind: 'unreachable', error: `${error}.`, mayBeEvent: true };
   return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
+}
+
+/** `Sun, 06 Nov 1994 08:49:37 GMT`, the only form that RFC 9110 lets a server send. */
+const HTTP_DATE = /^[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2} GMT$/;
+
+/**
+ * Milliseconds that a `Retry-After` asks for: from 1 to `maxMs`. Undefined when it is absent, malformed, given several
+ * times, zero or past; the normal back-off applies then.
+ */
+function retryAfterMs(value: string | readonly string[] | undefined, maxMs: number): number | undefined {
+  if (typeof value !== 'string') return undefined;
+  const delayMs = parseDelayMs(value.trim());
+  // A digit string may be Infinity as a number and a date NaN; neither may pass.
+  return delayMs > 0 ? Math.min(delayMs, maxMs) : undefined;
+}
+
+function parseDelayMs(text: string): number {
+  if (/^\d+$/.test(text)) return Number(text) * 1000;
+  return HTTP_DATE.test(text) ? Date.parse(text) - wallClockMs() : Number.NaN;
 }

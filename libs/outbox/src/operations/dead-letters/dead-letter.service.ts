@@ -1,5 +1,5 @@
 import { wholeNumber } from '../../core/config/number-option.js';
-import { maskStoredEvent } from '../../core/event/sensitive/stored-marks.js';
+import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { ChangedDeliveries, Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { checkChange, checkDeliveryIds, checkFilter } from '../check-change.js';

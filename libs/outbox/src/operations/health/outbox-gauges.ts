@@ -1,7 +1,5 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import type { BacklogFigures } from '../../core/telemetry/backlog-gauges.js';
-import type { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
-import type { RelayFigures } from '../../core/telemetry/relay-gauges.js';
+import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../../core/telemetry/outbox-telemetry.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
 import type { Backlog, BacklogStore } from './backlog-store.js';

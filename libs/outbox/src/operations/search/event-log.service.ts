@@ -1,6 +1,6 @@
 import { wholeNumber } from '../../core/config/number-option.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
-import { maskStoredEvent } from '../../core/event/sensitive/stored-marks.js';
+import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { wallClockMs } from '../../core/support/runtime/clock.js';

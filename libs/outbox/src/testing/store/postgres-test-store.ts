@@ -1,7 +1,7 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { EventEnvelope } from '../../core/event/envelope.js';
-import { splitMarks } from '../../core/event/sensitive/stored-marks.js';
+import { splitMarks } from '../../core/event/sensitive/mask.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { clearOutboxSql } from './clear-outbox.sql.js';
 import { endOutageWaitsSql } from './end-outage-waits.sql.js';

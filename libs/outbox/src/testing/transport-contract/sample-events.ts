@@ -1,4 +1,4 @@
-import { newEventId } from '../../core/event/event-id.js';
+import { newEventId } from '../../core/event/envelope.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 
 /** An event like those that the dispatcher hands over; unordered unless a `sequence` is given. */

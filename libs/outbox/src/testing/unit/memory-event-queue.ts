@@ -1,6 +1,6 @@
-import { newEventId } from '../../core/event/event-id.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
+import { newEventId } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/event-queue.js';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
 import { fromStoredEvent } from '../../core/inbox/stored-event.js';
 import { InboxConflictError, InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import type { MemoryTransactions } from './memory-transactions.js';

@@ -1,5 +1,5 @@
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../core/emit/store/event-store.js';
-import { splitMarks } from '../../core/event/sensitive/stored-marks.js';
+import { splitMarks } from '../../core/event/sensitive/mask.js';
 import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
 import type { ErasedEvents, EventErasure } from '../../core/manual-changes/event-erasure.js';
 import { wallClockMs } from '../../core/support/runtime/clock.js';

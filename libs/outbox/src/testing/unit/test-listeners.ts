@@ -1,5 +1,5 @@
 import type { EmitOptions } from '../../core/emit/emit-options.js';
-import type { ReceivedEvent } from '../../core/event/received-event.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { runDetached } from '../../core/support/runtime/detached.js';

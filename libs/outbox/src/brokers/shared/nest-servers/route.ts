@@ -11,8 +11,8 @@ import {
   of,
   throwError,
 } from 'rxjs';
+import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../../core/event/event-handlers.js';
-import type { ReceivedEvent } from '../../../core/event/received-event.js';
 import type { Failure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';

@@ -2,7 +2,7 @@ import { DEAD } from '../../database/delivery-state.js';
 import type { TextRow } from '../../database/sql-client.js';
 import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
 import { parseStoredJson } from '../../event/exact-json.js';
-import { splitMarks } from '../../event/sensitive/stored-marks.js';
+import { splitMarks } from '../../event/sensitive/mask.js';
 import { describeError } from '../../support/errors/describe-error.js';
 import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from '../queue/delivery-store.js';
 

@@ -1,7 +1,6 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { HARD_LIMIT_FACTOR } from '../../config/retry-schedule.js';
-import { sensitiveValues } from '../../event/sensitive/mask.js';
-import { maskText } from '../../event/sensitive/mask-text.js';
+import { maskText, sensitiveValues } from '../../event/sensitive/mask.js';
 import { describeError } from '../../support/errors/describe-error.js';
 import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { abandon } from '../../support/runtime/abandonment.js';

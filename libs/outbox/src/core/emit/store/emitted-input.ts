@@ -1,10 +1,10 @@
 import type { OutboxNames } from '../../database/table-names.js';
 
 /**
- * $1 is the list of events as one JSON text (event-rows.ts), because a set of arrays costs three times as much to take
- * apart for a single event, and because with one parameter PostgreSQL plans a prepared statement once.
- * $2 is null, or the id of the transaction that the events are meant for: in another one there are none.
- * JSON's null is a payload like any other, while `json_to_recordset` makes no value of it.
+ * $1 is the list of events as one JSON text (see `toEventRows`), because a set of arrays costs three times as much to
+ * take apart for a single event, and because with one parameter PostgreSQL plans a prepared statement once. $2 is null,
+ * or the id of the transaction that the events are meant for: in any other transaction the query returns no rows.
+ * `coalesce` restores a JSON null payload, which `json_to_recordset` turns into SQL null.
  */
 export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coalesce(payload, 'null') as payload, headers, version,
     ordering_key, adds, behind, payload_bytes, destinations

@@ -5,11 +5,12 @@ import type { Statement } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 /**
- * All that emit and dispatch know about the optional relay, which `relay/` implements.
+ * All that emit and dispatch know about the optional relay, which `wal/` implements.
  *
  * By default, emit writes events and their deliveries, and the relay does nothing. An operator can let the relay take
  * over some of those writes while processes run. Each emit statement therefore reads the current `Takeover` itself,
- * whatever the options of its process say. Dispatchers claim deliveries in the same way, whoever wrote them.
+ * regardless of the options of its process. Dispatchers claim deliveries in the same way, whether emit or the relay
+ * wrote them.
  */
 export interface EventRelay {
   /**

@@ -40,7 +40,7 @@ export const SCHEDULED_WAKE_UP = ' ';
 export interface StoredEvents {
   /** Set if nothing was stored because the dedupe key is in use: the ids that were stored with it. */
   readonly firstIds?: readonly string[];
-  /** Whether they are due with the commit; otherwise the relay queues them later. */
+  /** Whether their deliveries commit with them; otherwise the relay queues them later. */
   readonly areQueued: boolean;
 }
 

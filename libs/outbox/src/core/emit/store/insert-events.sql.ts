@@ -1,5 +1,5 @@
 import type { OutboxNames } from '../../database/table-names.js';
-import { ALL_EMITTED, EMITTED, type EmittedInput } from './emitted-input.js';
+import { ALL_EMITTED, EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import { RELAYED_XID, selectTakeover } from './event-relay.js';
 import { insertDeliveries } from './insert-deliveries.js';
 
@@ -16,12 +16,12 @@ function relayAndInput(names: OutboxNames, emitted: EmittedInput, condition: str
 }
 
 /** Either all events of the list are stored or none; `backend_pid` is for PreparedSession. */
-const ANSWER =
+const SELECT_RESULT =
   'select count(*)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid';
 
 /**
- * Writes unordered events and a delivery for each destination, except what the relay has taken over. Locks nothing that
- * exists.
+ * Writes unordered events and a delivery for each destination, except what the relay has taken over. Locks no existing
+ * row.
  *
  * Returns one row. `stored`: how many events were written, either all or none. `takeover`: `events` stores none.
  */
@@ -58,16 +58,17 @@ function insertUnordered(names: OutboxNames, input: string, isRelayed: string, c
   from input i cross join lateral unnest(i.destinations) as d(destination)
   where not ${isRelayed}
 )
-${ANSWER}${columns} from input`;
+${SELECT_RESULT}${columns} from input`;
 }
 
 /**
- * As above, for a list with ordered events among others. Upserts the counter row of each ordered aggregate, in key
- * order, and holds it to the end of the transaction: a second writer of the aggregate waits here, so sequence numbers
- * and delivery ids follow the order of commit. The last event of an aggregate in the list says how many it `adds`, and
- * each one how many are `behind` it. The deliveries join the counters on purpose: their ids must not be drawn before
- * the counter is locked. Nor may the takeover be read before (`settled`): a writer that waited here through a switch
- * would queue its event at once, and the relay would queue the preceding event, of a writer that began later, behind it.
+ * Like insertUnorderedEventsSql, for a list that contains ordered events. Upserts the counter row of each ordered
+ * aggregate, in key order, and holds it to the end of the transaction: a second writer of the aggregate waits here, so
+ * sequence numbers and delivery ids follow the order of commit. `adds`, on an aggregate's last event in the list, is
+ * the counter's increment, and `behind` is the number of its later events in the list. The deliveries join the counters
+ * on purpose: their ids must not be drawn before the counter is locked. Nor may the takeover be read before
+ * (`settled`): a writer that waited here through a switch would queue its event at once, and the relay would queue the
+ * preceding event, of a writer that began later, behind it.
  *
  * @param condition under which the events are stored.
  */
@@ -108,5 +109,31 @@ export function insertOrderedEventsSql(
   where not ${isRelayed}
   order by n.place
 )
-${ANSWER}${emitted.columns} from input`;
+${SELECT_RESULT}${emitted.columns} from input`;
+}
+
+/**
+ * Stores events (emitted-input.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
+ * Creates missing counters of ordered aggregates and locks no existing one: a dispatcher can skip a locked counter, but
+ * would have to wait for an uncommitted one. A relay that has taken over events is the only writer of counters.
+ * Returns one row; `stored` is 0 for a duplicate or in another transaction.
+ */
+export function scheduleEventsSql(names: OutboxNames): string {
+  const dueAt = `coalesce($5::timestamptz, statement_timestamp() + $6::float8 * interval '1 millisecond')`;
+  const emitted = unlessDuplicate(names, dueAt);
+  return `with ${emitted.where('true')}, counters as (
+  insert into ${names.aggregate} (aggregatetype, aggregateid, sequence)
+  select i.aggregatetype, i.aggregateid, 0 from input i
+  where i.adds is not null and (${selectTakeover(names)}) <> 'events' and not exists (
+    select from ${names.aggregate} a where a.aggregatetype = i.aggregatetype and a.aggregateid = i.aggregateid offset 0)
+  order by i.aggregatetype, i.aggregateid
+  on conflict do nothing
+), stored as (
+  insert into ${names.scheduled} (id, due_at, cancel_key, dedupe_digest, aggregatetype, aggregateid, type, payload,
+    payload_bytes, headers, version, ordering_key, destinations)
+  select i.id, ${dueAt}, $7::text, $3,
+    i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version, i.ordering_key, i.destinations
+  from input i order by i.place
+)
+select count(*)::int as stored, pg_backend_pid() as backend_pid${emitted.columns} from input`;
 }

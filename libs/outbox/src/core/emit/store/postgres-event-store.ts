@@ -8,10 +8,13 @@ import { endedError } from '../../transaction/transaction-errors.js';
 import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
-import { toEventRows } from './event-rows.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
-import { insertEventsAtCommitSql, insertOrderedEventsSql, insertUnorderedEventsSql } from './insert-events.sql.js';
-import { scheduleEventsSql } from './schedule-events.sql.js';
+import {
+  insertEventsAtCommitSql,
+  insertOrderedEventsSql,
+  insertUnorderedEventsSql,
+  scheduleEventsSql,
+} from './insert-events.sql.js';
 
 type Statements = Readonly<Record<'unordered' | 'ordered', Statement>>;
 
@@ -126,4 +129,48 @@ function takeoverOf(row: SqlRow | undefined): Takeover | undefined {
 
 function throwEnded(): never {
   throw endedError();
+}
+
+/**
+ * Serializes the events as parameter $1 of insert-events.sql.ts, without parsing payload and headers again. The counter
+ * increments of ordered aggregates are computed here, which is cheaper than in SQL.
+ */
+export function toEventRows(events: readonly StorableEvent[]): string {
+  const totals = new Map<string, number>();
+  for (const event of events) {
+    if (event.orderingKey !== undefined) totals.set(aggregateOf(event), (totals.get(aggregateOf(event)) ?? 0) + 1);
+  }
+  const seen = new Map<string, number>();
+  const rows = events.map((event, place) => {
+    if (event.orderingKey === undefined) return rowOf(event, place, '');
+    const aggregate = aggregateOf(event);
+    const total = totals.get(aggregate) ?? 0;
+    const number = (seen.get(aggregate) ?? 0) + 1;
+    seen.set(aggregate, number);
+    const behind = total - number;
+    return rowOf(
+      event,
+      place,
+      `,"ordering_key":"${event.orderingKey}","behind":${behind}${behind === 0 ? `,"adds":${total}` : ''}`,
+    );
+  });
+  return `[${rows.join(',')}]`;
+}
+
+function rowOf(event: StorableEvent, place: number, order: string): string {
+  const head = JSON.stringify({
+    place,
+    id: event.id,
+    aggregatetype: event.aggregateType,
+    aggregateid: event.aggregateId,
+    type: event.type,
+    version: event.version,
+    payload_bytes: event.payloadBytes,
+    destinations: event.destinations,
+  });
+  return `${head.slice(0, -1)},"headers":${event.headers},"payload":${event.payload}${order}}`;
+}
+
+function aggregateOf(event: StorableEvent): string {
+  return `${event.aggregateType.length}:${event.aggregateType}:${event.aggregateId}`;
 }

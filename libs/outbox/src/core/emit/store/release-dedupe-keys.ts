@@ -3,7 +3,7 @@ import type { OutboxNames } from '../../database/table-names.js';
 /**
  * Common table expressions that update the dedupe keys of canceled events. A key is deleted if all of its events are
  * canceled at once. Otherwise a key that was extended to the due time expires now, so that only its remaining events
- * keep it in use. That never waits: whoever has locked such a key is canceling another of its events.
+ * keep it in use. That never waits: a transaction that has locked such a key is canceling another of its events.
  *
  * @param canceled the expression that returns `id`, `due_at` and `dedupe_digest` of the deleted events.
  */

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
 import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, toArray } from 'rxjs';
-import type { ReceivedEvent } from '../../event/received-event.js';
+import type { ReceivedEvent } from '../../event/envelope.js';
 import { messageOf, rememberMethod } from './attached-messages.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { ReceivedEvent } from '../../event/received-event.js';
+import type { ReceivedEvent } from '../../event/envelope.js';
 
 /** The place of an ordered event among the events of its aggregate. */
 export interface Position {

@@ -1,6 +1,5 @@
-import type { EventEnvelope } from '../../event/envelope.js';
+import type { EventEnvelope, ReceivedEvent } from '../../event/envelope.js';
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
-import type { ReceivedEvent } from '../../event/received-event.js';
 import { describeError } from '../../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors/inbox-errors.js';
 import type { OptionNames } from '../../support/errors/option-names.js';

@@ -1,0 +1,111 @@
+import {
+  type Context,
+  isSpanContextValid,
+  type Meter,
+  metrics,
+  ProxyTracerProvider,
+  propagation,
+  ROOT_CONTEXT,
+  type Span,
+  type SpanContext,
+  SpanStatusCode,
+  type TextMapSetter,
+  type Tracer,
+  trace,
+} from '@opentelemetry/api';
+import { type EventHeaders, TRACE_HEADERS } from '../event/envelope.js';
+
+/**
+ * Names of attributes: those of OpenTelemetry's semantic conventions for messaging and CloudEvents, and our own where
+ * they have none. They are public and listed in docs/operations/telemetry.md.
+ */
+export const ATTRIBUTES = {
+  system: 'messaging.system',
+  operationName: 'messaging.operation.name',
+  operationType: 'messaging.operation.type',
+  destination: 'messaging.destination.name',
+  consumer: 'messaging.consumer.group.name',
+  messageId: 'messaging.message.id',
+  batchCount: 'messaging.batch.message_count',
+  errorType: 'error.type',
+  eventType: 'cloudevents.event_type',
+  outbox: 'outbox.name',
+  attempt: 'outbox.delivery.attempt',
+  outcome: 'outbox.delivery.outcome',
+  state: 'outbox.delivery.state',
+  inboxOutcome: 'inbox.outcome',
+} as const;
+
+/**
+ * The value of `messaging.system` for every transport. An instrumented broker client reports `kafka` or `rabbitmq`, so
+ * a sum by system counts no message twice.
+ */
+export const SYSTEM = 'outbox';
+
+/** Buckets, in seconds, that the conventions ask for. */
+export const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
+
+/** The spans of an older message link to the emit's trace instead of joining it, so that no trace lasts for days. */
+export const SAME_TRACE_MAX_AGE_MS = 60_000;
+
+/** The name of the instrumentation scope. */
+const SCOPE = 'nestjs-transactional-outbox';
+
+/** Returns a no-op meter unless the application has already set up an SDK. */
+export function libraryMeter(): Meter {
+  return metrics.getMeter(SCOPE);
+}
+
+export function libraryTracer(): Tracer {
+  return trace.getTracer(SCOPE);
+}
+
+/** Whether an SDK records spans. Without one, callers skip the cost of creating them. */
+export function isTracing(): boolean {
+  const provider = trace.getTracerProvider();
+  // A provider of another class was registered through a second copy of the API, so tracing is set up.
+  return !(provider instanceof ProxyTracerProvider) || provider.getDelegateTracer(SCOPE) !== undefined;
+}
+
+/** Ends a span. It records only the error's type, because the message may quote a payload. */
+export function endSpan(span: Span, errorType?: string): void {
+  if (errorType !== undefined) {
+    span.setAttribute(ATTRIBUTES.errorType, errorType);
+    span.setStatus({ code: SpanStatusCode.ERROR });
+  }
+  span.end();
+}
+
+/** The code of an error, as `23505`, `ECONNREFUSED` or one of docs/reference/errors.md; its class when it has none. */
+export function errorTypeOf(error: unknown): string {
+  if (!(error instanceof Error)) return '_OTHER';
+  const code = 'code' in error ? String(error.code) : '';
+  return /^\w{1,40}$/.test(code) ? code : error.name;
+}
+
+const traceHeadersOnly: TextMapSetter<Map<string, string>> = {
+  set(carrier, name, value) {
+    if (TRACE_HEADERS.includes(name) && value !== '') carrier.set(name, value);
+  },
+};
+
+/** The span of a context as headers; undefined when there is none, or no propagator that writes W3C Trace Context. */
+export function traceHeadersOf(context: Context): EventHeaders | undefined {
+  const span = trace.getSpanContext(context);
+  if (span === undefined || !isSpanContextValid(span)) return undefined;
+  const headers = new Map<string, string>();
+  propagation.inject(context, headers, traceHeadersOnly);
+  return headers.has('traceparent') ? Object.fromEntries(headers) : undefined;
+}
+
+/** The span that created a message, by its headers. */
+export function emitSpanOf(headers: EventHeaders | undefined): SpanContext | undefined {
+  if (headers?.traceparent === undefined) return undefined;
+  const emitSpan = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, headers));
+  return emitSpan !== undefined && isSpanContextValid(emitSpan) ? emitSpan : undefined;
+}
+
+/** Whether the headers already contain a trace context. */
+export function carriesTrace(headers: EventHeaders | null | undefined): boolean {
+  return headers != null && TRACE_HEADERS.some((name) => Object.hasOwn(headers, name));
+}
