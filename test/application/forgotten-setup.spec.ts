@@ -13,7 +13,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { resolveOptions } from '../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
 import { ShutdownHooksCheck } from '../../libs/outbox/src/core/dispatch/shutdown-hooks-check.js';
 import { ItemSold, Mail } from '../core/listeners/listener-app.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';

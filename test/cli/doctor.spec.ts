@@ -5,7 +5,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { resolveOptions } from '../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
 import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-database.js';
 import { diagnose } from '../../libs/outbox/src/operations/doctor/examine.js';
 import type { ExaminedInbox } from '../../libs/outbox/src/operations/doctor/examined.js';

@@ -7,7 +7,7 @@ import { refuseUnsafeServers } from './brokers/shared/nest-servers/microservice-
 import type { EventQueue } from './core/event/event-queue.js';
 import type { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';
 import type { ResolvedInboxOptions } from './core/inbox/resolve-inbox-options.js';
-import { warnAboutIdleListeners } from './core/listeners/warn-about-idle-listeners.js';
+import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
 import { ensureSchema } from './core/schema/schema-guard.js';
 import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
 import type { InboxDatabase } from './operations/choose-inbox-database.js';

@@ -20,9 +20,8 @@ import type { BrokerServices } from './brokers/shared/broker-services.js';
 import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
 import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
 import { FailedMessages } from './brokers/shared/parking/failed-messages.js';
-import { refuseBareImport, withOptions } from './core/config/bare-import.js';
-import { dataSourceAlias } from './core/config/duplicate-peers.js';
-import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/module-option-check.js';
+import { dataSourceAlias, refuseBareImport, withOptions } from './core/config/module-setup.js';
+import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { nameOfToken, outboxToken } from './core/config/tokens.js';
 import { applicationPoolSize } from './core/database/data-source-client.js';
 import { EVENT_HANDLERS } from './core/event/event-handlers.js';
@@ -30,11 +29,15 @@ import { EVENT_QUEUE, type EventQueue } from './core/event/event-queue.js';
 import { ConsumerHealth } from './core/inbox/consumer-health.js';
 import { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';
 import { InboxService } from './core/inbox/inbox.service.js';
-import { INBOX_OPTION_NAMES, type InboxModuleExtras, type InboxModuleOptions } from './core/inbox/inbox-options.js';
+import type { InboxModuleExtras, InboxModuleOptions } from './core/inbox/inbox-options.js';
 import { InboxShutdown } from './core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from './core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
-import { type ResolvedInboxOptions, resolveInboxOptions } from './core/inbox/resolve-inbox-options.js';
+import {
+  INBOX_OPTION_NAMES,
+  type ResolvedInboxOptions,
+  resolveInboxOptions,
+} from './core/inbox/resolve-inbox-options.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { SHUTDOWN_MODULES } from './core/support/runtime/shutdown.module.js';
 import { ShutdownOrder } from './core/support/runtime/shutdown-order.js';

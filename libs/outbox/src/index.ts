@@ -2,11 +2,12 @@ export { CloudEventDeserializer } from './brokers/rabbitmq/consumer/cloud-event-
 export type { ParkedGroup, ParkedMessage, ParkedMessageFilter } from './brokers/shared/parking/failed-message-store.js';
 export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/configuration/outbox-config.js';
 export type { DeliveryReport, EndpointReport, FailureReport, OutboxHooks } from './core/config/hooks.js';
-export type { DestinationSettings, ListenerBatchOptions } from './core/config/listener-form.js';
 export type {
   Completion,
   DestinationOptions,
+  DestinationSettings,
   DispatcherOptions,
+  ListenerBatchOptions,
   ListenerOptions,
   MigrateMode,
   OutboxFeatureOptions,
@@ -64,7 +65,7 @@ export { receivedEventOf } from './core/inbox/nest/inbox.interceptor.js';
 export type { BackgroundOptions, OnOutboxEventOptions } from './core/inbox/nest/listener-options.js';
 export { OnOutboxEvent } from './core/inbox/nest/on-outbox-event.decorator.js';
 export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './core/inbox/nest/parameter.decorators.js';
-export { InProcessContext } from './core/listeners/in-process-context.js';
+export { InProcessContext } from './core/listeners/listener.js';
 export type { ErasureRequest } from './core/manual-changes/erasure-request.js';
 export type { ErasedEvents, ErasedMessages, InboxErasureResult } from './core/manual-changes/event-erasure.js';
 export type { ManualChange } from './core/manual-changes/manual-change.js';

@@ -10,19 +10,17 @@ import {
 } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { refuseBareImport, withOptions } from './core/config/bare-import.js';
-import { dataSourceAlias } from './core/config/duplicate-peers.js';
 import {
   collectFeatureRoutes,
   FEATURE_ROUTES,
   type FeatureRoutes,
   featureModule,
 } from './core/config/feature-routes.js';
-import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/module-option-check.js';
 import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './core/config/module-options.js';
-import { OUTBOX_OPTION_NAMES } from './core/config/option-names.js';
-import { resolveOptions } from './core/config/resolve-options.js';
+import { dataSourceAlias, refuseBareImport, withOptions } from './core/config/module-setup.js';
+import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import type { ResolvedOptions } from './core/config/resolved-options.js';
+import { resolveOptions } from './core/config/resolved-options.js';
 import { nameOfToken, outboxToken } from './core/config/tokens.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';

@@ -7,7 +7,7 @@ import {
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { eventually } from '../../support/eventually.js';
 import { mustClaim, startOutboxQueue } from '../../support/outbox-queue.js';
 import { startRecordingServer } from '../../support/recording-server.js';

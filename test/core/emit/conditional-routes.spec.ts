@@ -13,7 +13,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { loadExample } from '../../docs/load-example.js';
 import type { TestDatabase } from '../../support/database.js';
 import { ModuleHarness } from '../../support/module-harness.js';

@@ -9,13 +9,13 @@ import { declaredType } from '../../../libs/outbox/src/core/event/declared-type.
 import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/exact-json.js';
 import { instantiate } from '../../../libs/outbox/src/core/event/instantiate.js';
 import { findViolations } from '../../../libs/outbox/src/core/event/violations.js';
-import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/processed-entry.js';
+import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/inbox-message.js';
 import {
   isDead,
   toCloudEventMessage,
   toStructuredCloudEvent,
 } from '../../../libs/outbox/src/formats/encoding/cloud-event-message.js';
-import { percentEncode } from '../../../libs/outbox/src/formats/encoding/percent-encode.js';
+import { percentEncode } from '../../../libs/outbox/src/formats/headers.js';
 import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
 import { outgoingEvent } from '../transport/transport-events.js';
 import { headers, json, Line, SEED, Specimen, specimen, text } from './specimen.js';

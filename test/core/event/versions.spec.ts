@@ -4,7 +4,7 @@ import { EventPattern, Transport } from '@nestjs/microservices';
 import { IsInt, IsString } from 'class-validator';
 import { AggregateId, type EventClass, Inbox, InboxEvent, OutboxEvent } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { resolveRoutes } from '../../../libs/outbox/src/core/config/resolve-routes.js';
+import { resolveRoutes } from '../../../libs/outbox/src/core/config/resolve-routing.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';

@@ -4,8 +4,8 @@ import { OnOutboxEvent, OutboxDispatcher, OutboxHealthService, OutboxService } f
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/scheduled/scheduled.sql.js';
 import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/checks/orphans.js';

@@ -1,4 +1,4 @@
-import { prefixedAttributes } from '../../../libs/outbox/src/formats/prefixed-attributes.js';
+import { prefixedAttributes } from '../../../libs/outbox/src/formats/headers.js';
 import { readCloudEvent } from '../../../libs/outbox/src/formats/read-cloud-event.js';
 import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contract/index.js';
 
@@ -12,13 +12,13 @@ export function binaryEvent(
   return held({
     mediaType: contentType ?? '',
     body,
-    attributesAre: `${prefix} headers`,
+    attributeLocation: `${prefix} headers`,
     attributes: () => prefixedAttributes(headers, prefix),
   });
 }
 
 export function structuredEvent(body: string): HeldEvent {
-  return held({ mediaType: 'application/cloudevents+json', body, attributesAre: 'none', attributes: () => ({}) });
+  return held({ mediaType: 'application/cloudevents+json', body, attributeLocation: 'none', attributes: () => ({}) });
 }
 
 function held(message: Parameters<typeof readCloudEvent>[0]): HeldEvent {

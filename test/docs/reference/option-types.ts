@@ -8,7 +8,7 @@ import { resolveRedisStreamsOptions } from '../../../libs/outbox/src/brokers/red
 import { RedisStreamsServer } from '../../../libs/outbox/src/brokers/redis-streams/server/index.js';
 import { SqsServer } from '../../../libs/outbox/src/brokers/sqs/server/index.js';
 import { resolveSqsOptions } from '../../../libs/outbox/src/brokers/sqs/sqs-transport-options.js';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/resolve-inbox-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/core/transaction/connection/database-timeout.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/resolve-dashboard-options.js';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import { InboxModule, InboxService, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolved-options.js';
+import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
 import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';

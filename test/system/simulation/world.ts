@@ -1,4 +1,4 @@
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
 import { InMemoryDeadLetterStore } from '../../support/in-memory/in-memory-dead-letter-store.js';

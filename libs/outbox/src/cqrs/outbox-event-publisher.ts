@@ -6,8 +6,7 @@ import { OutboxService } from '../core/emit/outbox.service.js';
 import { findEventDefinition } from '../core/event/event-definition.js';
 import { InvalidEventError } from '../core/support/errors/event-errors.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import { isDurable } from './durable-handler.decorator.js';
-import { busIdOf, namedEvents } from './handled-events.js';
+import { busIdOf, isDurable, namedEvents } from './durable-handler.decorator.js';
 
 const SAGA_METADATA = '__saga__';
 

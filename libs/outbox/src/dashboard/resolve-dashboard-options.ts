@@ -1,4 +1,4 @@
-import { wholeNumber } from '../core/config/number-option.js';
+import { wholeNumber } from '../core/config/option-checks.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/health-verdict.js';

@@ -1,7 +1,7 @@
-import { headerTexts } from './header-texts.js';
+import { headerTexts } from './headers.js';
 import type { RawMessage } from './raw-message.js';
 
-/** What is used of a message of amqplib. */
+/** The members of an amqplib message that the inbox uses. */
 export interface AmqpMessage {
   readonly content: Buffer;
   readonly fields: { readonly exchange?: string; readonly routingKey?: string; readonly redelivered?: boolean };

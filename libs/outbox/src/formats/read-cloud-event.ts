@@ -6,19 +6,19 @@ import {
 } from '../core/event/cloud-event.js';
 import type { ReceivedEvent } from '../core/event/envelope.js';
 import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
-import { decodeBody, parseBody } from './json-body.js';
-import { isJson, mediaTypeOf } from './media-type.js';
+import { decodeBody, parseBody } from './body.js';
+import { isJson, mediaTypeOf } from './headers.js';
 
 const STRUCTURED = 'application/cloudevents';
 const BATCH = 'application/cloudevents-batch';
 
-/** What a protocol has received, before anybody has looked into it. */
+/** A message before it is parsed, from any protocol. */
 export interface ReceivedMessage {
-  /** Lower case, without parameters; empty when nothing was said. */
+  /** Lower case, without parameters; empty if the message has no content type. */
   readonly mediaType: string;
   readonly body: string;
-  /** What is beside the body and carries attributes in binary mode, for messages: `ce- headers`. */
-  readonly attributesAre: string;
+  /** Where binary mode has its attributes, for error messages: `ce- headers`. */
+  readonly attributeLocation: string;
   /** Those attributes by their names; empty when there are none. */
   attributes(): Readonly<Record<string, string>>;
 }
@@ -26,7 +26,7 @@ export interface ReceivedMessage {
 /**
  * Reads a CloudEvent 1.0 in structured or binary mode, whatever protocol it came by.
  *
- * @throws InboxRefusedError 400 when it is none, 422 for batches and binary data.
+ * @throws InboxRefusedError 400 if the message is not a CloudEvent, 422 for batches and binary data.
  */
 export function readCloudEvent(message: ReceivedMessage): ReceivedEvent {
   const { mediaType, body } = message;
@@ -38,7 +38,7 @@ export function readCloudEvent(message: ReceivedMessage): ReceivedEvent {
     : readAttributes(binaryModeEvent(message));
 }
 
-/** The same for an event in structured mode that is already parsed. */
+/** Reads an event in structured mode that is already parsed. */
 export function readStructuredEvent(event: unknown): ReceivedEvent {
   return readAttributes(withDecodedData(structuredAttributes(event)));
 }
@@ -71,7 +71,7 @@ function binaryModeEvent(message: ReceivedMessage): Attributes {
   const attributes = message.attributes();
   if (Object.keys(attributes).length === 0) {
     throw new InboxRefusedError(
-      `the message is not a CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributesAre}. For other formats, give the handler a "source".`,
+      `the message is not a CloudEvent: it has neither content-type application/cloudevents+json nor ${message.attributeLocation}. For other formats, give the handler a "source".`,
       400,
     );
   }

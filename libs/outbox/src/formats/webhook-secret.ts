@@ -3,7 +3,7 @@ import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 /** Padding is optional. As in the reference libraries, one last character that completes no byte is ignored. */
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2,3}|[^=])?={0,2}$/;
 
-/** What a template string makes of a missing value. Anyone could sign with it. */
+/** The text of a missing value in a template string, which an attacker could guess. */
 const MISSING_VALUES = ['undefined', 'null', 'NaN'];
 
 /**

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../core/config/number-option.js';
+import { wholeNumber } from '../core/config/option-checks.js';
 
 const TEN_YEARS_MS = 3650 * 86_400_000;
 

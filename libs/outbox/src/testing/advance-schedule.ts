@@ -1,5 +1,5 @@
 import type { INestApplicationContext } from '@nestjs/common';
-import { wholeNumber } from '../core/config/number-option.js';
+import { wholeNumber } from '../core/config/option-checks.js';
 import { type OutboxChoice, outboxOf } from './test-outbox.js';
 
 /**

@@ -1,4 +1,4 @@
-import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolve-options.js';
+import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolved-options.js';
 import { delivered, type PublishOutcome } from '../../../../libs/outbox/src/core/transport/publish-outcome.js';
 import type { Transport } from '../../../../libs/outbox/src/core/transport/transport.js';
 import { classifyResponse } from '../../../../libs/outbox/src/http/transport/response-outcome.js';

@@ -11,8 +11,7 @@ import {
   toCloudEventMessage,
 } from '../../formats/encoding/cloud-event-message.js';
 import { invalidEncoding } from '../../formats/encoding/custom-message.js';
-import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
-import { orderedKey } from '../../formats/encoding/ordered-key.js';
+import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encoding/encode-batch.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName } from '../shared/sending/message-names.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';

@@ -1,4 +1,4 @@
-import type { Position } from '../../core/inbox/order/position.js';
+import type { Position } from '../../core/inbox/stale-events.js';
 
 /** One message's place in the queue of its aggregate. */
 export interface Place {

@@ -1,6 +1,6 @@
 import type { EventEnvelope } from '../event/envelope.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { optionalFunction } from './function-option.js';
+import { optionalFunction } from './option-checks.js';
 
 /** One attempt to deliver an event to a destination. */
 export interface DeliveryReport {

@@ -1,11 +1,25 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { DAY_MS } from '../support/runtime/clock.js';
 import type { TransportCapabilities } from '../transport/transport.js';
-import { optionalFunction } from './function-option.js';
-import type { DestinationOptions } from './module-options.js';
-import { wholeNumber } from './number-option.js';
-import type { ResolvedDestination } from './resolved-options.js';
+import type { DestinationOptions, RateLimitOptions } from './module-options.js';
+import { optionalFunction, wholeNumber } from './option-checks.js';
 
-const DAY_MS = 86_400_000;
+export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff'>> {
+  readonly backoff: DestinationOptions['backoff'];
+  readonly rateLimit: Required<RateLimitOptions> | undefined;
+  readonly name: string;
+  /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
+  readonly isExponential: boolean;
+  /** The most concurrent calls of a transport without batching, for each batch in flight. */
+  readonly callsPerBatch: number;
+  /** Set if its listener takes batches. */
+  readonly listenerBatch?: {
+    readonly waitMs: number;
+    /** False unless `batchesInFlight` is given, because concurrent calls can deadlock on the rows that they share. */
+    readonly overlaps: boolean;
+  };
+}
+
 const MIB = 1_048_576;
 const MAX_NAME_CHARACTERS = 100;
 /** Slow and silent endpoints keep their slots, so the others need many. The transport limits the calls to each host. */
@@ -68,7 +82,10 @@ export function resolveDestination(
   return resolved;
 }
 
-/** How the dispatcher calls the destination's transport. A batch listener gets whole claims, whatever else shares it. */
+/**
+ * How the dispatcher calls the destination's transport. A batch listener gets whole claims, even if it shares the
+ * transport with other listeners.
+ */
 export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination): TransportCapabilities {
   return listenerBatch === undefined
     ? transport.capabilities

@@ -1,10 +1,26 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { DAY_MS, HOUR_MS } from '../support/runtime/clock.js';
 import type { OutboxRetentionOptions } from './module-options.js';
-import { wholeNumber } from './number-option.js';
-import type { ResolvedDestination, ResolvedRetention } from './resolved-options.js';
+import { resolveNumbers } from './option-checks.js';
+import type { ResolvedDestination } from './resolve-destination.js';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
+export interface ResolvedRetention extends Required<OutboxRetentionOptions> {
+  /** Logged at startup. */
+  readonly warnings: readonly string[];
+}
+
+/** The `retention` options that the outbox and the inbox share. */
+export const PRUNING_NUMBERS = {
+  everyMs: { default: HOUR_MS, min: 100, max: 7 * DAY_MS },
+  batchSize: { default: 1000, min: 1, max: 100_000 },
+  lockTimeoutMs: { default: 200, min: 1, max: 60_000 },
+};
+
+export const RETENTION_NUMBERS = {
+  deliveredForMs: { default: 30 * DAY_MS, min: 1000, max: 3650 * DAY_MS },
+  ...PRUNING_NUMBERS,
+  aheadDays: { default: 7, min: 1, max: 60 },
+};
 
 /**
  * Applies the defaults of the retention and checks them against the destinations.
@@ -16,25 +32,17 @@ export function resolveRetention(
   destinations: Iterable<ResolvedDestination>,
 ): ResolvedRetention | undefined {
   if (options === undefined) return undefined;
-  const number = (key: keyof OutboxRetentionOptions, fallback: number, min: number, max: number): number =>
-    wholeNumber(`retention.${key}`, options[key], fallback, min, max);
   if (options.deliveredForMs === undefined) {
     throw new ConfigurationError(
       '"retention" has no "deliveredForMs". Specify how long delivered events stay in the event log, for example 30 days: 2592000000.',
     );
   }
-  const deliveredForMs = number('deliveredForMs', 30 * DAY_MS, 1000, 3650 * DAY_MS);
-  return {
-    deliveredForMs,
-    everyMs: number('everyMs', HOUR_MS, 100, 7 * DAY_MS),
-    batchSize: number('batchSize', 1000, 1, 100_000),
-    lockTimeoutMs: number('lockTimeoutMs', 200, 1, 60_000),
-    aheadDays: number('aheadDays', 7, 1, 60),
-    warnings: [...destinations].flatMap((destination) => warningOf(destination, deliveredForMs)),
-  };
+  const numbers = resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
+  const warnings = [...destinations].flatMap((destination) => warningOf(destination, numbers.deliveredForMs));
+  return { ...numbers, warnings };
 }
 
-/** Retention counts from when an event was written: one that takes longer to arrive has no time left afterwards. */
+/** Retention counts from the emit, so an event whose delivery takes longer is pruned as soon as it is delivered. */
 function warningOf(
   { name, maxAttempts, retryCapMs, maxDeferAgeMs }: ResolvedDestination,
   deliveredForMs: number,

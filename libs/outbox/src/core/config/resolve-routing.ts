@@ -1,10 +1,14 @@
-import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
+import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/event-definition.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { ListenerForm } from './listener-form.js';
-import type { DestinationOptions, ListenerOptions, OutboxModuleOptions, RouteOptions } from './module-options.js';
-import { resolveDestination } from './resolve-destination.js';
-import { resolveRoutes } from './resolve-routes.js';
-import type { ResolvedDestination, ResolvedOptions } from './resolved-options.js';
+import type {
+  DestinationOptions,
+  ListenerForm,
+  ListenerOptions,
+  OutboxModuleOptions,
+  RouteOptions,
+} from './module-options.js';
+import { optionalFunction } from './option-checks.js';
+import { type ResolvedDestination, resolveDestination } from './resolve-destination.js';
 
 /** One `@OnOutboxEvent` method. */
 export interface DeclaredListener {
@@ -28,10 +32,16 @@ export interface DiscoveredRouting {
   readonly forms?: ReadonlyMap<string, readonly { readonly where: string; readonly form: ListenerForm }[]>;
 }
 
-type Routing = Pick<
-  ResolvedOptions,
-  'destinations' | 'routes' | 'remoteDestinations' | 'hasUnknownListeners' | 'unroutedListeners'
->;
+export interface Routing {
+  readonly destinations: ReadonlyMap<string, ResolvedDestination>;
+  readonly routes: RouteTable;
+  /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
+  readonly remoteDestinations: ReadonlySet<string>;
+  /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
+  readonly hasUnknownListeners: boolean;
+  /** The listeners of an application without the `listeners` option, for error messages. */
+  readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
+}
 
 /** Merges the configured destinations and routes with those of features and listeners. */
 export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
@@ -123,5 +133,89 @@ function listenerRoutes(listeners: readonly DeclaredListener[], configured: read
         to: explicit.destinationsOf(type)?.includes(consumer) ? [] : [consumer],
       };
     }),
+  );
+}
+
+/** Destinations of each event type; undefined for a type that no route names. */
+interface RouteTable {
+  destinationsOf(type: string): readonly string[] | undefined;
+  /** All routes of a type if any of them has `when`; otherwise undefined. */
+  conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
+  /** Types that are routed to a destination. */
+  typesTo(destination: string): readonly string[];
+  /** Definitions of the event classes that routes name; types given as text have none. */
+  definitionOf(type: string): EventDefinition | undefined;
+}
+
+/** Joins all routes into one table and refuses destinations and classes that do not exist. */
+export function resolveRoutes(
+  routes: readonly RouteOptions[],
+  destinations: ReadonlySet<string>,
+  label = 'routes',
+): RouteTable {
+  const destinationsByType = new Map<string, string[]>();
+  const definitionsByType = new Map<string, EventDefinition[]>();
+  const routesByType = new Map<string, RouteOptions[]>();
+  const conditionalTypes = new Set<string>();
+  if (!Array.isArray(routes)) throw new ConfigurationError('"routes" must be an array of { events, to }.');
+  for (const [index, route] of routes.entries()) {
+    const where = `${label}[${index}]`;
+    requireLists(where, route);
+    optionalFunction(`${where}.when`, route.when);
+    for (const name of route.to) requireKnown(where, name, destinations);
+    for (const event of route.events) {
+      const type = typeof event === 'string' ? event : addDefinition(definitionsByType, requireEventDefinition(event));
+      const known = destinationsByType.get(type) ?? [];
+      destinationsByType.set(type, [...new Set([...known, ...route.to])]);
+      routesByType.set(type, [...new Set([...(routesByType.get(type) ?? []), route])]);
+      if (route.when !== undefined) conditionalTypes.add(type);
+    }
+  }
+  return {
+    destinationsOf: (type) => destinationsByType.get(type),
+    conditionalRoutesOf: (type) => (conditionalTypes.has(type) ? routesByType.get(type) : undefined),
+    typesTo: (destination) =>
+      [...destinationsByType].flatMap(([type, destinations]) => (destinations.includes(destination) ? [type] : [])),
+    definitionOf: (type) => definitionsByType.get(type)?.[0],
+  };
+}
+
+function requireLists(where: string, route: RouteOptions): void {
+  if (!Array.isArray(route?.events) || route.events.length === 0) {
+    throw new ConfigurationError(`${where}.events is empty. List the event classes of this route.`);
+  }
+  // A circular import leaves an event class undefined while the options are evaluated.
+  if (route.events.some((event) => event === undefined || event === null || event === '')) {
+    throw new ConfigurationError(
+      `${where}.events contains an empty entry. Check for a circular import of an event class.`,
+    );
+  }
+  if (!Array.isArray(route.to)) {
+    throw new ConfigurationError(
+      `${where}.to must be an array of destination names. Use [] to store the events in the event log only.`,
+    );
+  }
+}
+
+function addDefinition(definitions: Map<string, EventDefinition[]>, definition: EventDefinition): string {
+  const versions = definitions.get(definition.type) ?? [];
+  const other = versions.find(
+    ({ eventClass, version, onDead }) =>
+      eventClass !== definition.eventClass && (version === definition.version || onDead !== definition.onDead),
+  );
+  if (other !== undefined) {
+    throw new ConfigurationError(
+      `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type, or different versions and the same "onDead".`,
+    );
+  }
+  definitions.set(definition.type, [...versions, definition]);
+  return definition.type;
+}
+
+function requireKnown(where: string, name: string, destinations: ReadonlySet<string>): void {
+  if (destinations.has(name)) return;
+  const known = [...destinations].map((destination) => `"${destination}"`).join(', ') || 'none';
+  throw new ConfigurationError(
+    `${where}.to names the destination "${name}", which is not in "destinations". Known: ${known}.`,
   );
 }

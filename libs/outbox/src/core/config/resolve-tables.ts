@@ -2,7 +2,7 @@ import { ConfigurationError } from '../support/errors/startup-errors.js';
 import type { OutboxTableOptions } from './module-options.js';
 
 const MAX_IDENTIFIER_BYTES = 63;
-/** Room for what is appended to a table's name to name its indexes. */
+/** Leaves room for the suffixes of the table's index names. */
 const MAX_TABLE_BYTES = 48;
 
 /** @throws ConfigurationError when the name is empty, holds NUL, or is longer than 63 bytes. */
@@ -21,7 +21,7 @@ export function resolveTables(tables: OutboxTableOptions = {}): Required<OutboxT
   };
   const names = Object.entries({
     ...Object.fromEntries(Object.entries(resolved).map(([key, name]) => [`"tables.${key}"`, name])),
-    // Made beside the tables, in the same schema.
+    // The migrations also create these objects in the same schema.
     'the archive of "tables.delivery"': `${resolved.delivery}_archive`,
     'the audit log of "tables.delivery"': `${resolved.delivery}_operation`,
     'the sequence of "tables.delivery"': `${resolved.delivery}_token`,
@@ -37,7 +37,7 @@ export function resolveTables(tables: OutboxTableOptions = {}): Required<OutboxT
   return resolved;
 }
 
-/** @throws ConfigurationError when PostgreSQL could not take the name as it is. */
+/** @throws ConfigurationError when PostgreSQL would reject or truncate the name. */
 export function identifier(option: string, name: string, maxBytes: number): string {
   const bytes = Buffer.byteLength(name, 'utf8');
   if (bytes === 0 || bytes > maxBytes || name.includes('\u0000')) {

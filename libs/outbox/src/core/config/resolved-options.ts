@@ -1,92 +1,147 @@
-import type { EntityTarget, ObjectLiteral } from 'typeorm';
-import type { EventClass, EventDefinition } from '../event/event-definition.js';
-import type { CurrentManager } from '../transaction/transaction-context.js';
-import type { Transport } from '../transport/transport.js';
-import type {
-  Completion,
-  DestinationOptions,
-  DispatcherOptions,
-  MigrateMode,
-  OutboxModuleOptions,
-  OutboxRetentionOptions,
-  OutboxTableOptions,
-  RateLimitOptions,
-  Relay,
-  RouteOptions,
-  StartUpChecks,
-} from './module-options.js';
+import { hostname } from 'node:os';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { resolveHooks } from './hooks.js';
+import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
+import { oneOf, optionalFunction, resolveDatabaseTimeout, wholeNumber } from './option-checks.js';
+import { resolveRetention } from './resolve-retention.js';
+import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';
+import { resolveSchema, resolveTables } from './resolve-tables.js';
 
-export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>> {
-  readonly backoff: DestinationOptions['backoff'];
-  readonly rateLimit: Required<RateLimitOptions> | undefined;
-  readonly name: string;
-  readonly transport: Transport;
-  /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
-  readonly isExponential: boolean;
-  /** The most concurrent calls of a transport without batching, for each batch in flight. */
-  readonly callsPerBatch: number;
-  /** Set if its listener takes batches. */
-  readonly listenerBatch?: {
-    readonly waitMs: number;
-    /** False unless `batchesInFlight` is given, because concurrent calls can deadlock on the rows that they share. */
-    readonly overlaps: boolean;
+/** Options with every default applied and every cross-check done. */
+export type ResolvedOptions = Readonly<ReturnType<typeof applyDefaults>>;
+export type ResolvedDispatcher = ResolvedOptions['dispatcher'];
+
+const DEFAULT_PAYLOAD_BYTES = 1_048_576;
+const MAX_PAYLOAD_BYTES = 256 * 1_048_576;
+/** The default poll interval without wake-ups. */
+const POLL_MS = 1000;
+/** The default poll interval with wake-ups. Polling then only covers lost wake-ups, so it can be rare. */
+const SAFETY_POLL_MS = 5000;
+
+/**
+ * Applies all defaults once and checks the options against each other.
+ *
+ * @throws ConfigurationError naming the fields that are wrong or contradict.
+ */
+export function resolveOptions(options: OutboxModuleOptions, discovered?: DiscoveredRouting): ResolvedOptions {
+  if (typeof options !== 'object' || options === null) {
+    throw new ConfigurationError('OutboxModule received no options. Pass at least { destinations, routes }.');
+  }
+  const resolved = applyDefaults(options, resolveRouting(options, discovered));
+  checkBatchBytes(resolved);
+  checkRelay(resolved);
+  return resolved;
+}
+
+function applyDefaults(options: OutboxModuleOptions, routing: Routing) {
+  return {
+    ...routing,
+    schema: resolveSchema(options.schema),
+    usesDefaultSchema: options.schema === undefined,
+    tables: resolveTables(options.tables),
+    migrate: oneOf('migrate', options.migrate ?? 'verify', ['verify', 'auto', 'off']),
+    startUpChecks: oneOf('startUpChecks', options.startUpChecks ?? 'warn', ['warn', 'refuse', 'off']),
+    completion: oneOf('completion', options.completion ?? 'delete', ['delete', 'keep', 'archive']),
+    maxPayloadBytes: wholeNumber(
+      'maxPayloadBytes',
+      options.maxPayloadBytes,
+      DEFAULT_PAYLOAD_BYTES,
+      1,
+      MAX_PAYLOAD_BYTES,
+    ),
+    preparesStatements: options.preparedStatements ?? true,
+    dispatcher: resolveDispatcher(options.dispatcher ?? {}),
+    relay: oneOf('relay', options.relay ?? 'poll', ['poll', 'wal', 'wal-only']),
+    wal: resolveWal(options),
+    retention: resolveRetention(options.retention, routing.destinations.values()),
+    databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
+    hooks: resolveHooks(options.hooks, [
+      'onDelivered',
+      'onFailed',
+      'onDeadLettered',
+      'onCircuitOpened',
+      'onCircuitClosed',
+      'onEndpointCircuitOpened',
+      'onEndpointCircuitClosed',
+    ]),
+    headers: optionalFunction('headers', options.headers),
+    currentManager: options.currentManager,
+    expectEventsFor: options.expectEventsFor ?? [],
   };
 }
 
-export interface ResolvedDispatcher extends Required<DispatcherOptions> {
-  /** Takes the place of `pollIntervalMs` while wake-ups of other processes do not arrive. */
-  readonly pollIntervalWithoutWakeUpMs: number;
+function resolveDispatcher(options: DispatcherOptions) {
+  const enabled = options.enabled ?? true;
+  if (!enabled && options.schedule !== undefined && options.schedule !== false) {
+    throw new ConfigurationError(
+      `"dispatcher.enabled" is false, but "dispatcher.schedule" is "${options.schedule}". Remove one of them.`,
+    );
+  }
+  if (options.schedule !== undefined && options.schedule !== false && typeof options.schedule !== 'string') {
+    throw new ConfigurationError(
+      `"dispatcher.schedule" is ${String(options.schedule)}; it must be 'loop', false, or a cron expression.`,
+    );
+  }
+  const wakeUp = options.wakeUp ?? true;
+  const pollIntervalMs = (fallback: number): number =>
+    wholeNumber('dispatcher.pollIntervalMs', options.pollIntervalMs, fallback, 10, 3_600_000);
+  return {
+    enabled,
+    schedule: options.schedule ?? 'loop',
+    wakeUp,
+    pollIntervalMs: pollIntervalMs(wakeUp ? SAFETY_POLL_MS : POLL_MS),
+    /** Replaces `pollIntervalMs` while wake-ups from other processes cannot arrive. */
+    pollIntervalWithoutWakeUpMs: pollIntervalMs(POLL_MS),
+    poolSize: wholeNumber('dispatcher.poolSize', options.poolSize, 3, 1, 100),
+    shutdownGraceMs: wholeNumber('dispatcher.shutdownGraceMs', options.shutdownGraceMs, 10_000, 0, 3_600_000),
+    instanceName: options.instanceName ?? `${hostname()}:${process.pid}`,
+  };
 }
 
-export interface ResolvedRetention extends Required<OutboxRetentionOptions> {
-  /** To be said at the start. */
-  readonly warnings: readonly string[];
+/** A claim always takes its first event, so a larger payload would exceed `batchBytes`. */
+function checkBatchBytes(options: ResolvedOptions): void {
+  for (const destination of options.destinations.values()) {
+    if (destination.batchBytes >= options.maxPayloadBytes) continue;
+    throw new ConfigurationError(
+      `"destinations.${destination.name}.batchBytes" (${destination.batchBytes}) is less than "maxPayloadBytes" (${options.maxPayloadBytes}): one event would not fit into a batch.`,
+    );
+  }
 }
 
-export interface ResolvedWal {
-  readonly connection: string | undefined;
-  readonly leaseMs: number;
-  readonly warnRetainedBytes: number;
-  readonly giveUpRetainedBytes: number | undefined;
+const GIB = 1_073_741_824;
+const LARGEST_BYTES = 1024 * GIB;
+
+/** @throws ConfigurationError for a number out of bounds, and for a connection that is not a URL. */
+function resolveWal({ wal = {} }: OutboxModuleOptions) {
+  if (wal.connection !== undefined && !/^postgres(ql)?:\/\//.test(wal.connection)) {
+    throw new ConfigurationError(
+      '"wal.connection" is not a PostgreSQL URL. Use the form postgres://user:password@host:5432/database.',
+    );
+  }
+  const warnRetainedBytes = wholeNumber('wal.warnRetainedBytes', wal.warnRetainedBytes, GIB, 1, LARGEST_BYTES);
+  return {
+    connection: wal.connection,
+    leaseMs: wholeNumber('wal.leaseMs', wal.leaseMs, 30_000, 3000, 600_000),
+    warnRetainedBytes,
+    giveUpRetainedBytes:
+      wal.giveUpRetainedBytes === undefined
+        ? undefined
+        : wholeNumber('wal.giveUpRetainedBytes', wal.giveUpRetainedBytes, warnRetainedBytes, 1, LARGEST_BYTES),
+  };
 }
 
-/** Options with every default applied and every cross-check done. */
-export interface ResolvedOptions {
-  readonly destinations: ReadonlyMap<string, ResolvedDestination>;
-  readonly routes: RouteTable;
-  /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
-  readonly remoteDestinations: ReadonlySet<string>;
-  /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
-  readonly hasUnknownListeners: boolean;
-  /** The listeners of an application without the `listeners` option, for error messages. */
-  readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
-  readonly schema: string;
-  /** True when the `schema` option is not set. */
-  readonly usesDefaultSchema: boolean;
-  readonly tables: Required<OutboxTableOptions>;
-  readonly migrate: MigrateMode;
-  readonly startUpChecks: StartUpChecks;
-  readonly completion: Completion;
-  readonly maxPayloadBytes: number;
-  readonly preparesStatements: boolean;
-  readonly dispatcher: ResolvedDispatcher;
-  readonly relay: Relay;
-  readonly wal: ResolvedWal;
-  readonly retention: ResolvedRetention | undefined;
-  readonly databaseTimeoutMs: number | undefined;
-  readonly hooks: OutboxModuleOptions['hooks'];
-  readonly headers: OutboxModuleOptions['headers'];
-  readonly currentManager: CurrentManager | undefined;
-  readonly expectEventsFor: readonly EntityTarget<ObjectLiteral>[];
-}
-
-/** Destinations of each event type; undefined for a type that no route names. */
-export interface RouteTable {
-  destinationsOf(type: string): readonly string[] | undefined;
-  /** All routes of a type if any of them has `when`; otherwise undefined. */
-  conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
-  /** Types that are routed to a destination. */
-  typesTo(destination: string): readonly string[];
-  /** Definitions of the event classes that routes name; types given as text have none. */
-  definitionOf(type: string): EventDefinition | undefined;
+/**
+ * @throws ConfigurationError if a WAL relay is configured without a dispatcher, or could discard WAL that holds the
+ *   only copy of events.
+ */
+function checkRelay({ relay, wal, dispatcher }: ResolvedOptions): void {
+  if (relay === 'wal-only' && wal.giveUpRetainedBytes !== undefined) {
+    throw new ConfigurationError(
+      '"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only", because the WAL holds the only copy of unread events. Remove the option and monitor the retained WAL, or use "wal".',
+    );
+  }
+  if (relay === 'poll' || dispatcher.enabled) return;
+  throw new ConfigurationError(
+    `"relay" is "${relay}", but "dispatcher.enabled" is false: only dispatchers read the WAL. Remove "relay" from this process; the dispatchers still read its events.`,
+  );
 }

@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from './resolved-options.js';
+import type { ResolvedDestination } from './resolve-destination.js';
 
 const [SECOND_MS, MINUTE_MS, HOUR_MS] = [1000, 60_000, 3_600_000];
 

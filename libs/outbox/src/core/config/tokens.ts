@@ -2,8 +2,8 @@ import type { InjectionToken } from '@nestjs/common';
 import { DataSource } from 'typeorm';
 
 /**
- * Token of a provider of one outbox. The outbox of the default DataSource is found by its class; one of a named
- * DataSource by a text that both sides can build, because each module has its own instances.
+ * Token of a provider of one outbox. For the default DataSource it is the class itself. For a named one it is a string,
+ * which the module and the injecting code both derive from the name.
  */
 export function outboxToken<T>(base: InjectionToken<T>, dataSource: InjectionToken | undefined): InjectionToken<T> {
   if (dataSource === undefined || dataSource === DataSource) return base;

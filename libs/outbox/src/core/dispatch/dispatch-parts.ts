@@ -1,5 +1,5 @@
 import type { OutboxHooks } from '../config/hooks.js';
-import type { ResolvedDestination } from '../config/resolved-options.js';
+import type { ResolvedDestination } from '../config/resolve-destination.js';
 import type { OnDead } from '../event/event-definition.js';
 import type { Random } from '../support/runtime/random.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';

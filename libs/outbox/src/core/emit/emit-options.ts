@@ -5,6 +5,7 @@ import { definitionOf } from '../event/event-definition.js';
 import { describeError } from '../support/errors/describe-error.js';
 import { InvalidEventError, LimitExceededError } from '../support/errors/event-errors.js';
 import type { OptionNames } from '../support/errors/option-names.js';
+import { DAY_MS } from '../support/runtime/clock.js';
 import type { CancelTarget, Schedule, StoreOptions } from './store/event-store.js';
 
 /** Headers, due time and dedupe key for the events of one call. */
@@ -33,7 +34,6 @@ export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
 };
 
 const MAX_ID_CHARACTERS = 255;
-const DAY_MS = 86_400_000;
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;

@@ -1,6 +1,12 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { toEventInstance } from './event-instance.js';
+import { chooseVersion, type EventDefinition, upcastPayload } from '../event/event-definition.js';
+import { type Instantiated, instantiate } from '../event/instantiate.js';
+import { isObject } from '../event/json-object.js';
+import { findViolations } from '../event/violations.js';
+import { InboxRefusedError } from '../support/errors/inbox-errors.js';
+import { RetryLaterError } from '../support/errors/retry-control.js';
+import { UnexpectedStateError } from '../support/errors/runtime-errors.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
 import type { InboxResult } from './inbox-message.js';
@@ -25,7 +31,7 @@ export type ApplyEvent = (
 /** The default: the record and the handler's writes commit together. */
 export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => {
   const { inbox, consumer, keepResult, onStale } = handler;
-  // Validation follows the record, so that a duplicate stays one when the rules have become stricter.
+  // Validation follows the record, so that a duplicate is still acknowledged after the rules have become stricter.
   const work = async (manager: EntityManager): Promise<unknown> =>
     call({ manager, instance: await instanceFor(handler, event), envelope: event });
   return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal });
@@ -52,4 +58,51 @@ export function failUnlessDuplicate(error: Error): ApplyEvent {
 export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Promise<object> | undefined {
   const classes = handler.classesOf(event.type);
   return classes && toEventInstance(classes, event);
+}
+
+const UNKNOWN_VERSION_RETRY_MS = 5000;
+
+/**
+ * Builds and validates an instance of the class for the event's version.
+ *
+ * @param classes of the event's type, in ascending order of version.
+ * @throws InboxRefusedError (422) with one line for each field that is wrong; it never contains a value.
+ * @throws RetryLaterError instead if the event is newer than every class, so that it waits for a deployment.
+ */
+async function toEventInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {
+  const { type, version } = event;
+  try {
+    const definition = chooseVersion(classes, version);
+    if (definition !== undefined) return await validInstance(definition, event);
+    throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
+  } catch (error) {
+    if (!(error instanceof InboxRefusedError) || classes.some((known) => known.version >= version)) throw error;
+    throw new RetryLaterError(
+      `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`,
+      UNKNOWN_VERSION_RETRY_MS,
+    );
+  }
+}
+
+async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
+  const { payload, type } = event;
+  if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
+  const { instance, complete } = await transform(definition, event);
+  const violations = await findViolations(instance);
+  if (violations.length === 0) return complete();
+  throw new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, {
+    problems: violations.map(({ message }) => message),
+  });
+}
+
+async function transform({ eventClass, upcast, type }: EventDefinition, event: ReceivedEvent): Promise<Instantiated> {
+  try {
+    const payload = upcast === undefined ? event.payload : await upcastPayload(upcast, event.version, event.payload);
+    if (!isObject(payload)) throw new UnexpectedStateError('the upcast did not return an object');
+    return instantiate(eventClass, payload);
+  } catch (error) {
+    throw new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, {
+      cause: error,
+    });
+  }
 }

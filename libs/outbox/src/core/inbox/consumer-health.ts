@@ -20,7 +20,7 @@ interface Outage {
   readonly expiresAt: number;
 }
 
-/** A consumer's last event was turned away because of a database outage. */
+/** A consumer's last event was rejected because of a database outage. */
 interface Refusal {
   readonly reason: string;
   readonly expiresAt: number;
@@ -63,12 +63,12 @@ export class ConsumerHealth {
     this.outages.set(consumer, { reason, firstRetryAt, lastFailureAt: now, expiresAt });
   }
 
-  /** An event met a database outage, whichever protocol brought it. */
+  /** Records that an event failed because of a database outage, on any protocol. */
   databaseRefused(consumer: string, reason: string, retryInMs: number): void {
     this.refusals.set(consumer, { reason, expiresAt: monotonicMs() + retryInMs + OUTAGE_EXPIRY_MS });
   }
 
-  /** The database took the event's record. A held message stays held, because counting its failure may still fail. */
+  /** Records that the inbox insert succeeded. A held message stays held, because counting its failure may still fail. */
   handlerReached(consumer: string): void {
     this.refusals.delete(consumer);
   }

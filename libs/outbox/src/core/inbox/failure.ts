@@ -1,9 +1,13 @@
 import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../event/envelope.js';
+import type { EventClass, EventDefinition } from '../event/event-definition.js';
+import { instantiate } from '../event/instantiate.js';
+import { isObject } from '../event/json-object.js';
+import { maskText, sensitiveValues } from '../event/sensitive/mask.js';
+import { type FieldPath, marksOf, sensitivePaths } from '../event/sensitive/sensitive.decorator.js';
 import { describeError, storableText } from '../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { logLine } from '../support/runtime/log-line.js';
-import { maskReceived, type WithClasses } from './sensitive-fields.js';
 
 /** Why a handler did not process a message. */
 export interface Failure {
@@ -25,7 +29,7 @@ export interface Retry {
 }
 
 /**
- * Logs what the inbox itself decided. An error of the handler is left to the application.
+ * Logs the inbox's own rejections and deferrals. An error of the handler is left to the application.
  *
  * @param events those that the error may quote.
  */
@@ -45,4 +49,41 @@ export function logFailure({ error, handler, event }: Failure, events = [event])
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
     logger.warn(logLine('message deferred', { ...fields, reason: mask(reason) }));
   }
+}
+
+/** The part of a handler that masking needs. */
+interface WithClasses {
+  readonly knownClasses?: readonly EventDefinition[];
+}
+
+/**
+ * Where the payload of a received event is sensitive, by the marks of the handler's classes. The fields of another version
+ * may have other names, so the whole payload is sensitive if a class has marks and none has the event's version.
+ */
+export function receivedPaths(handler: WithClasses, { type, version, payload }: ReceivedEvent): FieldPath[] {
+  const classes = handler.knownClasses?.filter((known) => known.type === type) ?? [];
+  const paths = classes.flatMap(({ eventClass }) => pathsOf(eventClass, payload));
+  return paths.length === 0 || classes.some((known) => known.version === version) ? paths : [[]];
+}
+
+/** Masks the sensitive values of these events in a text that is logged or stored. */
+export function maskReceived(
+  text: string,
+  handler: WithClasses,
+  ...events: readonly (ReceivedEvent | undefined)[]
+): string {
+  const values = events.flatMap((event) =>
+    event ? sensitiveValues(event.payload, receivedPaths(handler, event)) : [],
+  );
+  return maskText(text, values);
+}
+
+/** Only an instance reveals the classes that `@Type` nests. */
+function pathsOf(eventClass: EventClass, payload: unknown): readonly FieldPath[] {
+  try {
+    if (isObject(payload)) return sensitivePaths(instantiate(eventClass, payload).instance);
+  } catch {
+    // The handler reports a payload that cannot be converted. The marks of the class itself still apply.
+  }
+  return marksOf(eventClass.prototype);
 }

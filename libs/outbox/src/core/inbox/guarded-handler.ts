@@ -1,4 +1,4 @@
-import type { ListenerForm } from '../config/listener-form.js';
+import type { ListenerForm } from '../config/module-options.js';
 import type { EventDefinition } from '../event/event-definition.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import type { ConsumerHealth } from './consumer-health.js';

@@ -35,7 +35,7 @@ export interface Sender {
    */
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent>;
 
-  /** Throws, if the sender can be told of a rejection before the interceptors run. */
+  /** Throws the rejection from the guard. Set only if the protocol can respond before the interceptors run. */
   rejectInGuard?(failure: Failure): never;
 
   /** Resolves when the transaction may begin, or with a retry if it must not. */
@@ -51,7 +51,7 @@ export interface Sender {
   fail(failure: Failure, inbox: InboxServices): Promise<Retry | undefined>;
 }
 
-export type MessageState =
+type MessageState =
   | 'arrived'
   | 'verifying'
   | 'admitted'
@@ -111,7 +111,7 @@ export class InboundMessage {
     return this.processing !== undefined;
   }
 
-  /** Reads the message. It never throws: the state says what was found. */
+  /** Reads the message. It never throws: the result is in `state`. */
   admit(): void {
     if (this.state !== 'arrived') return;
     try {
@@ -142,7 +142,7 @@ export class InboundMessage {
    * Records an admitted event and calls the handler in one transaction, then tells the sender. A second call joins the first.
    *
    * @returns the handler's result, or the kept result of a duplicate.
-   * @throws what the sender makes of a failure.
+   * @throws the error that `Sender.fail` throws for a failure.
    */
   process(callHandler: () => Promise<unknown>): Promise<unknown> {
     this.processing ??= this.processOnce(callHandler);

@@ -1,6 +1,5 @@
 import type { InjectionToken } from '@nestjs/common';
 import type { MigrateMode } from '../config/module-options.js';
-import type { OptionNames } from '../support/errors/option-names.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { CurrentManager } from '../transaction/transaction-context.js';
 import type { AroundHandler } from './handler-context.js';
@@ -96,36 +95,6 @@ export interface InboxModuleOptions {
   /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
   readonly currentManager?: CurrentManager;
 }
-
-export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
-  schema: true,
-  table: true,
-  migrate: true,
-  secret: 'opaque',
-  requireSignature: true,
-  allowUnsigned: true,
-  signatureToleranceSeconds: true,
-  maxBodyBytes: true,
-  waitMs: true,
-  parkAfter: true,
-  redeliveryBaseMs: true,
-  redeliveryCapMs: true,
-  maxDeferAgeMs: true,
-  stalledAfterMs: true,
-  shutdownGraceMs: true,
-  retryAfterSeconds: true,
-  dedupeWindowMs: true,
-  longestRedeliveryMs: true,
-  retention: { everyMs: true, batchSize: true, lockTimeoutMs: true },
-  preparedStatements: true,
-  globalEnhancers: true,
-  listenerConcurrency: true,
-  isolation: true,
-  databaseTimeoutMs: true,
-  aroundHandler: true,
-  hooks: 'opaque',
-  currentManager: true,
-};
 
 /** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
 export interface InboxModuleExtras {

@@ -57,7 +57,7 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
     this.modulesDestroyed.abort();
   }
 
-  /** A broker that cannot redeliver has started handlers and hooks until now. */
+  /** Waits again, because messages of a broker that cannot redeliver still start handlers and hooks during shutdown. */
   onApplicationShutdown(): Promise<void> {
     return this.stop();
   }

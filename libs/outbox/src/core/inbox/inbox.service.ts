@@ -10,25 +10,23 @@ import { ConnectionError } from '../support/errors/runtime-errors.js';
 import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
 import { unlessAbandoned } from '../support/runtime/abandonment.js';
 import { monotonicMs } from '../support/runtime/clock.js';
+import { waitFor } from '../support/runtime/wait.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/interrupt-statement.js';
 import type { TransactionContext } from '../transaction/transaction-context.js';
 import { runInEventContext } from './handler-context.js';
-import { InFlight } from './in-flight.js';
-import type { InboxMessage, InboxResult } from './inbox-message.js';
-import { StaleEvents } from './order/stale-events.js';
+import { type InboxMessage, type InboxResult, toProcessedEntry } from './inbox-message.js';
 import { toUnavailableError } from './outage-errors.js';
-import { toProcessedEntry } from './processed-entry.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
-import { aggregateDigest } from './store/aggregate-digest.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent } from './store/inbox-store.js';
+import { StaleEvents } from './stale-events.js';
+import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from './store/inbox-store.js';
 
 const MAX_RESULT_BYTES = 1_048_576;
 
 type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation' | 'aroundHandler'>;
 
-/** The work of one call, with the wait that is left for the record. */
+/** Records the event and runs its handler. `waitMs` is the remaining time to wait for a concurrent delivery. */
 type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
 
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
@@ -76,7 +74,7 @@ export class InboxService {
         ? this.inOwnTransaction(message, entry, apply, options.signal)
         : this.inOuterTransaction(message, outer, apply, options.signal);
     };
-    return this.telemetry.processing(message, () => this.translating(message, work));
+    return this.telemetry.processing(message, () => this.withTransientAsUnavailable(message, work));
   }
 
   /**
@@ -128,7 +126,9 @@ export class InboxService {
       await handler(manager, [first, ...others]);
       return 1 + others.length;
     };
-    const processed = await this.translating(message, () => this.inNewTransaction(message, apply, signal));
+    const processed = await this.withTransientAsUnavailable(message, () =>
+      this.inNewTransaction(message, apply, signal),
+    );
     this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
   }
 
@@ -173,7 +173,7 @@ export class InboxService {
         { isolationIfOpened: this.limits.isolation },
       );
     } catch (error) {
-      // No connection, or no BEGIN: whatever the reason, nothing of this event was tried.
+      // If the connection or BEGIN failed, the event was never tried and is not at fault.
       const isConnectionFailure = error instanceof ConnectionError || !(error instanceof OutboxError);
       if (opened === undefined && isConnectionFailure) throw this.unavailable(message, error);
       throw isLostToOutage(opened?.queryRunner) ? this.unavailable(message, error) : error;
@@ -215,7 +215,7 @@ export class InboxService {
     return { outcome: 'processed', result };
   }
 
-  /** These failures of the inbox's own statement are not the event's. In a statement of the handler, they may be. */
+  /** If the inbox's own insert is canceled or denied, the event is not at fault. In a handler's statement, it may be. */
   private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
@@ -257,7 +257,7 @@ export class InboxService {
     return given;
   }
 
-  private async translating<T>(message: InboxMessage, work: () => Promise<T>): Promise<T> {
+  private async withTransientAsUnavailable<T>(message: InboxMessage, work: () => Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
@@ -278,4 +278,36 @@ export class InboxService {
 /** Rejects when the call of the signal is abandoned, so that the transaction is rolled back. */
 function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   return signal === undefined ? work() : unlessAbandoned(work, () => interruptStatement(manager), signal);
+}
+
+/**
+ * Serializes concurrent deliveries of one event within this process. The primary key would do that too, but each
+ * waiting delivery would hold a connection, and the first one may need another to finish.
+ */
+class InFlight {
+  /** For each key that is held, the deliveries that wait for it. */
+  private readonly waiting = new Map<string, AbortController[]>();
+
+  /** @returns a function that releases the key; undefined if the key is held. */
+  tryEnter(key: string): (() => void) | undefined {
+    if (this.waiting.has(key)) return undefined;
+    const waiting: AbortController[] = [];
+    this.waiting.set(key, waiting);
+    return () => {
+      this.waiting.delete(key);
+      for (const wait of waiting) wait.abort();
+    };
+  }
+
+  /** Like `tryEnter`, but waits for the key until `deadlineMs` of the monotonic clock. */
+  async enter(key: string, deadlineMs: number): Promise<(() => void) | undefined> {
+    for (let others = this.waiting.get(key); others !== undefined; others = this.waiting.get(key)) {
+      const remainingMs = deadlineMs - monotonicMs();
+      if (remainingMs <= 0) return undefined;
+      const wait = new AbortController();
+      others.push(wait);
+      await waitFor(remainingMs, wait.signal);
+    }
+    return this.tryEnter(key);
+  }
 }

@@ -1,6 +1,6 @@
+import { hasErrorCode } from '../database/sql-state.js';
 import { InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { DestinationUnavailableError } from '../support/errors/retry-control.js';
-import { isLimitedToEvent } from './store/event-error.js';
 
 /** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */
 export class InboxOutageError extends InboxUnavailableError {
@@ -25,4 +25,15 @@ export function toUnavailableError(message: string, retryAfterSeconds: number, c
 /** Whether the sender's other events would fail too. Any other InboxUnavailableError concerns only its own event. */
 export function concernsEveryEvent(error: InboxUnavailableError): boolean {
   return error instanceof InboxOutageError || error instanceof DestinationUnavailableError;
+}
+
+/** Serialization failure, deadlock, lock not available, a canceled statement, and SQLite's busy timeout. */
+const CONTENTION = /^(40001|40P01|55P03|57014)$|^SQLITE_(BUSY|LOCKED)/;
+
+/** Data exception, integrity constraint violation, program limit exceeded. */
+const CONTENT = /^(22|23|54)...$/;
+
+/** Whether a database error concerns one event's transaction, so that the database can still take other events. */
+function isLimitedToEvent(error: unknown): boolean {
+  return hasErrorCode(error, CONTENTION) || hasErrorCode(error, CONTENT);
 }

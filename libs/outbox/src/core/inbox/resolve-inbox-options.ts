@@ -1,86 +1,92 @@
-import { optionalFunction } from '../config/function-option.js';
 import { resolveHooks } from '../config/hooks.js';
-import type { MigrateMode } from '../config/module-options.js';
-import { wholeNumber } from '../config/number-option.js';
-import { resolveDatabaseTimeout } from '../config/resolve-database-timeout.js';
+import {
+  namesOf,
+  oneOf,
+  optionalFunction,
+  resolveDatabaseTimeout,
+  resolveNumbers,
+  wholeNumber,
+} from '../config/option-checks.js';
+import { PRUNING_NUMBERS } from '../config/resolve-retention.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../schema/inbox-schema.js';
+import type { OptionNames } from '../support/errors/option-names.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { IsolationLevel } from '../transaction/owned-transaction.js';
-import type { CurrentManager } from '../transaction/transaction-context.js';
+import { DAY_MS, HOUR_MS } from '../support/runtime/clock.js';
 import type { InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
 
 export type ResolvedInboxRetention = Required<InboxRetentionOptions>;
 
 /** Options with every default applied and every cross-check done. */
-export interface ResolvedInboxOptions {
-  readonly tables: InboxSchemaOptions;
-  readonly migrate: MigrateMode;
-  readonly secrets: readonly string[];
-  readonly requireSignature: boolean;
-  readonly signatureToleranceSeconds: number;
-  readonly maxBodyBytes: number;
-  readonly waitMs: number;
-  readonly parkAfter: number;
-  readonly redeliveryBaseMs: number;
-  readonly redeliveryCapMs: number;
-  readonly maxDeferAgeMs: number;
-  readonly stalledAfterMs: number;
-  readonly shutdownGraceMs: number;
-  readonly retryAfterSeconds: number;
-  readonly dedupeWindowMs: number;
-  readonly retention: ResolvedInboxRetention | undefined;
-  readonly longestRedeliveryMs: number;
-  readonly preparesStatements: boolean;
-  readonly globalEnhancers: boolean;
-  readonly listenerConcurrency: number | undefined;
-  readonly isolation: IsolationLevel | undefined;
-  readonly databaseTimeoutMs: number | undefined;
-  readonly hooks?: InboxModuleOptions['hooks'];
-  readonly aroundHandler?: InboxModuleOptions['aroundHandler'];
-  readonly currentManager: CurrentManager | undefined;
-}
+export type ResolvedInboxOptions = Readonly<ReturnType<typeof resolveInboxOptions>>;
 
 const MIB = 1_048_576;
-const HOUR_SECONDS = 3600;
-const DAY_MS = 86_400_000;
 export const DEFAULT_DEDUPE_WINDOW_MS = 30 * DAY_MS;
-const MIGRATE_MODES: readonly MigrateMode[] = ['verify', 'auto', 'off'];
+
+const NUMBERS = {
+  signatureToleranceSeconds: { default: 300, min: 1, max: 86_400 },
+  maxBodyBytes: { default: 2 * MIB, min: 1, max: 256 * MIB },
+  waitMs: { default: 5000, min: 1, max: HOUR_MS },
+  parkAfter: { default: 10, min: 1, max: 1000 },
+  redeliveryBaseMs: { default: 1000, min: 1, max: HOUR_MS },
+  redeliveryCapMs: { default: 60_000, min: 1, max: DAY_MS },
+  maxDeferAgeMs: { default: DAY_MS, min: 1, max: 365 * DAY_MS },
+  stalledAfterMs: { default: 300_000, min: 1, max: DAY_MS },
+  shutdownGraceMs: { default: 10_000, min: 0, max: HOUR_MS },
+  retryAfterSeconds: { default: 5, min: 1, max: 86_400 },
+  dedupeWindowMs: { default: DEFAULT_DEDUPE_WINDOW_MS, min: 1, max: 3650 * DAY_MS },
+  longestRedeliveryMs: { default: 14 * DAY_MS, min: 0, max: 3650 * DAY_MS },
+};
+
+export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
+  schema: true,
+  table: true,
+  migrate: true,
+  secret: 'opaque',
+  requireSignature: true,
+  allowUnsigned: true,
+  ...namesOf(NUMBERS),
+  retention: namesOf(PRUNING_NUMBERS),
+  preparedStatements: true,
+  globalEnhancers: true,
+  listenerConcurrency: true,
+  isolation: true,
+  databaseTimeoutMs: true,
+  aroundHandler: true,
+  hooks: 'opaque',
+  currentManager: true,
+};
 
 /**
  * Applies all defaults once and checks the options against each other.
  *
  * @throws ConfigurationError naming the options that are wrong or contradict. It never contains a secret.
  */
-export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxOptions {
+export function resolveInboxOptions(options: InboxModuleOptions) {
   if (typeof options !== 'object' || options === null) {
     throw new ConfigurationError('InboxModule received no options. Pass at least { secret }.');
   }
-  const migrate = options.migrate ?? 'verify';
-  if (!MIGRATE_MODES.includes(migrate)) {
+  const migrate = oneOf('migrate', options.migrate ?? 'verify', ['verify', 'auto', 'off']);
+  const { schema, table, retention, globalEnhancers = true, listenerConcurrency: limit } = options;
+  const tables: InboxSchemaOptions = { schema, table };
+  resolveInboxNames(tables);
+  const signature = resolveSignature(options);
+  const numbers = resolveNumbers(NUMBERS, options);
+  const { dedupeWindowMs, longestRedeliveryMs } = numbers;
+  if (dedupeWindowMs <= longestRedeliveryMs) {
     throw new ConfigurationError(
-      `"migrate" is ${JSON.stringify(migrate)}; it must be one of ${MIGRATE_MODES.join(', ')}.`,
+      `"dedupeWindowMs" (${dedupeWindowMs}) must be longer than "longestRedeliveryMs" (${longestRedeliveryMs}): an event that is redelivered after its record is pruned would be applied twice.`,
     );
   }
-  const { schema, table } = options;
-  resolveInboxNames({ schema, table });
+  if (typeof globalEnhancers !== 'boolean') throw new ConfigurationError('"globalEnhancers" must be true or false.');
   return {
-    tables: { schema, table },
+    tables,
     migrate,
-    ...resolveSignature(options),
-    signatureToleranceSeconds: number(options, 'signatureToleranceSeconds', 300, 1, 24 * HOUR_SECONDS),
-    maxBodyBytes: number(options, 'maxBodyBytes', 2 * MIB, 1, 256 * MIB),
-    waitMs: number(options, 'waitMs', 5000, 1, HOUR_SECONDS * 1000),
-    parkAfter: number(options, 'parkAfter', 10, 1, 1000),
-    redeliveryBaseMs: number(options, 'redeliveryBaseMs', 1000, 1, HOUR_SECONDS * 1000),
-    redeliveryCapMs: number(options, 'redeliveryCapMs', 60_000, 1, 24 * HOUR_SECONDS * 1000),
-    maxDeferAgeMs: number(options, 'maxDeferAgeMs', 24 * HOUR_SECONDS * 1000, 1, 365 * 24 * HOUR_SECONDS * 1000),
-    shutdownGraceMs: number(options, 'shutdownGraceMs', 10_000, 0, HOUR_SECONDS * 1000),
-    stalledAfterMs: number(options, 'stalledAfterMs', 300_000, 1, 24 * HOUR_SECONDS * 1000),
-    retryAfterSeconds: number(options, 'retryAfterSeconds', 5, 1, 24 * HOUR_SECONDS),
-    ...resolveDedupeWindow(options),
-    retention: resolveRetention(options.retention),
+    ...signature,
+    ...numbers,
+    retention: retention === undefined ? undefined : resolveNumbers(PRUNING_NUMBERS, retention, 'retention.'),
     preparesStatements: options.preparedStatements ?? true,
-    ...resolveListeners(options),
+    globalEnhancers,
+    listenerConcurrency: limit === undefined ? undefined : wholeNumber('listenerConcurrency', limit, 1, 1, 10_000),
     isolation: options.isolation,
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     hooks: resolveHooks(options.hooks, ['onParked']),
@@ -89,42 +95,9 @@ export function resolveInboxOptions(options: InboxModuleOptions): ResolvedInboxO
   };
 }
 
-function resolveListeners({
-  globalEnhancers = true,
-  listenerConcurrency: limit,
-}: InboxModuleOptions): Pick<ResolvedInboxOptions, 'globalEnhancers' | 'listenerConcurrency'> {
-  if (typeof globalEnhancers !== 'boolean') throw new ConfigurationError('"globalEnhancers" must be true or false.');
-  return {
-    globalEnhancers,
-    listenerConcurrency: limit === undefined ? undefined : wholeNumber('listenerConcurrency', limit, 1, 1, 10_000),
-  };
-}
-
-function resolveRetention(options: InboxRetentionOptions | undefined): ResolvedInboxRetention | undefined {
-  if (options === undefined) return undefined;
-  const { everyMs, batchSize, lockTimeoutMs } = options;
-  return {
-    everyMs: wholeNumber('retention.everyMs', everyMs, HOUR_SECONDS * 1000, 100, 7 * DAY_MS),
-    batchSize: wholeNumber('retention.batchSize', batchSize, 1000, 1, 100_000),
-    lockTimeoutMs: wholeNumber('retention.lockTimeoutMs', lockTimeoutMs, 200, 1, 60_000),
-  };
-}
-
-/** A record that is gone before the last redelivery is an event that is applied twice. */
-function resolveDedupeWindow(
-  options: InboxModuleOptions,
-): Pick<ResolvedInboxOptions, 'dedupeWindowMs' | 'longestRedeliveryMs'> {
-  const dedupeWindowMs = number(options, 'dedupeWindowMs', DEFAULT_DEDUPE_WINDOW_MS, 1, 3650 * DAY_MS);
-  const longestRedeliveryMs = number(options, 'longestRedeliveryMs', 14 * DAY_MS, 0, 3650 * DAY_MS);
-  if (dedupeWindowMs > longestRedeliveryMs) return { dedupeWindowMs, longestRedeliveryMs };
-  throw new ConfigurationError(
-    `"dedupeWindowMs" (${dedupeWindowMs}) must be longer than "longestRedeliveryMs" (${longestRedeliveryMs}): an event that is redelivered after its record is pruned would be applied twice.`,
-  );
-}
-
 /**
- * Unsigned messages are taken only where somebody said so in so many words. Who takes no requests needs to say nothing:
- * see refuseUnverifiableRoutes.
+ * Unsigned requests must be allowed explicitly. An application without HTTP routes needs no secret, so
+ * `refuseUnverifiableRoutes` checks for a missing one later.
  */
 function resolveSignature(options: InboxModuleOptions): { secrets: readonly string[]; requireSignature: boolean } {
   const { secret, requireSignature, allowUnsigned } = options;
@@ -147,22 +120,4 @@ function resolveSignature(options: InboxModuleOptions): { secrets: readonly stri
     throw new ConfigurationError('"secret" is an empty list. Provide at least one secret.');
   }
   return { secrets, requireSignature: requireSignature ?? true };
-}
-
-type NumberKey =
-  | 'signatureToleranceSeconds'
-  | 'maxBodyBytes'
-  | 'waitMs'
-  | 'parkAfter'
-  | 'redeliveryBaseMs'
-  | 'redeliveryCapMs'
-  | 'maxDeferAgeMs'
-  | 'stalledAfterMs'
-  | 'shutdownGraceMs'
-  | 'retryAfterSeconds'
-  | 'dedupeWindowMs'
-  | 'longestRedeliveryMs';
-
-function number(options: InboxModuleOptions, key: NumberKey, fallback: number, min: number, max: number): number {
-  return wholeNumber(key, options[key], fallback, min, max);
 }

@@ -4,10 +4,10 @@ import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
 import { toPayloadJson } from '../event/payload-json.js';
 import type { FieldPath } from '../event/sensitive/sensitive.decorator.js';
 import type { ApplyEvent } from './apply-event.js';
-import { positionOf } from './order/position.js';
+import { receivedPaths } from './failure.js';
+import { toProcessedEntry } from './inbox-message.js';
 import { toUnavailableError } from './outage-errors.js';
-import { toProcessedEntry } from './processed-entry.js';
-import { receivedPaths } from './sensitive-fields.js';
+import { positionOf } from './stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
@@ -64,7 +64,7 @@ export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
 }
 
 /** @throws InboxRefusedError (400) for an event that could never be recorded. */
-export function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
+function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
   const { contentDigest } = toProcessedEntry({ consumer, event });
   const position = positionOf(event);
   // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.

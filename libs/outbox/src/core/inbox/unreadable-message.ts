@@ -1,4 +1,7 @@
-/** Not a member of the error, because a source can throw its own errors, and applications see them. */
+/**
+ * The event type behind each read error. It is not a property of the error, because a source can throw its own errors,
+ * and applications see them.
+ */
 const DECLARED_TYPES = new WeakMap<object, string | undefined>();
 
 /**

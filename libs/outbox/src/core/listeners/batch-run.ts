@@ -1,25 +1,25 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
-import type { ReceivedEvent } from '../event/envelope.js';
+import { isPerEventHeader } from '../event/causation.js';
+import type { EventHeaders, ReceivedEvent } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome } from '../event/event-handlers.js';
-import { copyJson } from '../event/json-object.js';
+import { copyJson, isPlainObject } from '../event/json-object.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
-import { positionOf } from '../inbox/order/position.js';
+import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
+import { positionOf } from '../inbox/stale-events.js';
 import { InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { DestinationUnavailableError, RetryLaterError } from '../support/errors/retry-control.js';
 import { DeliveryError } from '../support/errors/runtime-errors.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { abandon } from '../support/runtime/abandonment.js';
 import { runIsolated } from '../support/runtime/detached.js';
-import { headersKey, runInBatchContext } from './batch-context.js';
-import { InProcessContext } from './in-process-context.js';
-import type { Listener } from './listener.js';
-import { type Plannable, planBatches } from './plan-batches.js';
-import { deferUnknownType } from './unknown-type.js';
+import { deferUnknownType, InProcessContext, type Listener } from './listener.js';
 
-/** Bounds what is remembered about events that another process has finished. */
+/** Limits `smallerSizes`, which keeps the entries of events that another process has finished. */
 const MAX_REMEMBERED = 10_000;
 
 interface Item extends BatchDelivery, Plannable {
-  /** Set if it cannot be part of any call. It gets this error in its turn. */
+  /** Set if the event cannot be passed to the listener. It fails with this error when its batch is reached. */
   readonly problem?: { readonly error: unknown };
   outcome?: BatchOutcome;
 }
@@ -183,4 +183,92 @@ function copyOf(event: ReceivedEvent): ReceivedEvent {
 
 function aggregateOf(event: ReceivedEvent): string | undefined {
   return positionOf(event)?.aggregate;
+}
+
+/** One event of a batch listener, and what decides which call it shares. */
+interface Plannable {
+  readonly event: ReceivedEvent;
+  /** Only events with the same key share a call. */
+  readonly key: unknown;
+  /** The largest call that it may be part of. */
+  readonly maxSize: number;
+}
+
+/** Divides events into as few calls as their keys allow. Run in turn, the calls keep the order of each aggregate. */
+function planBatches<Item extends Plannable>(items: readonly Item[]): Item[][] {
+  const batches: Item[][] = [];
+  const openByKey = new Map<unknown, { readonly index: number; readonly batch: Item[]; maxSize: number }>();
+  const lastIndexOfAggregate = new Map<string | undefined, number>();
+  for (const item of items) {
+    const aggregate = positionOf(item.event)?.aggregate;
+    const earliest = lastIndexOfAggregate.get(aggregate) ?? 0;
+    let open = openByKey.get(item.key);
+    if (open === undefined || open.index < earliest || open.batch.length >= Math.min(open.maxSize, item.maxSize)) {
+      open = { index: batches.length, batch: [], maxSize: item.maxSize };
+      openByKey.set(item.key, open);
+      batches.push(open.batch);
+    }
+    open.batch.push(item);
+    open.maxSize = Math.min(open.maxSize, item.maxSize);
+    if (aggregate !== undefined) lastIndexOfAggregate.set(aggregate, open.index);
+  }
+  return batches;
+}
+
+/** The default key with `aroundHandler`: the headers, apart from those that the library sets for each event. */
+function headersKey({ headers }: ReceivedEvent): string {
+  return JSON.stringify(Object.entries(sharedHeaders(headers)).sort());
+}
+
+/**
+ * Runs a batch listener in the context of its events. The hook must not apply one event's tenant to another, so it can read
+ * only values that are equal in all of them. Reading any other fails the call, even if the hook catches the error.
+ */
+async function runInBatchContext<T>(
+  events: readonly [ReceivedEvent, ...ReceivedEvent[]],
+  around: AroundHandler | undefined,
+  handler: () => Promise<T>,
+): Promise<T> {
+  if (events.length === 1) return runInEventContext({ event: events[0] }, around, handler);
+  if (around === undefined) return handler();
+  let differing: string | undefined;
+  const check = (): void => {
+    if (differing !== undefined) throw notSharedError(differing);
+  };
+  const comparable = events.map((event) => ({ ...event, headers: sharedHeaders(event.headers) }));
+  const shared = sharedView(comparable, 'event', (path) => {
+    differing = path;
+    check();
+  });
+  // It has the members of an event.
+  const result = await runAround(shared as ReceivedEvent, around, () => {
+    check();
+    return handler();
+  });
+  check();
+  return result;
+}
+
+/** The value, if all are equal. Objects that differ become one whose members are compared when they are read. */
+function sharedView(values: readonly unknown[], path: string, onDifference: (path: string) => void): unknown {
+  const [first] = values;
+  if (values.every((value) => isDeepStrictEqual(value, first))) return first;
+  if (!values.every(isPlainObject)) return onDifference(path);
+  const view = {};
+  for (const name of new Set(values.flatMap((value) => Object.keys(value)))) {
+    const members = (): unknown[] => values.map((value) => value[name]);
+    const get = (): unknown => sharedView(members(), `${path}.${name}`, onDifference);
+    Object.defineProperty(view, name, { get, enumerable: true });
+  }
+  return view;
+}
+
+function notSharedError(path: string): ConfigurationError {
+  return new ConfigurationError(
+    `"aroundHandler" reads ${path}, which differs within a batch, so the batch is split. If that is the tenant, return it from "batch.groupBy".`,
+  );
+}
+
+function sharedHeaders(headers: EventHeaders): EventHeaders {
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !isPerEventHeader(name)));
 }

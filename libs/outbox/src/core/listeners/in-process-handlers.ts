@@ -10,9 +10,8 @@ import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
 import { BatchRun } from './batch-run.js';
-import { Listener } from './listener.js';
+import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
-import { deferUnknownType } from './unknown-type.js';
 
 /** The methods of one consumer. They all have the same form. */
 interface Consumer {
@@ -38,7 +37,7 @@ export class InProcessHandlers implements EventHandlers {
     return [...this.prepare().keys()];
   }
 
-  /** The dispatcher may have needed them earlier, and a unit test may never start its module. */
+  /** The other methods also call `prepare()`, because the dispatcher may start first and a unit test may skip this hook. */
   onApplicationBootstrap(): void {
     this.prepare();
   }
@@ -87,7 +86,7 @@ export class InProcessHandlers implements EventHandlers {
     return outcomes;
   }
 
-  /** Does all the work that is the same for every event, once. */
+  /** Builds the listeners on first use. */
   private prepare(): ReadonlyMap<string, Consumer> {
     if (this.byName !== undefined) return this.byName;
     this.handlers.register();

@@ -3,6 +3,7 @@ import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { OutboxModuleOptions } from '../config/module-options.js';
 import type { DeclaredListener } from '../config/resolve-routing.js';
+import type { EventQueue } from '../event/event-queue.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/check-listeners.js';
 import { findConsumer } from '../inbox/nest/consumer.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
@@ -13,7 +14,7 @@ import { logLine } from '../support/runtime/log-line.js';
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
-  /** Those that the `listeners` option would route, if it is not set. */
+  /** The listeners that the `listeners` option would route, if it is not set. */
   readonly unrouted: readonly DeclaredListener[];
   /** By consumer. They also apply to listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
@@ -97,5 +98,22 @@ export class ListenerExplorer implements OnModuleInit {
         isProvided: this.provided.has(candidate),
       };
     });
+  }
+}
+
+/** Warns about `@OnOutboxEvent` methods for which no outbox of the application has an in-process destination. */
+export function warnAboutIdleListeners(
+  listeners: readonly { readonly consumer: string; readonly where: string }[],
+  queues: readonly EventQueue[],
+): void {
+  const [cause, remedy] =
+    queues.length === 0
+      ? ['OutboxModule is not imported', 'Import it with']
+      : ['OutboxModule has no in-process destination with that name', 'Add to its options'];
+  for (const { consumer, where } of listeners) {
+    if (queues.some((queue) => queue.delivers(consumer))) continue;
+    new Logger('OutboxListeners').warn(
+      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: { transport: new InProcessTransport() }.`,
+    );
   }
 }

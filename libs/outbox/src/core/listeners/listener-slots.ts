@@ -88,7 +88,7 @@ export class ListenerSlots implements HandlerSlots {
     const { limit, ceiling } = this.limits;
     if (this.calls.size < limit) return true;
     if (running >= this.equalShare || this.calls.size >= ceiling) return false;
-    // Once this call is slow, fewer than `limit` are not.
+    // When this call becomes slow, fewer than `limit` fast calls remain.
     const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
     if (waitMs > 0) this.recheckIn(waitMs);
     return waitMs <= 0;

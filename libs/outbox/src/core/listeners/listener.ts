@@ -1,21 +1,25 @@
 import { createHash } from 'node:crypto';
-import type { ListenerForm } from '../config/listener-form.js';
+import { types } from 'node:util';
+import { Logger } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import type { ListenerForm } from '../config/module-options.js';
 import { isInaccessible } from '../database/sql-state.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt, ListenerAttempt } from '../event/event-handlers.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
+import { logFailure, maskReceived } from '../inbox/failure.js';
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch } from '../inbox/nest/global-enhancer-watch.js';
 import type { HandlerCall } from '../inbox/nest/handler-caller.js';
 import { ContentionError, DatabaseOutageError } from '../inbox/outage-errors.js';
-import { maskReceived } from '../inbox/sensitive-fields.js';
 import { describeError } from '../support/errors/describe-error.js';
-import { DestinationUnavailableError } from '../support/errors/retry-control.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
+import { DestinationUnavailableError, RetryLaterError } from '../support/errors/retry-control.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { IdleTransactionWatch } from './idle-transaction-watch.js';
-import { InProcessContext } from './in-process-context.js';
-import { ListenerFailureLog } from './listener-failure-log.js';
+import { monotonicMs, wallClockMs } from '../support/runtime/clock.js';
+import { logLine } from '../support/runtime/log-line.js';
+import { statementActivityOf } from '../transaction/connection/statement-activity.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
@@ -105,4 +109,104 @@ function toDeliveryError(error: unknown): unknown {
   return new DestinationUnavailableError(`the inbox cannot use its tables: ${describeError(error.cause)}`, {
     cause: error,
   });
+}
+
+/** The `@Ctx()` value for an event that is delivered in process. For a batch, it describes the first event. */
+export class InProcessContext {
+  /** The inbox's outcome; undefined until the commit. */
+  outcome: 'processed' | 'duplicate' | undefined;
+
+  constructor(
+    readonly event: ReceivedEvent,
+    /** The attempt number and the abort signal. */
+    readonly attempt: HandlerAttempt = { number: 1, signal: new AbortController().signal },
+  ) {}
+}
+
+const SHORTEST_WAIT_MS = 1000;
+const LONGEST_WAIT_MS = 60_000;
+
+/**
+ * Logs and returns the error that leaves an event to a process of another release, which may have a handler for its type.
+ * The wait grows with the event's age, and `maxDeferAgeMs` ends it.
+ */
+export function deferUnknownType(consumer: string, event: ReceivedEvent): RetryLaterError {
+  const ageMs = wallClockMs() - (event.createdAt?.getTime() ?? 0);
+  const error = new RetryLaterError(
+    `no handler of consumer "${consumer}" accepts "${event.type}" in this process. Deploy a release that has one, or discard the event.`,
+    Math.min(LONGEST_WAIT_MS, Math.max(SHORTEST_WAIT_MS, ageMs)),
+  );
+  logFailure({ error, handler: { consumer, where: 'none' }, event });
+  return error;
+}
+
+const QUIET_MS = 60_000;
+const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
+
+/** Logs the first failure of each listener with its stack, then at most one per minute. */
+class ListenerFailureLog {
+  private readonly logger = new Logger('OutboxListeners');
+  private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
+
+  /** @param event undefined for a batch, in which the event at fault is not known yet. */
+  report(
+    phrase: string,
+    handler: string,
+    event: ReceivedEvent | undefined,
+    error: unknown,
+    mask: (text: string) => string,
+  ): void {
+    if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
+    const key = `${phrase} ${handler}`;
+    const last = this.last.get(key);
+    if (last !== undefined && monotonicMs() - last.atMs < QUIET_MS) {
+      last.suppressed += 1;
+      return;
+    }
+    this.last.set(key, { atMs: monotonicMs(), suppressed: 0 });
+    const fields = {
+      handler,
+      id: event?.id,
+      type: event?.type,
+      error: mask(describeError(error)),
+      suppressed: last?.suppressed,
+    };
+    const stack = stackOf(error);
+    this.logger.error(logLine(phrase, fields), stack && mask(stack));
+  }
+}
+
+function stackOf(error: unknown): string | undefined {
+  if (!types.isNativeError(error)) return undefined;
+  return types.isNativeError(error.cause) ? `${error.stack}\nCaused by: ${error.cause.stack}` : error.stack;
+}
+
+const CHECK_EVERY_MS = 1000;
+const IDLE_CHECKS = 3;
+
+/** Warns once about each listener that holds a transaction for seconds without using it. */
+class IdleTransactionWatch {
+  private readonly reported = new Set<string>();
+
+  /** @param manager undefined for a listener without a transaction. */
+  during<T>(listener: string, manager: EntityManager | undefined, call: () => Promise<T>): Promise<T> {
+    const activity = manager && !this.reported.has(listener) ? statementActivityOf(manager) : undefined;
+    if (activity === undefined) return call();
+    let seen = activity.sent;
+    let idleChecks = 0;
+    const timer = setInterval(() => {
+      idleChecks = activity.isBusy || activity.sent !== seen ? 0 : idleChecks + 1;
+      seen = activity.sent;
+      if (idleChecks === IDLE_CHECKS) this.report(listener);
+    }, CHECK_EVERY_MS).unref();
+    return call().finally(() => clearInterval(timer));
+  }
+
+  private report(listener: string): void {
+    if (this.reported.has(listener)) return;
+    this.reported.add(listener);
+    new Logger('OutboxListeners').warn(
+      `${listener} has kept its transaction idle for ${IDLE_CHECKS} seconds, and holds a connection meanwhile. If it calls another service, set "transaction: false" in its options.`,
+    );
+  }
 }

@@ -8,16 +8,16 @@ export const JSON_TYPE = 'application/json';
 /** Spelled as the CloudEvents bindings spell it. */
 export const STRUCTURED_TYPE = 'application/cloudevents+json; charset=UTF-8';
 
-/** A CloudEvent in binary mode: the payload is the body, and everything else is beside it. */
+/** A CloudEvent in binary mode: the payload is the body, and the attributes travel as headers. */
 export interface CloudEventMessage extends CustomMessage {
   /** Every attribute but `datacontenttype`, by its name, as text. Only `id` with the `encode` option. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-/** An event that CloudEvents cannot express will not become expressible: a dead letter, not a retry. */
+/** Encodes the event in binary mode. An invalid CloudEvent becomes a dead letter, because a retry cannot fix it. */
 export function toCloudEventMessage({ envelope, custom }: PreparedEvent, source: string): CloudEventMessage | Dead {
   if (custom !== undefined) return { ...custom, attributes: { id: envelope.id } };
-  return expressed(() => {
+  return encodeOrDeadLetter(() => {
     const { data, datacontenttype: _, ...attributes } = envelopeToCloudEvent(envelope, source);
     return {
       attributes: Object.fromEntries(
@@ -39,19 +39,19 @@ export function prefixedHeaders({ headers, attributes }: CloudEventMessage, pref
 
 /** The event in structured mode: the whole event is the body. */
 export function toStructuredCloudEvent({ envelope }: OutgoingEvent, source: string): string | Dead {
-  return expressed(() => JSON.stringify(envelopeToCloudEvent(envelope, source)));
+  return encodeOrDeadLetter(() => JSON.stringify(envelopeToCloudEvent(envelope, source)));
 }
 
-/** The event as a JSON value, for channels that write JSON by themselves. */
+/** The event as a JSON value, for clients that serialize it themselves. */
 export function toCloudEventJson({ envelope }: OutgoingEvent, source: string): object | Dead {
-  return expressed(() => envelopeToCloudEvent(envelope, source));
+  return encodeOrDeadLetter(() => envelopeToCloudEvent(envelope, source));
 }
 
 export function isDead(value: unknown): value is Dead {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'dead';
 }
 
-function expressed<T>(write: () => T): T | Dead {
+function encodeOrDeadLetter<T>(write: () => T): T | Dead {
   try {
     return write();
   } catch (error) {

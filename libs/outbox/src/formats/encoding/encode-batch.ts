@@ -1,22 +1,21 @@
+import { orderingKey } from '../../core/event/ordering-key.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
 import { type Dead, held, outcomeOfThrown, type PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 import { isDead } from './cloud-event-message.js';
-import { orderedKey } from './ordered-key.js';
 
-/** An event, written as its destination takes it. */
 export interface EncodedEvent<M> {
   readonly event: OutgoingEvent;
   readonly message: M;
 }
 
-/** What can be sent of a batch, and what became of the rest; outcomes of the former are to be added. */
-export interface EncodedBatch<M> {
+/** The events that can be sent, and the outcomes of the others. The transport adds the outcomes of those that it sends. */
+interface EncodedBatch<M> {
   readonly encoded: readonly EncodedEvent<M>[];
   readonly outcomes: Map<OutgoingEvent, PublishOutcome>;
 }
 
-/** Writes every event of a batch. Behind one that cannot be written, the later ones of its aggregate are held. */
+/** Encodes a batch. If an ordered event cannot be encoded, the later events of its aggregate are held. */
 export function encodeBatch<M extends object>(
   batch: readonly OutgoingEvent[],
   encode: (event: OutgoingEvent) => M | Dead,
@@ -48,7 +47,12 @@ function tryEncoding<M>(
   }
 }
 
-/** Whether the destination said nothing of all that was sent to it: then the connection itself may be dead. */
+/** Whether none of the sent events got a response, which suggests that the connection is dead. */
 export function isSilent<M>({ encoded, outcomes }: EncodedBatch<M>): boolean {
   return encoded.length > 0 && encoded.every(({ event }) => !outcomes.has(event));
+}
+
+/** The aggregate's key; undefined for unordered events: they neither hold others nor are held. */
+export function orderedKey({ envelope }: OutgoingEvent): string | undefined {
+  return envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
 }

@@ -5,7 +5,7 @@ import { memberAt } from '../../core/event/json-object.js';
 import type { InboxSource, SourceEvent, SourceMessage, SourceOptions } from '../../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { parseSourceBody } from '../json-body.js';
+import { parseSourceBody } from '../body.js';
 import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';
 
 /** SNS notifications in an SQS queue. It verifies no signature: the queue's access policy decides who may send. */

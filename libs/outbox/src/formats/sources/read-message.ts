@@ -13,15 +13,20 @@ import { memberAt } from '../../core/event/json-object.js';
 import { UNTYPED, withDeclaredType } from '../../core/inbox/unreadable-message.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';
-import { decodeBody, parseBody } from '../json-body.js';
-import { mediaTypeOf } from '../media-type.js';
-import { decodeHeaderValue, prefixedAttributes } from '../prefixed-attributes.js';
+import { decodeBody, parseBody } from '../body.js';
+import { JSON_TYPE } from '../encoding/cloud-event-message.js';
+import {
+  decodeHeaderValue,
+  idInHeader,
+  mediaTypeOf,
+  prefixedAttributes,
+  requireSingleId,
+  SECOND_ID_HEADER,
+} from '../headers.js';
 import type { RawMessage } from '../raw-message.js';
 import { readCloudEvent, readStructuredEvent } from '../read-cloud-event.js';
-import { idInHeader, requireSingleId, SECOND_ID_HEADER } from '../single-id.js';
 import { isNestPacket, nestClientSource } from './nest-client-source.js';
-import { readVerified } from './read-with-source.js';
-import { toSourceMessage } from './source-message.js';
+import { readVerified, toSourceMessage } from './read-with-source.js';
 
 interface Binding {
   readonly prefix: string;
@@ -36,7 +41,6 @@ const BINDINGS: readonly Binding[] = [
   { prefix: 'ce-', isEncoded: true },
 ];
 
-const JSON_TYPE = 'application/json';
 const STRUCTURED = 'application/cloudevents';
 
 /**
@@ -52,7 +56,7 @@ export function readMessage(raw: RawMessage): ReceivedEvent {
   );
 }
 
-/** The event, or undefined if the message needs a source or cannot be read. Whoever needs the event reports the cause. */
+/** The event, or undefined if the message needs a source or cannot be read. `readMessage` reports the cause. */
 export function peekMessage(raw: RawMessage): ReceivedEvent | undefined {
   try {
     return readEvent(raw);
@@ -69,7 +73,12 @@ function readEvent(raw: RawMessage): ReceivedEvent {
   const { headers } = raw;
   if (isStructured || Object.keys(attributes).length > 0) {
     if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
-    return readCloudEvent({ mediaType: mediaType || JSON_TYPE, body, attributesAre: '', attributes: () => attributes });
+    return readCloudEvent({
+      mediaType: mediaType || JSON_TYPE,
+      body,
+      attributeLocation: '',
+      attributes: () => attributes,
+    });
   }
   const parsed = parseIfJson(body);
   const embedded = embeddedEvent(raw, parsed);

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import type {
   InboxSource,
   SignedSourceOptions,

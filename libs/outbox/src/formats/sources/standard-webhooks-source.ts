@@ -6,7 +6,7 @@ import type {
   TimestampedSourceOptions,
 } from '../../core/inbox/inbox-source.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { requireSingleId } from '../single-id.js';
+import { requireSingleId } from '../headers.js';
 import { WebhookVerifier } from '../webhook-verifier.js';
 import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from './source-options.js';
 

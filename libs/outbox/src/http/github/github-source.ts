@@ -2,7 +2,7 @@ import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../core/event/json-object.js';
 import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { parseSourceBody } from '../../formats/json-body.js';
+import { parseSourceBody } from '../../formats/body.js';
 import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../../formats/sources/source-options.js';
 
 /** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */

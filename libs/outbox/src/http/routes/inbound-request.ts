@@ -4,7 +4,7 @@ import { Logger, PayloadTooLargeException } from '@nestjs/common';
 import { InboxOutageError } from '../../core/inbox/outage-errors.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
-import { isJson, mediaTypeOf } from '../../formats/media-type.js';
+import { isJson, mediaTypeOf } from '../../formats/headers.js';
 
 /** The members of Express and Fastify requests that the inbox uses. */
 export interface InboundRequest {

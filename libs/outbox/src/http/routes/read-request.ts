@@ -1,12 +1,15 @@
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
-import { withExactNumbers } from '../../formats/exact-numbers.js';
-import { headerTexts } from '../../formats/header-texts.js';
-import { decodeBody } from '../../formats/json-body.js';
-import { decodeHeaderValue, prefixedAttributes } from '../../formats/prefixed-attributes.js';
+import { decodeBody, withExactNumbers } from '../../formats/body.js';
+import {
+  decodeHeaderValue,
+  headerTexts,
+  idInHeader,
+  prefixedAttributes,
+  requireSingleId,
+} from '../../formats/headers.js';
 import { type ReceivedMessage, readCloudEvent } from '../../formats/read-cloud-event.js';
-import { idInHeader, requireSingleId } from '../../formats/single-id.js';
 import { readWithSource } from '../../formats/sources/read-with-source.js';
 import type { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import {
@@ -65,7 +68,7 @@ function messageOf(request: InboundRequest, body: string, signedId: string | und
   return {
     mediaType: mediaTypeOfRequest(request),
     body,
-    attributesAre: 'ce- headers',
+    attributeLocation: 'ce- headers',
     attributes: () => {
       const headers = Object.keys(request.headers).map((name) => [name, headerOf(request, name) ?? ''] as const);
       const encoded = prefixedAttributes(headers, 'ce-');

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { ChangedDeliveries, Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';

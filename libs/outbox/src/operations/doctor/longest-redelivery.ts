@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../../core/config/resolved-options.js';
+import type { ResolvedDestination } from '../../core/config/resolve-destination.js';
 import { retryDelayMs } from '../../core/config/retry-schedule.js';
 
 /**

@@ -5,7 +5,7 @@ import { withQuestionMarks } from '../../core/database/parameters.js';
 import type { SqlRow } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
-import { aggregateDigest } from '../../core/inbox/store/aggregate-digest.js';
+import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
 import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
 import type { ErasedMessages } from '../../core/manual-changes/event-erasure.js';
 import { operationValues } from '../../core/manual-changes/manual-change.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
 
 const DAY_MS = 86_400_000;

@@ -1,8 +1,8 @@
 import type { ParkedMessage } from '../../brokers/shared/parking/failed-message-store.js';
 import { MASK, maskFields } from '../../core/event/sensitive/mask.js';
 import { marksOf } from '../../core/event/sensitive/sensitive.decorator.js';
+import { receivedPaths } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
-import { receivedPaths } from '../../core/inbox/sensitive-fields.js';
 import { peekMessage } from '../../formats/sources/read-message.js';
 
 /**

@@ -5,7 +5,7 @@ import type {
   ParkedMessage,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { checkFilter } from '../../core/manual-changes/check-filter.js';

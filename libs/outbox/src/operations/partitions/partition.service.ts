@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors/upkeep-errors.js';

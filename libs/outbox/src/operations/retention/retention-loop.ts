@@ -1,5 +1,5 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
-import type { ResolvedRetention } from '../../core/config/resolved-options.js';
+import type { ResolvedRetention } from '../../core/config/resolve-retention.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
 import { systemRandom } from '../../core/support/runtime/random.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/number-option.js';
+import { wholeNumber } from '../../core/config/option-checks.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';

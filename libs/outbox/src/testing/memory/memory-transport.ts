@@ -11,7 +11,7 @@ import {
   type PublishOutcome,
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { orderedKey } from '../../formats/encoding/ordered-key.js';
+import { orderedKey } from '../../formats/encoding/encode-batch.js';
 import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
 
 /** Controls the outcomes that MemoryTransport returns. */

@@ -9,7 +9,7 @@ import { InboxShutdown } from '../../core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import type { ResolvedInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
-import { aggregateDigest } from '../../core/inbox/store/aggregate-digest.js';
+import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';

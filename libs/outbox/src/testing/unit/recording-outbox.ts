@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { OutboxModuleOptions } from '../../core/config/module-options.js';
-import { resolveOptions } from '../../core/config/resolve-options.js';
+import { resolveOptions } from '../../core/config/resolved-options.js';
 import type { EmitOptions } from '../../core/emit/emit-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';

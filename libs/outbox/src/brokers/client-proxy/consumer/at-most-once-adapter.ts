@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/exact-json.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { bodyOf } from '../../../formats/body-of.js';
-import { headerTexts } from '../../../formats/header-texts.js';
+import { bodyOf } from '../../../formats/body.js';
+import { headerTexts } from '../../../formats/headers.js';
 import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 import type { BrokerAdapter } from '../../shared/nest-servers/broker-adapter.js';

@@ -1,7 +1,6 @@
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { bodyOf } from '../../../formats/body-of.js';
-import { headerTexts, withoutCopies } from '../../../formats/header-texts.js';
-import { SECOND_ID_HEADER } from '../../../formats/single-id.js';
+import { bodyOf } from '../../../formats/body.js';
+import { headerTexts, SECOND_ID_HEADER, withoutCopies } from '../../../formats/headers.js';
 
 export interface KafkaPosition {
   readonly topic: string;

@@ -6,7 +6,7 @@ import { describeError } from '../../../core/support/errors/describe-error.js';
 import { InboxRefusedError } from '../../../core/support/errors/inbox-errors.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
 import { type AmqpMessage, isNearDeliveryLimit, toRawMessage } from '../../../formats/amqp-message.js';
-import { headerTexts } from '../../../formats/header-texts.js';
+import { headerTexts } from '../../../formats/headers.js';
 import type { RawMessage } from '../../../formats/raw-message.js';
 import { AggregateQueues } from '../../shared/aggregate-queues.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';

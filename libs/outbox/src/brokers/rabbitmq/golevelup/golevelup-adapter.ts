@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { ExternalContextCreator } from '@nestjs/core';
-import { NackError } from '../../../core/inbox/discovery/golevelup-handler.js';
+import { NackError } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import type { Failure } from '../../../core/inbox/failure.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';

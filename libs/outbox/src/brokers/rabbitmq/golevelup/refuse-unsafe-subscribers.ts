@@ -1,6 +1,5 @@
 import type { ModulesContainer } from '@nestjs/core';
-import type { GolevelupHandler } from '../../../core/inbox/discovery/golevelup-handler.js';
-import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
+import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 
 /** The members of golevelup's `AmqpConnection` that are used here. */

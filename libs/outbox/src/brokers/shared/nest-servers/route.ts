@@ -22,7 +22,7 @@ import { valuesOf } from '../../../core/inbox/nest/inbox.interceptor.js';
 import { describeError } from '../../../core/support/errors/describe-error.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors/retry-control.js';
 import { runIsolated } from '../../../core/support/runtime/detached.js';
-import { withExactNumbers } from '../../../formats/exact-numbers.js';
+import { withExactNumbers } from '../../../formats/body.js';
 import type { AggregateQueues } from '../aggregate-queues.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../broker-message.js';
 import { RetryLoop } from '../retry-loop.js';

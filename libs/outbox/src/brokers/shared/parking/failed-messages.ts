@@ -2,10 +2,9 @@ import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
-import type { Failure, Retry } from '../../../core/inbox/failure.js';
+import { type Failure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
-import { maskReceived } from '../../../core/inbox/sensitive-fields.js';
-import { aggregateDigest } from '../../../core/inbox/store/aggregate-digest.js';
+import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
 import { describeError, storableText } from '../../../core/support/errors/describe-error.js';
 import {
   InboxConflictError,

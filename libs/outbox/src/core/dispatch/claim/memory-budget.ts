@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../../config/resolved-options.js';
+import type { ResolvedDestination } from '../../config/resolve-destination.js';
 
 /** Each destination can hold this much whatever the others hold, so that a slow one does not stop them. */
 const GUARANTEED_BYTES = 1_048_576;

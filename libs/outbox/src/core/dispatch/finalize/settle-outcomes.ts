@@ -1,5 +1,5 @@
 import type { DeliveryReport, FailureReport } from '../../config/hooks.js';
-import type { ResolvedDestination } from '../../config/resolved-options.js';
+import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import { retryDelayMs } from '../../config/retry-schedule.js';
 import type { OnDead } from '../../event/event-definition.js';
 import { describeError, storableText } from '../../support/errors/describe-error.js';

@@ -1,5 +1,4 @@
-import { capabilitiesOf } from '../../config/resolve-destination.js';
-import type { ResolvedDestination } from '../../config/resolved-options.js';
+import { capabilitiesOf, type ResolvedDestination } from '../../config/resolve-destination.js';
 import { monotonicMs } from '../../support/runtime/clock.js';
 import type { ClaimCapacity } from '../claim/claim-planner.js';
 import type { Chain, HeldClaim } from '../claim/held-claim.js';

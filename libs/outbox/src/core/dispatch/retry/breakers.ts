@@ -1,5 +1,5 @@
 import type { EndpointReport } from '../../config/hooks.js';
-import type { ResolvedDestination } from '../../config/resolved-options.js';
+import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import { storableText } from '../../support/errors/describe-error.js';
 import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { halfJitterMs } from '../../support/runtime/full-jitter.js';

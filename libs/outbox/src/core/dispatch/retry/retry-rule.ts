@@ -1,4 +1,4 @@
-import type { ResolvedDestination } from '../../config/resolved-options.js';
+import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 
 // The retry rule (docs/guides/dispatching.md):

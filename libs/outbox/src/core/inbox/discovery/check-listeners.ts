@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import type { ListenerForm } from '../../config/listener-form.js';
+import type { ListenerForm } from '../../config/module-options.js';
 import { findEventDefinition } from '../../event/event-definition.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { consumerOf } from '../discovery/describe-handler.js';

@@ -1,11 +1,13 @@
+import type { InjectionToken } from '@nestjs/common';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/event-definition.js';
+import { describeError } from '../../support/errors/describe-error.js';
+import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
+import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../nest/consumer.decorator.js';
 import { inboxParametersOf } from '../nest/parameter.decorators.js';
-import { type FindProvider, lazySource } from '../resolve-source.js';
-import { throwIfNack } from './golevelup-handler.js';
-import type { HandlerMethod } from './handler-method.js';
+import { type HandlerMethod, throwIfNack } from './handler-method.js';
 
 /** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
 export function describeHandler(handler: HandlerMethod, inbox: InboxServices, find: FindProvider): GuardedHandler {
@@ -49,7 +51,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
   };
 }
 
-/** The name on the method comes before the one on the class. */
+/** The declaration on the method overrides the one on the class. */
 export function consumerOf({ method, controller }: HandlerMethod): ConsumerDeclaration | undefined {
   return findConsumer(method) ?? findConsumer(controller);
 }
@@ -66,4 +68,34 @@ function definitionOf(where: string, eventClass: EventClass): EventDefinition {
   const definition = findEventDefinition(eventClass);
   if (definition !== undefined) return definition;
   throw new ConfigurationError(`${where} names ${eventClass.name} in "events", which has no @OutboxEvent.`);
+}
+
+type FindProvider = (token: InjectionToken) => unknown;
+
+/** Returns a function that creates the source once. Handlers can be discovered before their providers exist. */
+export function lazySource(
+  where: string,
+  declared: InboxSource | InboxSourceFactory,
+  find: FindProvider,
+): () => InboxSource {
+  let source: InboxSource | undefined;
+  return () => {
+    try {
+      source ??= createSource(declared, find);
+      return source;
+    } catch (error) {
+      throw new ConfigurationError(`The source of ${where} could not be created: ${describeError(error)}`, error);
+    }
+  };
+}
+
+function createSource(declared: InboxSource | InboxSourceFactory, find: FindProvider): InboxSource {
+  const source: InboxSource =
+    'useFactory' in declared
+      ? Reflect.apply(declared.useFactory, declared, (declared.inject ?? []).map(find))
+      : declared;
+  if (typeof source?.read === 'function') return source;
+  throw new UnexpectedStateError(
+    'Expected an object with a read() method, or a useFactory that returns one synchronously.',
+  );
 }

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
+import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { InboxGuard } from '../nest/inbox.guard.js';
 import { isInProcessHandler } from '../nest/on-outbox-event.decorator.js';
-import { findGolevelupHandler, type GolevelupHandler } from './golevelup-handler.js';
 
 /** A method of a controller or provider, and how Nest calls it. */
 export interface HandlerMethod {
@@ -22,19 +22,19 @@ export interface HandlerMethod {
   readonly isInProcess: boolean;
   /** Undefined unless it handles broker messages. */
   readonly subscription: Subscription | undefined;
-  /** What golevelup's decorator says, if it has one. */
+  /** The options of golevelup's decorator, if the method has one. */
   readonly golevelup: GolevelupHandler | undefined;
 }
 
 /** A handler of messages, by the metadata of `@EventPattern`, `@MessagePattern` and golevelup's `@RabbitSubscribe`. */
-export interface Subscription {
+interface Subscription {
   /** Id of the transport that it is limited to; undefined when every server brings it messages. */
   readonly transportId: unknown;
   /** True for a `@MessagePattern`, whose caller waits for a reply. */
   readonly isRequest: boolean;
 }
 
-/** Names of `@nestjs/microservices`, which is optional. */
+/** Metadata keys of `@nestjs/microservices`, which is optional. */
 const PATTERN_METADATA = 'microservices:pattern';
 const EXTRAS_METADATA = 'microservices:pattern_extras';
 const HANDLER_TYPE_METADATA = 'microservices:handler_type';
@@ -56,7 +56,7 @@ export function discoverMethods(discovery: DiscoveryService, scanner: MetadataSc
 }
 
 /**
- * Whether Nest means this method when it adds a handler to a server. It passes both values on from the method's metadata,
+ * Whether the handler that Nest adds to a server is this method. Nest passes both values on from the method's metadata,
  * which is read again here because applications change it at startup to make topics configurable.
  */
 export function isRegisteredAs({ method, isOfController }: HandlerMethod, pattern: unknown, extras: unknown): boolean {
@@ -101,4 +101,41 @@ function isInboxGuard(guard: unknown): boolean {
 
 function isClass(value: unknown): value is HandlerMethod['controller'] {
   return typeof value === 'function' && typeof value.prototype === 'object' && value.prototype !== null;
+}
+
+/** The options of `@RabbitSubscribe` and `@RabbitRPC` (`@golevelup/nestjs-rabbitmq`) that the inbox reads. */
+export interface GolevelupHandler {
+  readonly type?: 'subscribe' | 'rpc';
+  /** The key of the handler's settings in the options of golevelup's module. */
+  readonly name?: string;
+  /** Name of the connection that it is limited to. */
+  readonly connection?: string;
+  readonly errorBehavior?: string;
+  readonly errorHandler?: unknown;
+  readonly batchOptions?: unknown;
+  readonly allowNonJsonMessages?: boolean;
+  readonly deserializer?: (body: Buffer, message?: unknown) => unknown;
+  readonly queueOptions?: { readonly consumerOptions?: { readonly noAck?: boolean } };
+}
+
+/** golevelup's metadata key. It is matched as text, so that the optional package need not be imported. */
+const HANDLER_METADATA = 'Symbol(RABBIT_HANDLER)';
+
+/** Undefined when the method carries none of these decorators. */
+function findGolevelupHandler(method: object): GolevelupHandler | undefined {
+  const key: unknown = Reflect.getMetadataKeys(method).find((one) => String(one) === HANDLER_METADATA);
+  return key === undefined ? undefined : (Reflect.getMetadata(key, method) as GolevelupHandler);
+}
+
+/** Rolls back the transaction of a handler that returned golevelup's `Nack`. */
+export class NackError extends DeliveryError {
+  constructor(readonly nack: { readonly requeue: unknown }) {
+    super('the handler returned a Nack');
+  }
+}
+
+export function throwIfNack(result: unknown): void {
+  if (typeof result === 'object' && result?.constructor?.name === 'Nack' && 'requeue' in result) {
+    throw new NackError(result);
+  }
 }

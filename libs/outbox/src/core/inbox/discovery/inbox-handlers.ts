@@ -5,14 +5,11 @@ import { nameOfToken } from '../../config/tokens.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import { methodOf } from '../nest/attached-messages.js';
-import { addBrokerErrorFilter } from '../nest/broker-error.filter.js';
-import { addInboxInterceptor } from '../nest/inbox.interceptor.js';
+import { addBrokerErrorFilter, addInboxInterceptor } from '../nest/inbox.interceptor.js';
 import { checkListener, groupForms } from './check-listeners.js';
-import { chooseInbox } from './choose-inbox.js';
 import { consumerOf, describeHandler } from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
-import { refuseSharedEvents } from './refuse-shared-events.js';
-import { refuseUnsafeMethods } from './refuse-unsafe-methods.js';
+import { refuseSharedEvents, refuseUnsafeMethods } from './refuse-unsafe-methods.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;
@@ -21,7 +18,7 @@ export interface RegisteredHandler {
 
 /** Finds the guarded handlers of the application, and describes those that belong to this inbox. */
 export class InboxHandlers {
-  /** Tells this inbox from others also where Nest has put a proxy around it, as instrumentation does. */
+  /** Identifies this inbox even if instrumentation has wrapped it in a proxy. */
   private readonly identity = Symbol('inbox');
   private readonly methods: readonly HandlerMethod[];
   /** By class, then by method. Empty until `register()`. */
@@ -145,4 +142,23 @@ export class InboxHandlers {
 /** A guard on a class also covers its other methods, which nothing calls with a message. */
 function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolean {
   return isRoute || isInProcess || subscription !== undefined;
+}
+
+/**
+ * Chooses a handler's inbox: the one that it names, else the only one, else that of the default DataSource.
+ *
+ * @param inboxes tokens of the DataSources that have one.
+ * @throws ConfigurationError when there is no such inbox.
+ */
+function chooseInbox(
+  where: string,
+  named: InjectionToken | undefined,
+  inboxes: readonly InjectionToken[],
+): InjectionToken {
+  const [only, ...others] = inboxes;
+  const chosen = named ?? (others.length === 0 ? only : DataSource);
+  if (chosen !== undefined && inboxes.includes(chosen)) return chosen;
+  throw new ConfigurationError(
+    `${where} uses the DataSource ${nameOfToken(chosen ?? DataSource)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" of @InboxConsumer.`,
+  );
 }

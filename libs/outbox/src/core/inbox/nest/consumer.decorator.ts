@@ -1,15 +1,15 @@
-import { requireStalePolicy } from '../order/stale-events.js';
+import { requireStalePolicy } from '../stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
-import type { ListenerForm } from '../../config/listener-form.js';
-import { wholeNumber } from '../../config/number-option.js';
+import type { ListenerForm } from '../../config/module-options.js';
+import { wholeNumber } from '../../config/option-checks.js';
 import { isDestinationSetting } from '../../config/option-names.js';
 import type { EventClass } from '../../event/event-definition.js';
 import type { OptionNames } from '../../support/errors/option-names.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
-import { MAX_CONSUMER_CHARACTERS } from '../processed-entry.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
 
@@ -52,14 +52,7 @@ export interface ConsumerDeclaration extends InboxConsumerOptions {
 
 /** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
 export const MAX_ROUTE_BYTES = 32 * 1_048_576;
-const ROUTE_OPTIONS: readonly (keyof InboxConsumerOptions)[] = [
-  'keepResult',
-  'source',
-  'onStale',
-  'events',
-  'maxBodyBytes',
-  'dataSource',
-];
+const ROUTE_OPTIONS = Object.keys(OPTION_NAMES).filter((name) => name !== 'background');
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
 
 /**
@@ -85,7 +78,7 @@ export function DeclareConsumer(consumer: string, options: InboxConsumerOptions)
     requireStalePolicy(consumer, options.onStale);
     wholeNumber(`@Inbox('${consumer}'): maxBodyBytes`, options.maxBodyBytes, 1, 1, MAX_ROUTE_BYTES);
     const method = descriptor?.value as object | undefined;
-    // A listener stays one if it is declared again, for example as a route.
+    // A listener keeps its form if it is declared again, for example as a route.
     const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
     Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
   };
@@ -96,7 +89,7 @@ export function Inbox(consumer: string, options?: InboxConsumerOptions): MethodD
   return applyDecorators(UseGuards(InboxGuard), InboxConsumer(consumer, options));
 }
 
-/** What `@InboxConsumer` said of this very method or class (or a class that it extends). */
+/** The `@InboxConsumer` declaration of this method or class, including one that the class inherits. */
 export function findConsumer(target: object): ConsumerDeclaration | undefined {
   return Reflect.getMetadata(CONSUMER, target) as ConsumerDeclaration | undefined;
 }

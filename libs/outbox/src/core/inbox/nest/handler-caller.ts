@@ -10,10 +10,12 @@ import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { attachMessages } from './attached-messages.js';
-import { directCall } from './direct-call.js';
 import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
 import { InboxInterceptor, valuesOf } from './inbox.interceptor.js';
+import 'reflect-metadata';
+import { isObservable } from 'rxjs';
+import { readerOf } from './parameter.decorators.js';
 
 /** `RpcParamtype` of `@nestjs/microservices`, which is optional. */
 const PAYLOAD = 3;
@@ -46,7 +48,7 @@ export class HandlerCaller {
   private readonly interceptors: EnhancerCreator<NestInterceptor>;
   private readonly pipes: EnhancerCreator<PipeTransform>;
 
-  /** Nest has no options for what differs here, so this derives an object from its creator and leaves the original alone. */
+  /** Derives an object from Nest's context creator, which has no options for these changes and must not be modified. */
   constructor(
     private readonly original: ExternalContextCreator,
     modules: ModulesContainer,
@@ -145,4 +147,31 @@ function hasOwnEnhancers(target: object): boolean {
 
 function moduleOf(modules: ModulesContainer, controller: unknown): string {
   return [...modules.entries()].find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
+}
+
+/** Nest's metadata of a method: one entry for each parameter decorator. */
+type Entries = Readonly<Record<string, { readonly index: number; readonly factory?: unknown }>>;
+
+/**
+ * Calls a method without building a Nest context. Only for a method without guards, interceptors and pipes.
+ *
+ * @returns undefined if a parameter has a decorator other than those of the inbox, or none has one.
+ */
+function directCall(
+  instance: object,
+  method: (...args: unknown[]) => unknown,
+  { controller, name }: HandlerMethod,
+): ((message: InboundMessage, context: object) => Promise<unknown>) | undefined {
+  const entries: Entries = Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {};
+  const parameters = Object.values(entries).map(({ index, factory }) => ({ index, read: readerOf(factory) }));
+  if (parameters.length === 0 || parameters.some(({ read }) => read === undefined)) return undefined;
+  return async (message, context) => {
+    const args: unknown[] = [];
+    for (const { index, read } of parameters) {
+      const value = read?.(message, context);
+      args[index] = value instanceof Promise ? await value : value;
+    }
+    const result = await method.apply(instance, args);
+    return isObservable(result) ? (await valuesOf(result)).at(-1) : result;
+  };
 }

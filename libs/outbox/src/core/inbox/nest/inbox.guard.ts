@@ -51,7 +51,7 @@ export class InboxGuard implements CanActivate, OnModuleInit {
     );
   }
 
-  /** Those of this application's inboxes, so that two applications in one process stay separate. */
+  /** Finds the receivers through this application's modules, so that two applications in one process stay separate. */
   private receivers(): readonly RequestReceiver[] {
     try {
       this.foundReceivers ??= this.modules.get<RequestReceiver>(RequestReceiver, { strict: false, each: true });

@@ -1,7 +1,7 @@
-import { optionalFunction } from '../../config/function-option.js';
-import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/listener-form.js';
-import { wholeNumber } from '../../config/number-option.js';
+import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/module-options.js';
+import { optionalFunction, wholeNumber } from '../../config/option-checks.js';
 import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
+import { isObject } from '../../event/json-object.js';
 import type { OptionNames } from '../../support/errors/option-names.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 
@@ -36,7 +36,7 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
   const reject = (problem: string): never => {
     throw new ConfigurationError(`${where}: ${problem}`);
   };
-  if (!isRecord(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
+  if (!isObject(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
   const { transaction = true, batch, onStale } = options;
   if (typeof transaction !== 'boolean') reject('"transaction" must be true or false.');
   if (!transaction && batch !== undefined) reject('"batch" needs a transaction. Remove it or "transaction: false".');
@@ -51,12 +51,9 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
   return { transaction, settings, batch: batch === undefined ? undefined : resolveBatch(where, batch) };
 }
 
-function isRecord(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function resolveBatch(where: string, batch: ListenerBatchOptions): ListenerForm['batch'] {
-  if (!isRecord(batch) || Object.keys(batch).some((name) => !BATCH_OPTIONS.includes(name))) {
+  const isValid: boolean = isObject(batch) && Object.keys(batch).every((name) => BATCH_OPTIONS.includes(name));
+  if (!isValid) {
     throw new ConfigurationError(
       `${where}: "batch" is ${JSON.stringify(batch)}. Use the form { size: 100, waitMs: 50 }.`,
     );

@@ -5,14 +5,14 @@ import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { messageOf } from './attached-messages.js';
 
-/** What the parameter decorators of a method ask for; `@InboxEvent` adds its classes. */
+/** Metadata key that marks a method with inbox parameters. It holds the classes of `@InboxEvent`. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 
 /** The DecoratedParameters of a method. */
 const DECORATORS = Symbol('nestjs-transactional-outbox:inbox-decorators');
 
 /** A parameter with one of the inbox's decorators. */
-export interface DecoratedParameter {
+interface DecoratedParameter {
   readonly name: string;
   readonly index: number;
   /** As TypeScript has declared it; undefined without `emitDecoratorMetadata`. */

@@ -9,7 +9,10 @@ export interface PositionKey {
 /** How far a consumer has applied the events of an aggregate. */
 export interface AppliedPosition {
   readonly sequence: bigint;
-  /** When the newest applied event was created. Absent if no event told, or an earlier version applied the last one. */
+  /**
+   * When the newest applied event was created. Absent if no event had a time, or an earlier version applied the last
+   * one.
+   */
   readonly createdAtMs?: number | undefined;
   /** Absent unless the producer's numbering went back. */
   readonly restore?: Restore | undefined;

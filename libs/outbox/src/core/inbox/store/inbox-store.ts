@@ -1,7 +1,8 @@
+import { hash } from 'node:crypto';
 import type { EntityManager } from 'typeorm';
 import type { AppliedPosition, PositionKey } from './applied-position.js';
 
-/** What is written when a consumer takes an event for the first time. */
+/** The row that is inserted when a consumer receives an event for the first time. */
 export interface ProcessedEntry {
   /** At most 100 characters. */
   readonly consumer: string;
@@ -13,14 +14,14 @@ export interface ProcessedEntry {
   readonly contentDigest: Buffer;
 }
 
-/** What an earlier delivery left. */
+/** The record of an earlier delivery. */
 export interface ProcessedEvent {
   readonly contentDigest: Buffer;
-  /** What the handler gave back, if it was kept. */
+  /** The handler's result, if it was kept. */
   readonly result: unknown;
 }
 
-/** `earlier` is undefined when the record came into being while this one was waiting for it: find() sees it then. */
+/** `earlier` is undefined if the other record was committed while the insert waited for it. `find()` then returns it. */
 export type RecordOutcome =
   | { readonly isRecorded: true }
   | { readonly isRecorded: false; readonly earlier: ProcessedEvent | undefined };
@@ -63,4 +64,15 @@ export interface InboxStore {
 
   /** True for an error after which the same transaction may succeed as a whole: a conflict, a timeout, a lost server. */
   isTransient(error: unknown): boolean;
+}
+
+interface OfAggregate {
+  readonly aggregateType?: unknown;
+  readonly aggregateId?: unknown;
+}
+
+/** Identifies an event's aggregate without naming it. Undefined if the event has none. It is stored: keep the format. */
+export function aggregateDigest({ aggregateType, aggregateId }: OfAggregate = {}): string | undefined {
+  if (aggregateType == null || aggregateId == null) return undefined;
+  return hash('sha256', JSON.stringify([String(aggregateType), String(aggregateId)]), 'hex');
 }

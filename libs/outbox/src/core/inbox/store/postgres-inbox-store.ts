@@ -11,12 +11,17 @@ import {
   positionFromRows,
   positionValues,
 } from './applied-position.js';
-import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
-import { findProcessedEventSql } from './find-processed-event.sql.js';
+import {
+  findProcessedEventSql,
+  keepProcessedResultSql,
+  lockPositionSql,
+  RECORD_PARAMETERS,
+  RESULT_PARAMETERS,
+  recordProcessedEventSql,
+  recordProcessedEventsSql,
+  savePositionSql,
+} from './inbox.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
-import { keepProcessedResultSql } from './keep-processed-result.sql.js';
-import { recordProcessedEventSql } from './record-processed-event.sql.js';
-import { recordProcessedEventsSql } from './record-processed-events.sql.js';
 
 /**
  * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
@@ -30,31 +35,26 @@ interface ProcessedRow {
   readonly result: unknown;
 }
 
-/** Of the statement that records; the record that was there, if it could be seen. */
+/** The result of recordProcessedEventSql. It includes the earlier record if the statement's snapshot has it. */
 type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
 
 /** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
 export class PostgresInboxStore implements InboxStore {
   private readonly recordStatement: Statement;
   private readonly recordAllStatement: Statement;
-  private readonly lockPositionSql: string;
-  private readonly savePositionSql: string;
-  private readonly findSql: string;
-  private readonly keepResultSql: string;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
-  constructor(names: InboxNames, { preparesStatements }: { readonly preparesStatements: boolean }) {
+  constructor(
+    private readonly names: InboxNames,
+    { preparesStatements }: { readonly preparesStatements: boolean },
+  ) {
     this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
     this.recordAllStatement = statementOf('outbox_inbox', recordProcessedEventsSql(names), { preparesStatements });
-    this.lockPositionSql = lockPositionSql(names);
-    this.savePositionSql = savePositionSql(names);
-    this.findSql = findProcessedEventSql(names);
-    this.keepResultSql = keepProcessedResultSql(names);
   }
 
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
-    const { consumer, eventId, eventType, contentDigest } = entry;
-    const values = [consumer, eventId, eventType, byteaText(contentDigest), lockTimeout(waitMs)];
+    const digest = byteaText(entry.contentDigest);
+    const values = RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
     const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
@@ -73,7 +73,10 @@ export class PostgresInboxStore implements InboxStore {
   }
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
-    const { rows } = await ticketOf(manager).query(() => ({ text: this.findSql, values: [consumer, eventId] }));
+    const { rows } = await ticketOf(manager).query(() => ({
+      text: findProcessedEventSql(this.names),
+      values: [consumer, eventId],
+    }));
     const row = rows[0] as ProcessedRow | undefined; // the columns of the statement
     return row && toProcessedEvent(row);
   }
@@ -85,18 +88,24 @@ export class PostgresInboxStore implements InboxStore {
     resultJson: string,
     aggregateDigest?: string,
   ): Promise<void> {
-    await manager.query(this.keepResultSql, [consumer, eventId, resultJson, aggregateDigest ?? null]);
+    const values = RESULT_PARAMETERS.values({
+      consumer,
+      eventId,
+      resultJson,
+      aggregateDigest: aggregateDigest ?? null,
+    });
+    await manager.query(keepProcessedResultSql(this.names), values);
   }
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
     const values = positionValues(key, { sequence: 0n }).map(bindable);
-    const { rows } = await ticketOf(manager).query(() => ({ text: this.lockPositionSql, values }));
+    const { rows } = await ticketOf(manager).query(() => ({ text: lockPositionSql(this.names), values }));
     return positionFromRows(key, rows as unknown as PositionRow[]); // the columns of the statement
   }
 
   async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
     const values = positionValues(key, position).map(bindable);
-    await ticketOf(manager).query(() => ({ text: this.savePositionSql, values }));
+    await ticketOf(manager).query(() => ({ text: savePositionSql(this.names), values }));
   }
 
   isTransient(error: unknown): boolean {

@@ -9,7 +9,7 @@ import {
   positionFromRows,
   positionValues,
 } from './applied-position.js';
-import { lockPositionSql, savePositionSql } from './applied-position.sql.js';
+import { lockPositionSql, savePositionSql } from './inbox.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 
 /** Another connection held the write lock beyond the busy timeout, or the file cannot be written at present. */
@@ -17,8 +17,8 @@ const TRANSIENT = /^SQLITE_(BUSY|LOCKED|READONLY|FULL|IOERR|CANTOPEN|NOMEM)/;
 
 /**
  * Processed events on SQLite, in the transaction of the TypeORM manager that it is given. SQLite lets one transaction
- * write at a time, so nobody is ever waited for here: whoever comes second finds the record, or the file busy, which
- * is transient.
+ * write at a time, so this store never waits for a row. A second delivery finds the record, or fails with a transient
+ * SQLITE_BUSY.
  */
 export class SqliteInboxStore implements InboxStore {
   constructor(private readonly names: InboxNames) {}

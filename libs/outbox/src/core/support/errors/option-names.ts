@@ -5,7 +5,7 @@ type MemberOf<Value> = Value extends readonly (infer Member)[] ? Member : Value[
 /**
  * How to treat the value of an option:
  *
- * - `true`: it is no object.
+ * - `true`: it is not an object.
  * - `'opaque'`: its keys are not options of this library, as in a list of names, headers or a client's configuration.
  * - names: it is an options object.
  * - `[names]`: it is a list or a record of options objects.

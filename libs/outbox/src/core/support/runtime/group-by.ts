@@ -1,4 +1,4 @@
-/** The items by what `keyOf` says of them, each group in their order (`Map.groupBy` came with Node 21). */
+/** Like `Map.groupBy`, which needs Node 21. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {

@@ -5,7 +5,7 @@ import { logLine } from './log-line.js';
 import type { UnfinishedWork } from './unfinished-work.js';
 
 /** Calls of a hook are dropped while this many of them are unfinished, which bounds the memory that a hung hook holds. */
-const MOST_UNFINISHED = 10_000;
+const MAX_UNFINISHED = 10_000;
 const WARN_EVERY_MS = 60_000;
 
 /** Wraps each hook so that it runs later and in an empty async context, is not awaited and cannot throw. */
@@ -26,21 +26,21 @@ function detach(
 ): (info: unknown) => void {
   let unfinished = 0;
   let warnedAt = Number.NEGATIVE_INFINITY;
-  const complain = (error: string): void => {
+  const warnThrottled = (error: string): void => {
     if (monotonicMs() - warnedAt < WARN_EVERY_MS) return;
     warnedAt = monotonicMs();
     warn(logLine('hook failed', { hook: name, error }));
   };
   return (info) => {
-    if (unfinished >= MOST_UNFINISHED)
-      return complain(`${unfinished} calls are unfinished, so further calls are dropped`);
+    if (unfinished >= MAX_UNFINISHED)
+      return warnThrottled(`${unfinished} calls are unfinished, so further calls are dropped`);
     unfinished += 1;
     const end = calls.begin();
     setImmediate(async () => {
       try {
         await runDetached(() => hook(info));
       } catch (error) {
-        complain(describeError(error));
+        warnThrottled(describeError(error));
       }
       unfinished -= 1;
       end();

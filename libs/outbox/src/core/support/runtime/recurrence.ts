@@ -2,20 +2,20 @@ import { runDetached } from './detached.js';
 import type { Random } from './random.js';
 import { waitFor } from './wait.js';
 
-/** The first time comes at most so long after the start. */
+/** The longest delay before the first run. */
 const LONGEST_FIRST_WAIT_MS = 60_000;
-/** Later ones come after this share of the interval at the earliest. */
+/** Jitter shortens the interval between runs to no less than this fraction. */
 const SHORTEST_SHARE = 0.75;
 
 export interface RecurrenceEvents {
-  /** Told once, however often it fails in a row. */
+  /** Called for the first of consecutive failures. */
   readonly onFailed: (error: unknown) => void;
   readonly onRecovered: () => void;
 }
 
 /**
- * Does a piece of work again and again until it is stopped, with jitter, so that processes which started together do not
- * work together. A failure does not end it.
+ * Runs a function periodically until it is stopped, with jitter, so that processes which started together do not work
+ * together. A failure does not end it.
  */
 export class Recurrence {
   private readonly stopping = new AbortController();

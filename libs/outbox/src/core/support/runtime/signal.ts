@@ -7,10 +7,10 @@ import { runDetached } from './detached.js';
 export class Signal<T> {
   private readonly listeners = new Set<(value: T) => void>();
 
-  /** @param onFault told what a listener threw: it is neither the matter of who announces, nor of other listeners. */
+  /** @param onFault receives a listener's error, which must affect neither the caller nor other listeners. */
   constructor(private readonly onFault: (error: unknown) => void) {}
 
-  /** @returns takes the listener away again. */
+  /** @returns a function that unsubscribes. */
   subscribe(listener: (value: T) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);

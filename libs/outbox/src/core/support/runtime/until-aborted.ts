@@ -1,4 +1,4 @@
-/** Settles as `work` does, or resolves with `otherwise()` as soon as `signal` aborts; then `work` is left to itself. */
+/** Settles as `work` does, or resolves with `otherwise()` as soon as `signal` aborts. It does not cancel `work`. */
 export function untilAborted<T, U>(work: Promise<T>, signal: AbortSignal, otherwise: () => U): Promise<T | U> {
   return new Promise((resolve, reject) => {
     const abort = (): void => resolve(otherwise());

@@ -1,6 +1,6 @@
 /**
- * Resolves after `ms` or as soon as `signal` aborts, whichever is first; it never rejects.
- * Whoever waits owns the signal and aborts it when it stops, so no timer outlives its owner.
+ * Resolves after `ms` or as soon as `signal` aborts, whichever is first; it never rejects. The caller aborts the signal
+ * when it stops, so no timer outlives its owner.
  */
 export function waitFor(ms: number, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return Promise.resolve();
@@ -15,7 +15,7 @@ export function waitFor(ms: number, signal: AbortSignal): Promise<void> {
   });
 }
 
-/** The same for a wait that is too short to be ended early. */
+/** Like `waitFor`, for a wait that is too short to need a signal. */
 export function pause(ms: number): Promise<void> {
   return waitFor(ms, new AbortController().signal);
 }

@@ -1,14 +1,14 @@
 import { ConnectionError } from '../errors/runtime-errors.js';
 
 /**
- * What `work` resolves to, or an error with the text `complaint` when that takes longer than `ms`, or when `signal`
- * aborts first. The work itself goes on; what becomes of it then is of no interest.
+ * Settles as `work` does, or rejects with a ConnectionError after `ms` or when `signal` aborts. It does not cancel
+ * `work`, and ignores a late result.
  */
-export function within<T>(ms: number, complaint: string, work: Promise<T>, signal: AbortSignal): Promise<T> {
+export function within<T>(ms: number, message: string, work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const giveUp = (): void => {
       forget();
-      reject(new ConnectionError(complaint));
+      reject(new ConnectionError(message));
     };
     const timer = setTimeout(giveUp, ms);
     const forget = (): void => {

@@ -1,8 +1,31 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type InjectionToken, Logger, type Provider } from '@nestjs/common';
+import { type FactoryProvider, type InjectionToken, Logger, type Provider } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+
+const OPTIONS_ARE_GIVEN = Symbol('nestjs-transactional-outbox:options-are-given');
+
+/**
+ * Replaces the provider of `refuseBareImport` in `forRoot` and `forRootAsync`. It reports duplicate packages before any
+ * injection can fail.
+ */
+export const withOptions: FactoryProvider = { provide: OPTIONS_ARE_GIVEN, useFactory: reportDuplicatePeers };
+
+/**
+ * Fails startup if the module class is imported without options. The provider has no dependencies, so its error comes
+ * before Nest's error about an unresolved dependency.
+ */
+export function refuseBareImport(name: string): FactoryProvider {
+  return {
+    provide: OPTIONS_ARE_GIVEN,
+    useFactory: () => {
+      throw new ConfigurationError(
+        `${name} was imported without options, so it has no providers. Import ${name}.forRoot({ … }) or ${name}.forRootAsync({ … }) once, in the root module; the other modules need no import.`,
+      );
+    },
+  };
+}
 
 /** class-validator is absent because its copies share one global registry. */
 const CONSEQUENCES = {
@@ -16,7 +39,7 @@ const CONSEQUENCES = {
 };
 
 /** Logs instead of throwing: a bundler's alias can merge the copies, and some applications work with both. */
-export function reportDuplicatePeers(): void {
+function reportDuplicatePeers(): void {
   for (const [name, consequence] of Object.entries(CONSEQUENCES)) {
     const description = describeCopies(name, consequence);
     if (description !== undefined) new Logger('Outbox').error(description);

@@ -1,0 +1,61 @@
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+
+/** @throws ConfigurationError naming the option when the value is not a whole number within the bounds. */
+export function wholeNumber(
+  name: string,
+  given: number | undefined,
+  fallback: number,
+  min: number,
+  max: number,
+): number {
+  const value = given ?? fallback;
+  if (!Number.isSafeInteger(value) || value < min || value > max) {
+    const shown = typeof value === 'string' ? `the string "${value}"` : String(value);
+    throw new ConfigurationError(`${name} is ${shown}; it must be a whole number from ${min} to ${max}.`);
+  }
+  return value;
+}
+
+/** The whole-number options of one object. Their names, resolved types and checks all derive from this table. */
+type NumberTable<Name extends string> = Readonly<Record<Name, Readonly<Record<'default' | 'min' | 'max', number>>>>;
+
+/** Applies `wholeNumber` to each option of the table. @param prefix precedes the option's name in an error. */
+export function resolveNumbers<Name extends string>(
+  table: NumberTable<Name>,
+  options: Partial<Record<NoInfer<Name>, number>>,
+  prefix = '',
+): Record<Name, number> {
+  return mapNames(table, (name) => {
+    const { default: fallback, min, max } = table[name];
+    return wholeNumber(prefix + name, options[name], fallback, min, max);
+  });
+}
+
+/** The table's entries for an OptionNames list. */
+export function namesOf<Name extends string>(table: Readonly<Record<Name, unknown>>): Record<Name, true> {
+  return mapNames(table, () => true);
+}
+
+function mapNames<Name extends string, Value>(
+  table: Readonly<Record<Name, unknown>>,
+  toValue: (name: Name) => Value,
+): Record<Name, Value> {
+  // Object.keys and Object.fromEntries lose the type of the keys.
+  return Object.fromEntries(Object.keys(table).map((name) => [name, toValue(name as Name)])) as Record<Name, Value>;
+}
+
+/** Stays undefined when it is not set, because another module on the same DataSource may set it. */
+export function resolveDatabaseTimeout(given: number | undefined): number | undefined {
+  return given === undefined ? undefined : wholeNumber('databaseTimeoutMs', given, given, 1000, 3_600_000);
+}
+
+/** @throws ConfigurationError if the option is set and is not a function. */
+export function optionalFunction<T>(name: string, value: T): T {
+  if (value === undefined || typeof value === 'function') return value;
+  throw new ConfigurationError(`"${name}" must be a function.`);
+}
+
+export function oneOf<T extends string>(name: string, value: T, allowed: readonly T[]): T {
+  if (allowed.includes(value)) return value;
+  throw new ConfigurationError(`"${name}" is ${JSON.stringify(value)}; it must be one of ${allowed.join(', ')}.`);
+}

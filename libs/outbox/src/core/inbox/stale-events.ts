@@ -1,0 +1,151 @@
+import { Logger } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../event/envelope.js';
+import { InboxRefusedError } from '../support/errors/inbox-errors.js';
+import { NonRetryableError } from '../support/errors/retry-control.js';
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { wallClockMs } from '../support/runtime/clock.js';
+import { logLine } from '../support/runtime/log-line.js';
+import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
+import type { InboxMessage } from './inbox-message.js';
+import type { AppliedPosition } from './store/applied-position.js';
+import type { InboxStore } from './store/inbox-store.js';
+
+const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
+  older: 'is stale',
+  reused: 'is new but reuses a sequence, as if its producer was restored',
+  unknown: 'may be stale, or its producer was restored',
+};
+
+/** @throws ConfigurationError */
+export function requireStalePolicy(consumer: string, onStale: unknown): void {
+  if (onStale === undefined || onStale === 'skip' || onStale === 'park') return;
+  throw new ConfigurationError(
+    `Consumer "${consumer}": "onStale" is ${JSON.stringify(onStale)}; use 'skip' or 'park'.`,
+  );
+}
+
+/** Applies `onStale`. Only an event that is older than an applied one is skipped; any other is applied or parked. */
+export class StaleEvents {
+  private readonly logger = new Logger('Inbox');
+  private readonly startedAtMs = wallClockMs();
+
+  constructor(
+    private readonly store: InboxStore,
+    private readonly telemetry: InboxTelemetry,
+  ) {}
+
+  /**
+   * Records the event's position in the handler's transaction, and returns whether to skip the event.
+   *
+   * @throws NonRetryableError for an event that must be parked.
+   */
+  async skips(manager: EntityManager, { consumer, event, onStale }: InboxMessage): Promise<boolean> {
+    requireStalePolicy(consumer, onStale);
+    const position = requirePosition(event);
+    if (position === undefined) return false;
+    const { aggregate, sequence } = position;
+    const stamp = { sequence, createdAtMs: timeOf(event) };
+    const applied = await this.store.lockPosition(manager, { consumer, aggregate });
+    const age = ageOf(stamp, applied, this.startedAtMs);
+    const fields = { consumer, id: event.id, type: event.type, sequence: String(sequence) };
+
+    if (age === 'reused') {
+      this.telemetry.reusedSequence(consumer);
+      this.logger.warn(logLine('producer reused a sequence', { ...fields, applied: String(applied.sequence) }));
+    }
+    if (age === 'next' || (age === 'reused' && (onStale === 'skip' || sequence === applied.sequence))) {
+      await this.store.savePosition(manager, { consumer, aggregate }, positionAfter(stamp, applied));
+      return false;
+    }
+    if (age === 'older' && onStale === 'skip') {
+      this.logger.warn(logLine('stale event skipped', fields));
+      return true;
+    }
+    throw new NonRetryableError(
+      `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. Reconcile it manually, then discard it.`,
+    );
+  }
+}
+
+/** Undefined for a missing or invalid time. A caller of `process()` may pass the text of a parsed message. */
+function timeOf({ createdAt }: InboxMessage['event']): number | undefined {
+  const ms = new Date(createdAt ?? Number.NaN).getTime();
+  return Number.isNaN(ms) ? undefined : ms;
+}
+
+/** Callers of `process()` pass their own objects, whose ids and sequences may be numbers or text. */
+function requirePosition(event: InboxMessage['event']): Position | undefined {
+  const [source, aggregateType, aggregateId, sequence] = [
+    event.source,
+    event.aggregateType,
+    event.aggregateId,
+    event.sequence,
+  ].map((value) => value?.toString());
+  if (sequence === undefined) return undefined;
+  if (!/^\d+$/.test(sequence)) throw new InboxRefusedError('the sequence is not a non-negative integer.', 400);
+  return positionOf({ source: source ?? '', aggregateType, aggregateId, sequence: BigInt(sequence) });
+}
+
+/** The place of an ordered event among the events of its aggregate. */
+export interface Position {
+  /** Includes the producer, because each one numbers its own aggregates. Its digest is stored: keep the format. */
+  readonly aggregate: string;
+  readonly sequence: bigint;
+}
+
+/** Undefined for an unordered event. Without an aggregate type, a CloudEvent's `sequence` can mean anything. */
+export function positionOf(event: Partial<ReceivedEvent> | undefined): Position | undefined {
+  if (event?.sequence === undefined || !event.aggregateType || event.aggregateId === undefined) return undefined;
+  // The source of a Debezium record continues with its offset. A CloudEvents source is a URI and has no space.
+  const producer = event.source?.split(', ')[0];
+  return { aggregate: JSON.stringify([producer, event.aggregateType, event.aggregateId]), sequence: event.sequence };
+}
+
+/** The fields by which ordered events are compared. */
+interface EventStamp {
+  readonly sequence: bigint;
+  readonly createdAtMs: number | undefined;
+}
+
+/**
+ * How an event relates to those that were applied.
+ *
+ * - `next`: its sequence is not lower.
+ * - `reused`: it was created later, but its sequence is not higher, so the producer's numbering went back.
+ * - `older`: its sequence is lower, and it was not created later.
+ * - `unknown`: it may be older or new.
+ */
+type EventAge = 'next' | 'reused' | 'older' | 'unknown';
+
+/** @param startedAtMs when this process started; a position without a time is presumed to date from then. */
+function ageOf({ sequence, createdAtMs }: EventStamp, applied: AppliedPosition, startedAtMs: number): EventAge {
+  const isLower = sequence < applied.sequence;
+  if (createdAtMs === undefined) return isLower ? 'older' : 'next';
+
+  // Sequences from before a restore cannot be compared with those after it.
+  const { restore } = applied;
+  if (restore !== undefined && createdAtMs < restore.beforeMs) {
+    const precedesLost = sequence <= restore.lostSequence && createdAtMs <= restore.afterMs;
+    return isLower || precedesLost ? 'older' : 'unknown';
+  }
+
+  if (applied.createdAtMs === undefined) {
+    if (!isLower) return 'next';
+    return createdAtMs > startedAtMs ? 'unknown' : 'older';
+  }
+  if (sequence <= applied.sequence && createdAtMs > applied.createdAtMs) return 'reused';
+  return isLower ? 'older' : 'next';
+}
+
+/** The position after an event that is `next` or `reused` was applied. */
+function positionAfter({ sequence, createdAtMs }: EventStamp, applied: AppliedPosition): AppliedPosition {
+  if (createdAtMs === undefined || applied.createdAtMs === undefined) {
+    return { sequence, createdAtMs, restore: applied.restore };
+  }
+  const restore =
+    sequence <= applied.sequence && createdAtMs > applied.createdAtMs
+      ? { lostSequence: applied.sequence, afterMs: applied.createdAtMs, beforeMs: createdAtMs }
+      : applied.restore;
+  return { sequence, createdAtMs: Math.max(createdAtMs, applied.createdAtMs), restore };
+}
