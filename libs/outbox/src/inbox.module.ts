@@ -4,6 +4,7 @@ import {
   Inject,
   type InjectionToken,
   Module,
+  type OnModuleInit,
   type Provider,
 } from '@nestjs/common';
 import {
@@ -15,14 +16,20 @@ import {
   ModulesContainer,
 } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { brokerProviders } from './broker-providers.js';
+import { atMostOnceAdapter } from './brokers/client-proxy/consumer/at-most-once-adapter.js';
+import { kafkaAdapter } from './brokers/kafka/consumer/kafka-adapter.js';
+import { rabbitmqAdapter } from './brokers/rabbitmq/consumer/rabbitmq-adapter.js';
+import { attachToGolevelup } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/refuse-unsafe-subscribers.js';
 import type { BrokerServices } from './brokers/shared/broker-services.js';
 import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
-import type { BrokerAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
+import { type BrokerAdapter, settlingAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
+import { refuseUnsafeServers } from './brokers/shared/nest-servers/microservice-servers.js';
+import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { FailedMessages } from './brokers/shared/parking/failed-messages.js';
-import { dataSourceAlias, refuseBareImport, withOptions } from './core/config/module-setup.js';
+import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
-import { nameOfToken, outboxToken } from './core/config/tokens.js';
+import { describeDataSource, outboxToken } from './core/config/tokens.js';
 import { applicationPoolSize } from './core/database/data-source-client.js';
 import { EVENT_HANDLERS } from './core/event/event-handlers.js';
 import { EVENT_QUEUE, type EventQueue } from './core/event/event-queue.js';
@@ -39,6 +46,9 @@ import {
   resolveInboxOptions,
 } from './core/inbox/resolve-inbox-options.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
+import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
+import { ensureSchema } from './core/schema/schema-guard.js';
+import { systemRandom } from './core/support/runtime/random.js';
 import { SHUTDOWN_MODULES } from './core/support/runtime/shutdown.module.js';
 import { ShutdownOrder } from './core/support/runtime/shutdown-order.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
@@ -46,15 +56,27 @@ import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
 import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
+import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
 import { InboxStarter } from './inbox-starter.js';
-import { BROKER_ADAPTERS, DATA_SOURCE, DATABASE, OPTIONS } from './inbox-tokens.js';
-import { type InboxDatabase, inboxDatabaseOf } from './operations/choose-inbox-database.js';
+import { inboxDatabaseOf } from './operations/choose-inbox-database.js';
+import { checkInboxAtStart } from './operations/doctor/check-at-start.js';
+import { examinedAt } from './operations/doctor/examined-at.js';
+import { examinedInbox } from './operations/doctor/examined-inbox.js';
 import { inboxErasure } from './operations/erasure/inbox-erasure.js';
 import { InboxBacklogService } from './operations/health/inbox-backlog.service.js';
 import { InboxHealthService } from './operations/health/inbox-health.service.js';
 import { ParkedMessageService } from './operations/parked-messages/parked-message.service.js';
+import { repairAtStart } from './operations/recovery/repair-at-start.js';
 import { InboxRetentionService } from './operations/retention/inbox-retention.service.js';
 import { InboxRetentionLoop } from './operations/retention/inbox-retention-loop.js';
+
+/** Providers that stay inside the module; each dynamic module has its own. */
+const OPTIONS = Symbol('InboxModule:options');
+const DATA_SOURCE = Symbol('InboxModule:data-source');
+const INTERNALS = Symbol('InboxModule:internals');
+
+/** The first adapter that recognizes a context provides its message. A custom context may extend one of Nest's. */
+const ADAPTERS: readonly BrokerAdapter[] = [settlingAdapter, rabbitmqAdapter, kafkaAdapter, atMostOnceAdapter];
 
 /** The interface of a class passed as `useClass` or `useExisting`. */
 export interface InboxOptionsFactory {
@@ -107,8 +129,10 @@ export function InjectInbox(dataSource?: InjectionToken): ReturnType<typeof Inje
   return Inject(outboxToken(InboxService, dataSource));
 }
 
+/** An object has its own provider for the reasons given in outbox.module.ts. `createInternals` builds the others. */
 function providersFor(dataSource: InjectionToken): Provider[] {
-  const label = dataSource === DataSource ? 'the default DataSource' : `the DataSource "${nameOfToken(dataSource)}"`;
+  const provide = providerFrom<Internals>(INTERNALS);
+  const retention = outboxToken(InboxRetentionService, dataSource);
   const service = outboxToken(InboxService, dataSource);
   return [
     withOptions,
@@ -123,152 +147,158 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     dataSourceAlias(DATA_SOURCE, dataSource),
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
-      provide: DATABASE,
-      useFactory: (source: DataSource, options: ResolvedInboxOptions) =>
-        inboxDatabaseOf(source, options.tables, options),
-      inject: [DATA_SOURCE, OPTIONS],
-    },
-    {
-      provide: service,
-      useFactory: (
-        source: DataSource,
-        { store, erasure }: InboxDatabase,
-        options: ResolvedInboxOptions,
-        telemetry: InboxTelemetry,
-        modules: ModulesContainer,
-      ) => {
-        connectNestjsCls(modules);
-        const context = new TransactionContext(source, label, options.currentManager, options.databaseTimeoutMs);
-        return new InboxService(
-          context,
-          store,
-          options,
-          telemetry,
-          inboxErasure(erasure, () => queuesOf(modules)),
-        );
-      },
-      inject: [DATA_SOURCE, DATABASE, OPTIONS, InboxTelemetry, ModulesContainer],
-    },
-    {
-      provide: outboxToken(InboxRetentionService, dataSource),
-      useFactory: ({ retention }: InboxDatabase, { dedupeWindowMs }: ResolvedInboxOptions) =>
-        new InboxRetentionService(retention, dedupeWindowMs),
-      inject: [DATABASE, OPTIONS],
-    },
-    {
-      provide: InboxRetentionLoop,
-      useFactory: (service: InboxRetentionService, { retention }: ResolvedInboxOptions, shutdown: ShutdownOrder) =>
-        new InboxRetentionLoop(service, retention, shutdown),
-      inject: [outboxToken(InboxRetentionService, dataSource), OPTIONS, ShutdownOrder],
-    },
-    {
-      provide: outboxToken(InboxBacklogService, dataSource),
-      useFactory: ({ backlog }: InboxDatabase) => new InboxBacklogService(backlog),
-      inject: [DATABASE],
-    },
-    {
-      provide: InboxHandlers,
-      useFactory: (
-        discovery: DiscoveryService,
-        { table, failed }: InboxDatabase,
-        inbox: InboxService,
-        failures: FailedMessages,
-        health: ConsumerHealth,
-        shutdown: InboxShutdown,
-        telemetry: InboxTelemetry,
-        crashGuard: CrashGuard,
-        options: ResolvedInboxOptions,
-      ) => {
-        const services: BrokerServices = {
-          options,
-          service: inbox,
-          failures,
-          crashGuard,
-          crashMarks: failed,
-          health,
-          shutdown,
-          telemetry,
-        };
-        return new InboxHandlers(discovery, services, dataSource, table);
-      },
+      provide: INTERNALS,
+      useFactory: createInternals,
       inject: [
-        DiscoveryService,
-        DATABASE,
-        service,
-        FailedMessages,
-        ConsumerHealth,
-        InboxShutdown,
+        OPTIONS,
+        DATA_SOURCE,
         InboxTelemetry,
         CrashGuard,
-        OPTIONS,
+        ShutdownOrder,
+        ModulesContainer,
+        ExternalContextCreator,
+        HttpAdapterHost,
       ],
     },
-    {
-      provide: InboxStarter,
-      useFactory: (
-        handlers: InboxHandlers,
-        source: DataSource,
-        database: InboxDatabase,
-        options: ResolvedInboxOptions,
-        host: HttpAdapterHost,
-        modules: ModulesContainer,
-        adapters: readonly BrokerAdapter[],
-      ) => new InboxStarter(handlers, source, database, options, host, modules, adapters, () => queuesOf(modules)),
-      inject: [InboxHandlers, DATA_SOURCE, DATABASE, OPTIONS, HttpAdapterHost, ModulesContainer, BROKER_ADAPTERS],
-    },
-    { provide: MAX_BODY_BYTES, useFactory: (options: ResolvedInboxOptions) => options.maxBodyBytes, inject: [OPTIONS] },
-    {
-      provide: RequestReceiver,
-      useFactory: (
-        handlers: InboxHandlers,
-        host: HttpAdapterHost,
-        config: ApplicationConfig,
-        modules: ModulesContainer,
-      ) => new HttpAdapter(handlers, host, () => queuesOf(modules)).watchResponses(config),
-      inject: [InboxHandlers, HttpAdapterHost, ApplicationConfig, ModulesContainer],
-    },
-    {
-      provide: InboxShutdown,
-      useFactory: (options: ResolvedInboxOptions, order: ShutdownOrder) => {
-        const shutdown = new InboxShutdown(options);
-        order.stopFirst(() => shutdown.stop());
-        return shutdown;
-      },
-      inject: [OPTIONS, ShutdownOrder],
-    },
-    ...brokerProviders(dataSource),
-    {
-      provide: HandlerCaller,
-      useFactory: (creator: ExternalContextCreator, modules: ModulesContainer, options: ResolvedInboxOptions) =>
-        new HandlerCaller(creator, modules, options),
-      inject: [ExternalContextCreator, ModulesContainer, OPTIONS],
-    },
-    {
-      provide: EVENT_HANDLERS,
-      useFactory: (
-        handlers: InboxHandlers,
-        caller: HandlerCaller,
-        source: DataSource,
-        options: ResolvedInboxOptions,
-      ) => {
-        const poolSize = applicationPoolSize(source.options);
-        const limit = options.listenerConcurrency ?? Math.max(1, Math.floor(poolSize / 2));
-        // A configured limit is never exceeded. Otherwise one connection always stays free for the application.
-        const ceiling = options.listenerConcurrency ?? Math.max(limit, poolSize - 1);
-        return new InProcessHandlers(handlers, caller, { limit, ceiling });
-      },
-      inject: [InboxHandlers, HandlerCaller, DATA_SOURCE, OPTIONS],
-    },
-    {
-      provide: outboxToken(ParkedMessageService, dataSource),
-      useFactory: ({ failed, audit }: InboxDatabase, handlers: InboxHandlers, caller: HandlerCaller) =>
-        new ParkedMessageService(failed, handlers, caller, audit),
-      inject: [DATABASE, InboxHandlers, HandlerCaller],
-    },
+    provide(service, (internals) => createService(internals, describeDataSource(dataSource))),
+    provide(
+      retention,
+      ({ database, options }) => new InboxRetentionService(database.retention, options.dedupeWindowMs),
+    ),
+    provide(
+      InboxRetentionLoop,
+      ({ options, order }, service: InboxRetentionService) => new InboxRetentionLoop(service, options.retention, order),
+      [retention],
+    ),
+    provide(outboxToken(InboxBacklogService, dataSource), ({ database }) => new InboxBacklogService(database.backlog)),
+    provide(
+      InboxHandlers,
+      ({ services, database }, discovery: DiscoveryService, service: InboxService) =>
+        new InboxHandlers(discovery, { ...services, service }, dataSource, database.table),
+      [DiscoveryService, service],
+    ),
+    provide(InboxStarter, createStarter, [InboxHandlers]),
+    provide(MAX_BODY_BYTES, ({ options }) => options.maxBodyBytes),
+    provide(
+      RequestReceiver,
+      ({ host, findQueues }, handlers: InboxHandlers, config: ApplicationConfig) =>
+        new HttpAdapter(handlers, host, findQueues).watchResponses(config),
+      [InboxHandlers, ApplicationConfig],
+    ),
+    provide(InboxShutdown, ({ services }) => services.shutdown),
+    provide(outboxToken(InboxHealthService, dataSource), ({ services }) => new InboxHealthService(services.health)),
+    provide(FailedMessages, ({ services }) => services.failures),
+    provide(EVENT_HANDLERS, createListeners, [InboxHandlers]),
+    provide(
+      outboxToken(ParkedMessageService, dataSource),
+      ({ database, caller }, handlers: InboxHandlers) =>
+        new ParkedMessageService(database.failed, handlers, caller, database.audit),
+      [InboxHandlers],
+    ),
   ];
+}
+
+type Internals = ReturnType<typeof createInternals>;
+
+function createInternals(
+  options: ResolvedInboxOptions,
+  dataSource: DataSource,
+  telemetry: InboxTelemetry,
+  crashGuard: CrashGuard,
+  order: ShutdownOrder,
+  modules: ModulesContainer,
+  creator: ExternalContextCreator,
+  host: HttpAdapterHost,
+) {
+  const database = inboxDatabaseOf(dataSource, options.tables, options);
+  const shutdown = new InboxShutdown(options);
+  order.stopFirst(() => shutdown.stop());
+  const health = new ConsumerHealth(options.stalledAfterMs);
+  telemetry.observeIgnored(() => health.ignored);
+  const failures = new FailedMessages(database.failed, options, systemRandom, telemetry, health, shutdown.unfinished);
+  const services: Omit<BrokerServices, 'service'> = {
+    options,
+    failures,
+    crashGuard,
+    crashMarks: database.failed,
+    health,
+    shutdown,
+    telemetry,
+  };
+  const caller = new HandlerCaller(creator, modules, options);
+  const findQueues = (): EventQueue[] => queuesOf(modules);
+  return { options, dataSource, database, services, caller, findQueues, order, modules, creator, host };
+}
+
+function createService(internals: Internals, dataSourceName: string): InboxService {
+  const { options, dataSource, database, services, modules, findQueues } = internals;
+  connectNestjsCls(modules);
+  const context = new TransactionContext(dataSource, dataSourceName, options.currentManager, options.databaseTimeoutMs);
+  const erase = inboxErasure(database.erasure, findQueues);
+  return new InboxService(context, database.store, options, services.telemetry, erase);
+}
+
+function createListeners({ options, dataSource, caller }: Internals, handlers: InboxHandlers): InProcessHandlers {
+  const poolSize = applicationPoolSize(dataSource.options);
+  const limit = options.listenerConcurrency ?? Math.max(1, Math.floor(poolSize / 2));
+  // A configured limit is never exceeded. Otherwise one connection always stays free for the application.
+  const ceiling = options.listenerConcurrency ?? Math.max(limit, poolSize - 1);
+  return new InProcessHandlers(handlers, caller, { limit, ceiling });
+}
+
+/** Attaches the inbox to the broker servers, which can start before any lifecycle hook. */
+async function createStarter(internals: Internals, handlers: InboxHandlers): Promise<InboxStarter> {
+  attachToGolevelup(internals.creator, handlers);
+  await superviseServers(internals.modules, handlers, ADAPTERS);
+  return new InboxStarter(internals, handlers);
 }
 
 function queuesOf(modules: ModulesContainer): EventQueue[] {
   // OutboxModule provides an EventQueue under this token.
   return [...modules.values()].flatMap(({ providers }) => (providers.get(EVENT_QUEUE)?.instance as EventQueue) ?? []);
+}
+
+/** Checks the handlers, the servers and the schema at startup. */
+class InboxStarter implements OnModuleInit {
+  private readonly rawBodies: RawBodyWatch;
+
+  constructor(
+    private readonly internals: Internals,
+    private readonly handlers: InboxHandlers,
+  ) {
+    this.rawBodies = new RawBodyWatch(internals.host);
+  }
+
+  /**
+   * Runs before the application accepts requests. @throws ConfigurationError, SchemaVersionError,
+   * DatabaseUnreachableError
+   */
+  async onModuleInit(): Promise<void> {
+    const { options, dataSource, database, host, modules, findQueues } = this.internals;
+    this.handlers.register();
+    const { all, inbox } = this.handlers;
+    inbox.telemetry.beginAtZero([...new Set(all.map(({ handler }) => handler.consumer))]);
+    // A source that cannot be created fails now, and not with the first message.
+    for (const { handler } of all) handler.source?.();
+
+    const routes = all.filter(({ method }) => method.isRoute).map(({ handler }) => handler);
+    const routesWithoutVerifier = routes.filter(({ source }) => !source?.().verify).map(({ where }) => where);
+    refuseUnverifiableRoutes(routesWithoutVerifier, options);
+    if (routes.length > 0) warnAboutBodyParser(host);
+    this.rawBodies.warnAbout(routes.map(({ where }) => where));
+
+    const listeners = all.filter(({ method }) => method.isInProcess && !method.isRoute && !method.subscription);
+    warnAboutIdleListeners(
+      listeners.map(({ handler }) => handler),
+      findQueues(),
+    );
+
+    const subscribed = all.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
+    await refuseUnsafeServers(modules, subscribed, ADAPTERS);
+    refuseUnsafeSubscribers(modules, subscribed);
+
+    await ensureSchema(dataSource, database.component, options.migrate);
+    if (database.recovery !== undefined) await repairAtStart(database.recovery);
+    await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));
+  }
 }

@@ -5,6 +5,8 @@ import {
   type InjectionToken,
   Logger,
   Module,
+  type OnApplicationShutdown,
+  type OnModuleInit,
   type Provider,
   type Type,
 } from '@nestjs/common';
@@ -17,22 +19,25 @@ import {
   featureModule,
 } from './core/config/feature-routes.js';
 import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './core/config/module-options.js';
-import { dataSourceAlias, refuseBareImport, withOptions } from './core/config/module-setup.js';
+import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
-import type { ResolvedOptions } from './core/config/resolved-options.js';
-import { resolveOptions } from './core/config/resolved-options.js';
-import { nameOfToken, outboxToken } from './core/config/tokens.js';
+import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
+import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
+import { DataSourceClient } from './core/database/data-source-client.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
+import { ownTables } from './core/database/table-ownership.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
+import { markUnconfigured } from './core/dispatch/unconfigured.js';
 import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
 import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';
 import { SilentChangeDetector } from './core/emit/silent-change-detector.js';
-import type { EventRelay } from './core/emit/store/event-relay.js';
 import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
 import { EVENT_QUEUE } from './core/event/event-queue.js';
 import { ListenerExplorer } from './core/listeners/listener-explorer.js';
+import { outboxComponent } from './core/schema/outbox-component.js';
+import { ensureSchema } from './core/schema/schema-guard.js';
 import { describeError } from './core/support/errors/describe-error.js';
 import { logLine } from './core/support/runtime/log-line.js';
 import { SHUTDOWN_MODULES } from './core/support/runtime/shutdown.module.js';
@@ -42,18 +47,22 @@ import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
 import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
+import { checkAtStart } from './operations/doctor/check-at-start.js';
+import { examinedAt } from './operations/doctor/examined-at.js';
 import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
-import { OutboxStarter } from './outbox-starter.js';
+import { OutboxGauges } from './operations/health/outbox-gauges.js';
+import { repairAtStart } from './operations/recovery/repair-at-start.js';
+import { TableRecovery } from './operations/recovery/table-recovery.js';
+import { outboxTables } from './operations/recovery/table-set.js';
 import { WalEventRelay } from './wal/wal-event-relay.js';
+import { warnOfWalOnly } from './wal/wal-only-deprecation.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');
 const DATA_SOURCE = Symbol('OutboxModule:data-source');
+const INTERNALS = Symbol('OutboxModule:internals');
 const NAMES = Symbol('OutboxModule:names');
-const CONTEXT = Symbol('OutboxModule:transaction-context');
 const EMITTED = Symbol('OutboxModule:emitted');
-const RELAY = Symbol('OutboxModule:relay');
-const DETECTOR = Symbol('OutboxModule:silent-change-detector');
 const TELEMETRY = Symbol('OutboxModule:telemetry');
 
 /** The services that an application may inject; those of a named DataSource through `getOutboxToken`. */
@@ -113,129 +122,76 @@ export function getOutboxToken<T>(service: Type<T>, dataSource?: InjectionToken)
   return outboxToken(service, dataSource);
 }
 
+/**
+ * An object has its own provider if it is public, has lifecycle hooks or is looked up by its token. A public service is
+ * always injected, so that `overrideProvider()` reaches its users. Nest 12 runs hooks in the order of dependency depth,
+ * and earlier versions in the order of this list.
+ */
 function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[] {
-  const label = dataSource === DataSource ? 'the default DataSource' : `the DataSource "${nameOfToken(dataSource)}"`;
-  const scheduleName = dataSource === DataSource ? 'outbox-dispatcher' : `outbox-dispatcher:${nameOfToken(dataSource)}`;
+  const provide = providerFrom<ReturnType<typeof createInternals>>(INTERNALS);
+  const fromOptions = providerFrom<ResolvedOptions>(OPTIONS);
+  const service = outboxToken(OutboxService, dataSource);
+  const globalName = isGlobal ? describeDataSource(dataSource) : undefined;
   return [
     withOptions,
     dataSourceAlias(DATA_SOURCE, dataSource),
     ...optionProviders(dataSource),
-    {
-      provide: NAMES,
-      useFactory: ({ schema, tables }: ResolvedOptions) => outboxNames(schema, tables),
-      inject: [OPTIONS],
-    },
+    fromOptions(INTERNALS, createInternals.bind(undefined, dataSource), [DATA_SOURCE, ModulesContainer]),
+    provide(NAMES, ({ names }) => names),
     { provide: outboxToken(OUTBOX_NAMES, dataSource), useExisting: NAMES },
-    {
-      provide: TELEMETRY,
-      useFactory: () => new OutboxTelemetry(dataSource === DataSource ? undefined : nameOfToken(dataSource)),
-    },
-    {
-      provide: EMITTED,
-      useFactory: () =>
-        new Signal<string>((error) =>
-          new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) })),
-        ),
-    },
-    {
-      provide: RELAY,
-      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions, emitted: Signal<string>) =>
-        new WalEventRelay(source, names, options, emitted),
-      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED],
-    },
-    {
-      provide: CONTEXT,
-      useFactory: (
-        source: DataSource,
-        { currentManager, databaseTimeoutMs }: ResolvedOptions,
-        modules: ModulesContainer,
-      ) => {
-        connectNestjsCls(modules);
-        return new TransactionContext(source, label, currentManager, databaseTimeoutMs);
-      },
-      inject: [DATA_SOURCE, OPTIONS, ModulesContainer],
-    },
-    {
-      provide: OutboxStarter,
-      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions) =>
-        new OutboxStarter(source, names, options, isGlobal ? label : undefined),
-      inject: [DATA_SOURCE, NAMES, OPTIONS],
-    },
-    {
-      provide: ShutdownHooksCheck,
-      useFactory: (options: ResolvedOptions) => new ShutdownHooksCheck(options),
-      inject: [OPTIONS],
-    },
-    {
-      provide: EmitsEventExplorer,
-      useFactory: (discovery: DiscoveryService, options: ResolvedOptions) =>
-        new EmitsEventExplorer(discovery, options, dataSource),
-      inject: [DiscoveryService, OPTIONS],
-    },
-    {
-      provide: DETECTOR,
-      useFactory: (source: DataSource, { expectEventsFor }: ResolvedOptions) => {
-        if (expectEventsFor.length === 0) return undefined;
-        const detector = new SilentChangeDetector(source, expectEventsFor, new Logger('OutboxDetector'));
-        detector.start();
-        return detector;
-      },
-      inject: [DATA_SOURCE, OPTIONS],
-    },
-    {
-      provide: outboxToken(OutboxService, dataSource),
-      useFactory: (
-        context: TransactionContext,
-        names: OutboxNames,
-        options: ResolvedOptions,
-        emitted: Signal<string>,
-        relay: EventRelay,
-        detector: SilentChangeDetector | undefined,
-        telemetry: OutboxTelemetry,
-      ) =>
-        new OutboxService(
-          context,
-          new PostgresEventStore(names, relay, options),
-          new PostgresEventErasure(names),
-          options,
-          emitted,
-          detector,
-          telemetry,
-        ),
-      inject: [CONTEXT, NAMES, OPTIONS, EMITTED, RELAY, DETECTOR, TELEMETRY],
-    },
-    {
-      provide: EVENT_QUEUE,
-      useFactory: (outbox: OutboxService, options: ResolvedOptions) => new OutboxQueue(outbox, options, dataSource),
-      inject: [outboxToken(OutboxService, dataSource), OPTIONS],
-    },
-    {
-      provide: outboxToken(OutboxDispatcher, dataSource),
-      useFactory: (
-        source: DataSource,
-        names: OutboxNames,
-        options: ResolvedOptions,
-        emitted: Signal<string>,
-        relay: EventRelay,
-        moduleRef: ModuleRef,
-        telemetry: OutboxTelemetry,
-        shutdown: ShutdownOrder,
-      ) =>
-        new OutboxDispatcher({
-          dataSource: source,
-          names,
-          options,
-          emitted,
-          relay,
-          moduleRef,
-          telemetry,
-          shutdown,
-          scheduleName,
-        }),
-      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, RELAY, ModuleRef, TELEMETRY, ShutdownOrder],
-    },
+    provide(TELEMETRY, ({ telemetry }) => telemetry),
+    provide(EMITTED, ({ emitted }) => emitted),
+    provide(
+      OutboxStarter,
+      ({ dataSource, names, options }) => new OutboxStarter(dataSource, names, options, globalName),
+    ),
+    fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
+    fromOptions(
+      EmitsEventExplorer,
+      (options, discovery: DiscoveryService) => new EmitsEventExplorer(discovery, options, dataSource),
+      [DiscoveryService],
+    ),
+    provide(service, ({ outbox }) => outbox),
+    fromOptions(EVENT_QUEUE, (options, outbox: OutboxService) => new OutboxQueue(outbox, options, dataSource), [
+      service,
+    ]),
+    provide(
+      outboxToken(OutboxDispatcher, dataSource),
+      (internals, moduleRef: ModuleRef, shutdown: ShutdownOrder) =>
+        new OutboxDispatcher({ ...internals, moduleRef, shutdown }),
+      // The gauges are injected only so that they start before the dispatcher and stop after it.
+      [ModuleRef, ShutdownOrder, OutboxGauges],
+    ),
     ...operatingProviders(dataSource, { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }),
   ];
+}
+
+function createInternals(
+  token: InjectionToken,
+  options: ResolvedOptions,
+  dataSource: DataSource,
+  modules: ModulesContainer,
+) {
+  const { currentManager, databaseTimeoutMs, expectEventsFor: watched } = options;
+  const name = token === DataSource ? undefined : nameOfToken(token);
+  const scheduleName = name === undefined ? 'outbox-dispatcher' : `outbox-dispatcher:${name}`;
+  const names = outboxNames(options.schema, options.tables);
+  const telemetry = new OutboxTelemetry(name);
+  const emitted = new Signal<string>((error) =>
+    new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) })),
+  );
+  const relay = new WalEventRelay(dataSource, names, options, emitted);
+
+  connectNestjsCls(modules);
+  const context = new TransactionContext(dataSource, describeDataSource(token), currentManager, databaseTimeoutMs);
+  const detector =
+    watched.length === 0 ? undefined : new SilentChangeDetector(dataSource, watched, new Logger('OutboxDetector'));
+  detector?.start();
+
+  const store = new PostgresEventStore(names, relay, options);
+  const erasure = new PostgresEventErasure(names);
+  const outbox = new OutboxService(context, store, erasure, options, emitted, detector, telemetry);
+  return { dataSource, options, names, scheduleName, telemetry, emitted, relay, outbox };
 }
 
 function optionProviders(dataSource: InjectionToken): Provider[] {
@@ -265,4 +221,42 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
     },
   ];
+}
+
+/** Checks the schema at startup, and keeps a second OutboxModule from using the same tables until shutdown. */
+class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
+  private readonly releases: readonly (() => void)[];
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly names: OutboxNames,
+    private readonly options: ResolvedOptions,
+    /** The DataSource's name if the module is global. A second global outbox for it would make injection ambiguous. */
+    globalName: string | undefined,
+  ) {
+    const owned = [names.event, ...(globalName === undefined ? [] : [globalName])];
+    this.releases = owned.map((what) => ownTables(dataSource, 'OutboxModule', what));
+  }
+
+  async onModuleInit(): Promise<void> {
+    await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
+    await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
+    await warnOfWalOnly(this.dataSource, this.names, this.options);
+    if (this.options.dispatcher.enabled) await this.recordDestinations();
+    await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
+  }
+
+  onApplicationShutdown(): void {
+    for (const release of this.releases) release();
+  }
+
+  /** The marks only feed reports, so a failure must not prevent the start. The startup checks name its likely causes. */
+  private async recordDestinations(): Promise<void> {
+    try {
+      await markUnconfigured(new DataSourceClient(this.dataSource), this.names, [...this.options.destinations.keys()]);
+    } catch (error) {
+      const line = logLine('could not record the configured destinations', { error: describeError(error) });
+      new Logger('OutboxDoctor').debug(line);
+    }
+  }
 }

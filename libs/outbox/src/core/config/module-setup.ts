@@ -89,3 +89,12 @@ function findPackage(name: string, directory: string): string | undefined {
   if (existsSync(join(candidate, 'package.json'))) return realpathSync(candidate);
   return dirname(directory) === directory ? undefined : findPackage(name, dirname(directory));
 }
+
+/** Returns a shorthand for factory providers that inject `source`, and optionally other providers. */
+export function providerFrom<Dependencies>(source: InjectionToken) {
+  return (
+    provide: InjectionToken,
+    useFactory: (dependencies: Dependencies, ...others: never[]) => unknown,
+    others: readonly InjectionToken[] = [],
+  ): Provider => ({ provide, useFactory, inject: [source, ...others] });
+}

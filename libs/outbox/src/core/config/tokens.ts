@@ -14,3 +14,7 @@ export function outboxToken<T>(base: InjectionToken<T>, dataSource: InjectionTok
 export function nameOfToken(token: InjectionToken): string {
   return typeof token === 'function' ? token.name : String(token);
 }
+
+export function describeDataSource(token: InjectionToken): string {
+  return token === DataSource ? 'the default DataSource' : `the DataSource "${nameOfToken(token)}"`;
+}
