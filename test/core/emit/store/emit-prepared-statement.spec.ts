@@ -5,7 +5,7 @@ import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-t
 import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { PostgresEventStore } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
-import type { TransactionTicket } from '../../../../libs/outbox/src/core/transaction/connection/transaction-bound-query.js';
+import type { TransactionClient } from '../../../../libs/outbox/src/core/transaction/connection/transaction-client.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
 import {
   noted,
@@ -96,7 +96,7 @@ describe('the statement of emit()', () => {
 
   it('has a name of its own for each set of tables, because two outboxes may share a connection', async () => {
     const names: unknown[] = [];
-    const ticket: TransactionTicket = {
+    const ticket: TransactionClient = {
       query: async (build) => {
         names.push(build(null).name);
         return { rows: [{ stored: 1 }] };

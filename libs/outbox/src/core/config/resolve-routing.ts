@@ -137,7 +137,7 @@ function listenerRoutes(listeners: readonly DeclaredListener[], configured: read
 }
 
 /** Destinations of each event type; undefined for a type that no route names. */
-interface RouteTable {
+export interface RouteTable {
   destinationsOf(type: string): readonly string[] | undefined;
   /** All routes of a type if any of them has `when`; otherwise undefined. */
   conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;

@@ -81,6 +81,7 @@ export function EmitsEvent(
   };
 }
 
+/** OutboxService lists the path from this wrapper to the commit. */
 function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapped {
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);

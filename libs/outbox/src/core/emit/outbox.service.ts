@@ -12,9 +12,9 @@ import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
-import { asNotStored } from '../transaction/not-stored.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
-import type { BoundTicket, TransactionContext } from '../transaction/transaction-context.js';
+import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
+import { asNotStored } from '../transaction/transaction-errors.js';
 import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, storeOptionsOf } from './emit-options.js';
 import { prepareEvent } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
@@ -32,6 +32,15 @@ import {
  * Events of a call are written by one statement. An error before that statement leaves the transaction usable.
  */
 export class OutboxService {
+  // The path from `@EmitsEvent` to the commit:
+  //
+  // 1. emits-event.decorator.ts wraps the method, and calls `runEmitting` below.
+  // 2. transaction/transaction-context.ts joins the open transaction, or owned-transaction.ts begins one.
+  // 3. transaction/scope/scope.ts tracks the work that the method starts.
+  // 4. prepare-event.ts validates, serializes and routes each event.
+  // 5. store/postgres-event-store.ts sends store/insert-events.sql.ts through transaction/connection/transaction-client.ts.
+  // 6. owned-transaction.ts commits. tracked-transaction.ts then runs the callbacks that wake the dispatcher.
+
   private readonly wakeUps = new Map<string, () => void>();
   private readonly unknownEmitOptions = new UnknownOptions<EmitOptions>('emit()', EMIT_OPTION_NAMES);
   private readonly unknownTransactionOptions = new UnknownOptions<TransactionOptions>('transaction()', {
@@ -41,7 +50,7 @@ export class OutboxService {
   constructor(
     private readonly context: Pick<
       TransactionContext,
-      'run' | 'withTicket' | 'withLastTicket' | 'rejectEmit' | 'enlist' | 'requireActive'
+      'run' | 'withEmitClient' | 'withLastEmitClient' | 'rejectEmit' | 'enlist' | 'requireActive'
     >,
     private readonly store: EventStore,
     private readonly erasure: EventErasure,
@@ -67,7 +76,7 @@ export class OutboxService {
     try {
       const call = readCall(args);
       this.unknownEmitOptions.warnAbout(call.options);
-      return this.storeAll([call], (store) => this.withTicket(call.manager, 'emit()', store));
+      return this.storeAll([call], (store) => this.withEmitClient(call.manager, 'emit()', store));
     } catch (error) {
       return this.context.rejectEmit(error);
     }
@@ -86,10 +95,10 @@ export class OutboxService {
     const target = cancelTargetOf(args.at(-1));
     // An absent manager must be rejected, and not fall back to the ambient transaction.
     const manager = args.length === 1 ? undefined : Object(args[0]);
-    return this.withTicket(manager, 'cancel()', async (ticket) => {
-      await ticket.takeTurn();
-      return this.store.cancel(ticket, target).catch((error) => {
-        throw asNotStored(error, ticket.runner, 'the cancellation');
+    return this.withEmitClient(manager, 'cancel()', async (client) => {
+      await client.waitForEarlierEmits();
+      return this.store.cancel(client, target).catch((error) => {
+        throw asNotStored(error, client.runner, 'the cancellation');
       });
     });
   }
@@ -153,8 +162,8 @@ export class OutboxService {
             // A validator may query the database, which is rejected once the call starts to close.
             await prepared;
             // The span of a traced emit has to report the outcome of the statement.
-            return this.context.withLastTicket((ticket) =>
-              store(isTracing() ? { ...ticket, sendWithCommit: undefined } : ticket),
+            return this.context.withLastEmitClient((client) =>
+              store(isTracing() ? { ...client, sendWithCommit: undefined } : client),
             );
           });
         }
@@ -181,27 +190,29 @@ export class OutboxService {
    */
   storePrepared(event: StorableEvent, options: StoreOptions): Promise<string[]> {
     const store = (manager: EntityManager): Promise<string[]> =>
-      this.context.withTicket(manager, 'storing a received event', (ticket) => this.write(ticket, [event], options));
+      this.context.withEmitClient(manager, 'storing a received event', (client) =>
+        this.write(client, [event], options),
+      );
     return outsideTransaction(() => this.context.run(store));
   }
 
-  private withTicket<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
+  private withEmitClient<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
     try {
-      return this.context.withTicket(manager, caller, store);
+      return this.context.withEmitClient(manager, caller, store);
     } catch (error) {
       return this.context.rejectEmit(error);
     }
   }
 
-  /** Serializes the events synchronously, and writes them when `withTicket` provides the transaction. */
+  /** Serializes the events synchronously, and writes them when `withEmitClient` provides the transaction. */
   private storeAll(
     emissions: readonly Emission[],
-    withTicket: (store: Store<string[]>, prepared: Promise<unknown>) => Promise<string[]>,
+    withEmitClient: (store: Store<string[]>, prepared: Promise<unknown>) => Promise<string[]>,
   ): Promise<string[]> {
     const store = (trace: EventHeaders | undefined): Promise<string[]> => {
       const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
       prepared.catch(() => undefined); // reported below, unless there is no transaction
-      return withTicket(async (ticket) => this.writeAll(ticket, await prepared), prepared);
+      return withEmitClient(async (client) => this.writeAll(client, await prepared), prepared);
     };
     // No emit span is needed if the caller supplied trace headers for every event.
     if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);
@@ -215,34 +226,30 @@ export class OutboxService {
     return { events: await Promise.all(prepared), options: storeOptions };
   }
 
-  private async writeAll(ticket: BoundTicket, emissions: readonly PreparedEmission[]): Promise<string[]> {
+  private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {
     const all = emissions.flatMap(({ events }) => events);
     const hasOptions = emissions.some(({ options }) => options !== undefined);
     // The order also decides which event a dedupe key keeps, and which one a cancellation finds.
-    if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await ticket.takeTurn();
-    if (!hasOptions) return this.write(ticket, all);
+    if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await client.waitForEarlierEmits();
+    if (!hasOptions) return this.write(client, all);
     // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
-    const immediate = { ...ticket, sendWithCommit: undefined };
+    const immediate = { ...client, sendWithCommit: undefined };
     const ids: string[][] = [];
     for (const { events, options } of emissions) ids.push(await this.write(immediate, events, options));
     return ids.flat();
   }
 
-  private async write(
-    ticket: BoundTicket,
-    events: readonly StorableEvent[],
-    options?: StoreOptions,
-  ): Promise<string[]> {
-    const { areQueued, firstIds } = await this.store.insert(ticket, events, options).catch((error) => {
-      throw asNotStored(error, ticket.runner);
+  private async write(client: EmitClient, events: readonly StorableEvent[], options?: StoreOptions): Promise<string[]> {
+    const { areQueued, firstIds } = await this.store.insert(client, events, options).catch((error) => {
+      throw asNotStored(error, client.runner);
     });
-    this.detector?.noteEmitted(ticket.runner);
+    this.detector?.noteEmitted(client.runner);
     if (firstIds !== undefined) return [...firstIds];
-    if (options?.schedule !== undefined) ticket.onCommit(this.wakeUpFor(SCHEDULED_WAKE_UP));
+    if (options?.schedule !== undefined) client.onCommit(this.wakeUpFor(SCHEDULED_WAKE_UP));
     for (const destination of new Set(areQueued ? events.flatMap((event) => event.destinations) : [])) {
-      ticket.onCommit(this.wakeUpFor(destination));
+      client.onCommit(this.wakeUpFor(destination));
     }
-    ticket.onCommit(() => this.telemetry.emitted(events.map(({ type }) => type)));
+    client.onCommit(() => this.telemetry.emitted(events.map(({ type }) => type)));
     return events.map((event) => event.id);
   }
 
@@ -272,7 +279,7 @@ interface PreparedEmission {
   readonly options: StoreOptions | undefined;
 }
 
-type Store<T> = (ticket: BoundTicket) => Promise<T>;
+type Store<T> = (client: EmitClient) => Promise<T>;
 
 type TransactionOptions = NonNullable<Parameters<OutboxService['transaction']>[1]>;
 

@@ -19,7 +19,7 @@ import { DestinationUnavailableError, RetryLaterError } from '../support/errors/
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { monotonicMs, wallClockMs } from '../support/runtime/clock.js';
 import { logLine } from '../support/runtime/log-line.js';
-import { statementActivityOf } from '../transaction/connection/statement-activity.js';
+import { statementActivityOf } from '../transaction/outer-transaction.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {

@@ -7,7 +7,7 @@ import type { EventRelay } from '../emit/store/event-relay.js';
 import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { TransactionTicket } from '../transaction/connection/transaction-bound-query.js';
+import type { TransactionClient } from '../transaction/connection/transaction-client.js';
 import {
   lockAggregateSql,
   postponeMarksSql,
@@ -135,13 +135,13 @@ export class PostgresScheduledStore {
   private async append(client: SqlClient, rows: readonly SqlRow[]): Promise<Promotion> {
     // The statement names its columns after the fields.
     const events = rows.map((row) => ({ ...row, orderingKey: row.orderingKey ?? undefined }) as StorableEvent);
-    const ticket: TransactionTicket = {
+    const transactionClient: TransactionClient = {
       query(build) {
         const { text, values } = build(null);
         return client.query(text, values);
       },
     };
-    const { areQueued } = await this.log.insert(ticket, events);
+    const { areQueued } = await this.log.insert(transactionClient, events);
     return {
       promoted: events.length,
       queuedFor: new Set(areQueued ? events.flatMap((event) => event.destinations) : []),

@@ -9,8 +9,9 @@ interface Entry {
 }
 
 /**
- * What the running code was started in. Timers and promises keep it after the transaction has ended, and then learn the
- * outcome from it. Committed entries are dropped when a new context is derived, so a chain of timers does not grow.
+ * The transactions around the running code. Timers and promises keep this context after the transaction has ended, and
+ * then learn the outcome from it. Committed entries are dropped when a new context is derived, so a chain of timers
+ * does not grow.
  */
 export interface AmbientContext {
   /** Instances of Scope: innermost first, at most one per transaction. */
@@ -22,9 +23,9 @@ export interface AmbientContext {
   /** The scopes and plain transactions that the running code has left. They may still be waiting for it. */
   readonly left?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
-  readonly operation?: { writes: number };
-  /** The enclosing statement or operation, which a scope waits for. */
-  readonly task?: { readonly isRunning: boolean };
+  readonly atomic?: { writes: number };
+  /** The enclosing operation, which a scope waits for. */
+  readonly operation?: { readonly isRunning: boolean };
   /** The values of each TransactionLocal. */
   readonly locals?: ReadonlyMap<object, unknown>;
   /** Set by a StatementOrder for its commands, and so for the subscribers that TypeORM calls around them. */
@@ -41,14 +42,14 @@ export function currentContext(): AmbientContext {
 
 /** A copy of the current context with some of its fields replaced. All contexts have one shape, which keeps this fast. */
 export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
-  const { scopes, plain, isOutside, left, operation, task, locals, commandOf } = currentContext();
-  return Object.assign({ scopes, plain, isOutside, left, operation, task, locals, commandOf }, fields);
+  const { scopes, plain, isOutside, left, atomic, operation, locals, commandOf } = currentContext();
+  return Object.assign({ scopes, plain, isOutside, left, atomic, operation, locals, commandOf }, fields);
 }
 
 /** @param count -1 takes back a write that has failed. */
-export function noteWriteOfOperation(count = 1): void {
-  const { operation } = currentContext();
-  if (operation !== undefined) operation.writes += count;
+export function countAtomicWrite(count = 1): void {
+  const { atomic } = currentContext();
+  if (atomic !== undefined) atomic.writes += count;
 }
 
 export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { clientOf, poolOf } from './connection/pg-client.js';
 import { scopeOn } from './typeorm/runner-hooks.js';
 
-// What the inbox needs to know about a transaction that the application has opened around a handler.
+// What the inbox needs to know about the transaction around a handler.
 
 interface Rollback {
   readonly cause: unknown;
@@ -31,9 +31,20 @@ export function isTestTransaction({ queryRunner }: EntityManager): boolean {
 export function rollbackOf({ queryRunner }: EntityManager): Promise<Rollback | undefined> {
   const scope = queryRunner && scopeOn(queryRunner);
   if (scope === undefined) return Promise.resolve(undefined);
-  const { transaction, part } = scope;
+  const { transaction, currentSavepoint: savepoint } = scope;
   return new Promise((resolve) => {
     const onRollback = (cause: unknown): void => resolve({ cause, hasTriedCommit: transaction.hasTriedCommit });
-    transaction.onOutcome(part, { onCommit: () => resolve(undefined), onRollback });
+    transaction.onOutcome(savepoint, { onCommit: () => resolve(undefined), onRollback });
   });
+}
+
+/** A live view of the statements that TypeORM sends in one transaction. */
+interface StatementActivity {
+  readonly sent: number;
+  readonly isBusy: boolean;
+}
+
+/** Undefined unless the manager belongs to a transaction that the library has opened or joined. */
+export function statementActivityOf({ queryRunner }: EntityManager): StatementActivity | undefined {
+  return queryRunner && scopeOn(queryRunner)?.transaction.order;
 }

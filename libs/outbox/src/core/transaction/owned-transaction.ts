@@ -4,7 +4,7 @@ import { checkOut } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
-import { inExclusiveTurn } from './scope/exclusive-turn.js';
+import { runExclusively } from './connection/single-connection.js';
 import { runInScope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import { unfinishedWorkError } from './transaction-errors.js';
@@ -14,15 +14,15 @@ import { trackTransaction } from './typeorm/runner-hooks.js';
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
 
 /**
- * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL answered COMMIT with COMMIT:
- * an error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
+ * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL has confirmed the COMMIT: an
+ * error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
  */
 export function runOwnTransaction<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  return inExclusiveTurn(dataSource, () => runOnOwnRunner(dataSource, isolation, work));
+  return runExclusively(dataSource, () => runOnOwnRunner(dataSource, isolation, work));
 }
 
 async function runOnOwnRunner<T>(
@@ -67,7 +67,10 @@ async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promi
   }
 }
 
-/** Ends every level that is still open. A failure here is not reported: the error that led here says more. */
+/**
+ * Ends every level that is still open. A failure here is not reported: the error that caused the rollback is more
+ * useful.
+ */
 async function rollBack(runner: QueryRunner): Promise<void> {
   while (runner.isTransactionActive && !runner.isReleased) {
     try {

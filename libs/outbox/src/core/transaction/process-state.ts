@@ -1,5 +1,5 @@
 const STATE_1 = Symbol.for('nestjs-transactional-outbox/ambient/1');
-const ENLISTED_2 = Symbol.for('nestjs-transactional-outbox/enlisted/2');
+const EARLIER_ENLISTED = [2, 3].map((version) => Symbol.for(`nestjs-transactional-outbox/enlisted/${version}`));
 
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
@@ -7,7 +7,7 @@ const ENLISTED_2 = Symbol.for('nestjs-transactional-outbox/enlisted/2');
  * and one ambient transaction. Increase the version when the members of a shared object change.
  */
 export function processWide<T>(name: string, create: () => T): T {
-  const key = Symbol.for(`nestjs-transactional-outbox/${name}/3`);
+  const key = Symbol.for(`nestjs-transactional-outbox/${name}/4`);
   if (!Reflect.has(globalThis, key)) Reflect.set(globalThis, key, create());
   return Reflect.get(globalThis, key);
 }
@@ -32,7 +32,7 @@ export function needsHooks(target: object): boolean {
 export function isEnlistedByEarlierRelease(dataSource: object): boolean {
   const earlier: (WeakSet<object> | undefined)[] = [
     Reflect.get(globalThis, STATE_1)?.enlisted,
-    Reflect.get(globalThis, ENLISTED_2),
+    ...EARLIER_ENLISTED.map((key) => Reflect.get(globalThis, key)),
   ];
   return earlier.some((dataSources) => dataSources?.has(dataSource));
 }

@@ -9,8 +9,8 @@ import { StatementOrder } from './scope/statement-order.js';
 import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
 import { SavepointCommands } from './typeorm/savepoint-commands.js';
 
-/** Callbacks for the final outcome of a piece of work. They run on a later turn of the event loop. */
-export interface OutcomeListener {
+/** Callbacks for the final outcome of a piece of work. They run on a later iteration of the event loop. */
+interface OutcomeListener {
   /** Called once per transaction, however often the same function is registered. */
   readonly onCommit: () => void;
   readonly onRollback?: (cause: unknown) => void;
@@ -35,7 +35,7 @@ export class TrackedTransaction {
   lastStatement: LastStatement | undefined;
   /** Resolves when the emits that have started so far have ended. */
   emitsEnded: Promise<void> | undefined;
-  /** The parts that have taken or released a session advisory lock, and whether such a statement was refused. */
+  /** The savepoints whose code has taken or released a session advisory lock, and whether such a statement was refused. */
   readonly sessionLocks = new Set<Savepoint | 'refused'>();
   private writes = 0;
   private resolveEnded: () => void = () => undefined;
@@ -43,7 +43,7 @@ export class TrackedTransaction {
   readonly ended = new Promise<void>((resolve) => {
     this.resolveEnded = resolve;
   });
-  private readonly listeners: { readonly part: Savepoint; readonly listener: OutcomeListener }[] = [];
+  private readonly listeners: { readonly savepoint: Savepoint; readonly listener: OutcomeListener }[] = [];
 
   constructor(
     readonly dataSource: DataSource,
@@ -60,27 +60,30 @@ export class TrackedTransaction {
 
   /** A session lock survives a rollback, while the application's unlock fails or reaches another connection. */
   get mayLeakSessionLock(): boolean {
-    return [...this.sessionLocks].some((part) => part === 'refused' || part.undone !== undefined);
+    return [...this.sessionLocks].some((savepoint) => savepoint === 'refused' || savepoint.undone !== undefined);
   }
 
   get timeoutMs(): number {
     return databaseTimeoutMs(this.dataSource);
   }
 
-  onOutcome(part: Savepoint, listener: OutcomeListener): void {
-    this.listeners.push({ part, listener });
+  onOutcome(savepoint: Savepoint, listener: OutcomeListener): void {
+    this.listeners.push({ savepoint, listener });
     if (this.isOver) this.notifyListeners();
   }
 
   /** Sends a statement that may write. */
-  sendWrite<T>(part: Savepoint, send: () => Promise<T>): Promise<T> {
-    this.stack.noteWrite(part);
+  sendWrite<T>(savepoint: Savepoint, send: () => Promise<T>): Promise<T> {
+    this.stack.noteWrite(savepoint);
     this.writes += 1;
     return this.order.sendStatement(send);
   }
 
-  /** Gives an emit its place. It calls `takeTurn` to wait for the emits before it, whose validation may be slower. */
-  placeEmit<T>(emit: (takeTurn: () => Promise<void>) => Promise<T>): Promise<T> {
+  /**
+   * Keeps emits in call order. `emit` receives a function that waits for the earlier ones, whose validation may be
+   * slower.
+   */
+  orderEmit<T>(emit: (waitForEarlierEmits: () => Promise<void>) => Promise<T>): Promise<T> {
     const earlier = this.emitsEnded;
     const result = emit(() => this.waitForEmits(earlier));
     const ended: Promise<void> = Promise.allSettled([earlier, result]).then(() => {
@@ -161,8 +164,8 @@ export class TrackedTransaction {
 
   private notifyListeners(): void {
     const callbacks = new Set<() => void>();
-    for (const { part, listener } of this.listeners.splice(0)) {
-      const { undone } = part;
+    for (const { savepoint, listener } of this.listeners.splice(0)) {
+      const { undone } = savepoint;
       if (undone === undefined) callbacks.add(listener.onCommit);
       else if (listener.onRollback !== undefined) callbacks.add(() => listener.onRollback?.(undone.cause));
     }

@@ -4,15 +4,14 @@ import { ForeignDataSourceError, NoActiveTransactionError } from '../support/err
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
 import { dataSourceOf } from './connection/pg-client.js';
-import { type TransactionTicket, takeTicket } from './connection/transaction-bound-query.js';
+import { hasSingleConnection } from './connection/single-connection.js';
+import { type TransactionClient, transactionClientFor } from './connection/transaction-client.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
-import { hasSingleConnection } from './scope/exclusive-turn.js';
 import { runJoinedCall } from './scope/joined-call.js';
-import { isOfLeftTransaction } from './scope/left-transactions.js';
 import { ambientScope, currentScopes, runInScope, type Scope } from './scope/scope.js';
 import { committedError, connectionLostError, rolledBackError } from './transaction-errors.js';
 import { enlistDataSource } from './typeorm/ambient-hooks.js';
-import { enclosingPlainTransaction, type PlainTransaction } from './typeorm/plain-transaction.js';
+import { enclosingPlainTransaction, isOfLeftTransaction, type PlainTransaction } from './typeorm/plain-transaction.js';
 import { joinRunner } from './typeorm/runner-hooks.js';
 
 /**
@@ -21,13 +20,13 @@ import { joinRunner } from './typeorm/runner-hooks.js';
  */
 export type CurrentManager = (dataSource: DataSource) => EntityManager | undefined;
 
-/** A ticket with the runner whose transaction it is for. */
-export interface BoundTicket extends TransactionTicket {
+/** The TransactionClient of one emit. */
+export interface EmitClient extends TransactionClient {
   readonly runner: QueryRunner;
-  /** Calls back on a later turn of the event loop, once per transaction, and only if the work really committed. */
+  /** Calls back on a later iteration of the event loop, once per transaction, and only if the work really committed. */
   onCommit(callback: () => void): void;
   /** Waits for the emits that were called earlier in the transaction. */
-  takeTurn(): Promise<void>;
+  waitForEarlierEmits(): Promise<void>;
 }
 
 export interface RunOptions {
@@ -43,7 +42,24 @@ export interface RunOptions {
   readonly precedesEmits?: boolean;
 }
 
-/** Finds, opens and joins the transactions of one DataSource. */
+/**
+ * Finds, opens and joins the transactions of one DataSource. A TrackedTransaction is the database transaction, and a Scope
+ * is one function that runs in it. scope/scope.ts defines the terms.
+ *
+ * For example, `placeOrder()` saves an order and awaits `reserveStock()`. Both have `@EmitsEvent`:
+ *
+ *   BEGIN               `run()` finds no scope. `runOwnTransaction` runs `placeOrder()` in a new root scope.
+ *   INSERT order        The hooks in typeorm/ find that scope in the async context, and use its connection.
+ *   SAVEPOINT outbox_1  `run()` finds the root scope. `Scope.runCall` runs `reserveStock()` in a child scope.
+ *   UPDATE stock        This operation belongs to the child scope.
+ *   INSERT event        `reserveStock()` has returned. `withLastEmitClient` first waits for work that it did not await.
+ *   RELEASE outbox_1    The child has succeeded. Work that its timers start now belongs to the root scope.
+ *   INSERT event        `placeOrder()` has returned. If possible, this statement shares a round trip with the next.
+ *   COMMIT              TrackedTransaction checks the response, and schedules the `onCommit` callbacks of both emits.
+ *
+ * If `reserveStock()` throws, ROLLBACK TO outbox_1 undoes its update, and its later writes are rejected. `placeOrder()` may
+ * catch the error and commit, unless that rollback also undid a concurrent write of its own (see SavepointStack).
+ */
 export class TransactionContext {
   readonly dataSource: DataSource;
   /** Resolves when the calls with `precedesEmits` of a scope have ended. */
@@ -56,16 +72,20 @@ export class TransactionContext {
     private readonly foreignManager: CurrentManager | undefined,
     databaseTimeoutMs?: number,
   ) {
-    // Instrumentation has Nest inject a proxy. What managers and runners name is the DataSource itself.
+    // Instrumentation has Nest inject a proxy. Managers and runners refer to the DataSource behind it.
     this.dataSource = dataSourceOf(injected.manager) ?? injected;
     setDatabaseTimeout(this.dataSource, databaseTimeoutMs);
     enlistDataSource(this.dataSource);
   }
 
-  /** The manager of the open transaction that the running code takes part in, whoever opened it. */
+  /**
+   * The manager of the open transaction that the running code uses, even if the application or another library opened
+   * it.
+   */
   current(): EntityManager | undefined {
     const scope = ambientScope(this.dataSource);
-    if (scope !== undefined) return scope.standing() === 'rolled-back' ? undefined : scope.transaction.runner.manager;
+    if (scope !== undefined)
+      return scope.activeOrOutcome() === 'rolled-back' ? undefined : scope.transaction.runner.manager;
     // No second transaction can be opened on a single connection.
     const plain = hasSingleConnection(this.dataSource) ? enclosingPlainTransaction(this.dataSource) : undefined;
     const manager = plain?.manager ?? this.foreignManager?.(this.dataSource);
@@ -77,15 +97,16 @@ export class TransactionContext {
     return dataSourceOf(manager) === this.dataSource && hasTransaction(manager.queryRunner);
   }
 
-  /** @throws the errors of `withTicket()` unless the manager has an active transaction of this DataSource. */
+  /** @throws the errors of `withEmitClient()` unless the manager has an active transaction of this DataSource. */
   requireActive(manager: EntityManager, caller: string): void {
     this.requireScope(manager, caller);
   }
 
   /** @throws TransactionEndedError if the running code was started in a transaction that has been rolled back. */
   rejectIfRolledBack(): void {
-    const standing = ambientScope(this.dataSource)?.standing() ?? enclosingPlainTransaction(this.dataSource)?.state;
-    if (standing === 'rolled-back') throw rolledBackError();
+    const active =
+      ambientScope(this.dataSource)?.activeOrOutcome() ?? enclosingPlainTransaction(this.dataSource)?.state;
+    if (active === 'rolled-back') throw rolledBackError();
   }
 
   /** Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves. */
@@ -132,38 +153,41 @@ export class TransactionContext {
    *
    * @throws NoActiveTransactionError, TransactionEndedError, ForeignDataSourceError
    */
-  withTicket<T>(
+  withEmitClient<T>(
     manager: EntityManager | undefined,
     caller: string,
-    store: (ticket: BoundTicket) => Promise<T>,
+    store: (client: EmitClient) => Promise<T>,
   ): Promise<T> {
     const scope = this.requireScope(manager, caller);
     return scope.admit('emit', {
       open: (open) => {
-        const ticket = bindTicket(scope, { isLast: false });
-        const inOrder = (): Promise<T> => scope.transaction.placeEmit((takeTurn) => store({ ...ticket, takeTurn }));
-        return open.trackEmit(this.beforeEmits.get(open)?.then(inOrder) ?? inOrder(), scope.part);
+        const client = emitClientFor(scope, { isLast: false });
+        const inOrder = (): Promise<T> =>
+          scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
+        return open.trackEmit(this.beforeEmits.get(open)?.then(inOrder) ?? inOrder(), scope.currentSavepoint);
       },
       committed: () => Promise.reject(committedError(caller)),
     });
   }
 
   /**
-   * Lets `store` write the last events of the function that `run()` called, once its other work has finished. The ticket
-   * offers `sendWithCommit` if the commit comes next.
+   * Lets `store` write the last events of the function that `run()` called, once its other work has finished. The
+   * client offers `sendWithCommit` if the commit comes next.
    */
-  withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
+  withLastEmitClient<T>(store: (client: EmitClient) => Promise<T>): Promise<T> {
     const scope = this.requireScope(undefined, '@EmitsEvent');
     return scope.close('closing', () => {
-      const ticket = bindTicket(scope, { isLast: scope === scope.root });
-      return scope.transaction.placeEmit((takeTurn) => store({ ...ticket, takeTurn }));
+      const client = emitClientFor(scope, { isLast: scope === scope.root });
+      return scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
     });
   }
 
   /** Rejects an emit that has not reached its transaction. The enclosing call fails too, unless the error is handled. */
   rejectEmit(error: unknown): Promise<never> {
-    const scope = currentScopes()[0]?.standing();
-    return typeof scope === 'object' ? scope.trackEmit(Promise.reject(error), scope.part) : Promise.reject(error);
+    const scope = currentScopes()[0]?.activeOrOutcome();
+    return typeof scope === 'object'
+      ? scope.trackEmit(Promise.reject(error), scope.currentSavepoint)
+      : Promise.reject(error);
   }
 
   /** The enclosing `dataSource.transaction()`, if the call is part of it. */
@@ -193,7 +217,7 @@ export class TransactionContext {
     const runner = manager === undefined ? ambientScope(this.dataSource)?.openRunner : manager.queryRunner;
     if (runner?.isTransactionActive && hasLostConnection(runner)) throw connectionLostError();
     const hasCommitted = currentScopes().some(
-      (scope) => scope.dataSource === this.dataSource && scope.standing() === 'committed',
+      (scope) => scope.dataSource === this.dataSource && scope.activeOrOutcome() === 'committed',
     );
     throw manager === undefined && hasCommitted ? committedError(caller) : this.noTransaction(caller);
   }
@@ -220,7 +244,7 @@ export class TransactionContext {
 }
 
 function nameOf(dataSource: DataSource): string {
-  // Of the driver, not of the options: those may hold a URL instead.
+  // Read from the driver, because the options may contain only a URL.
   return `database "${dataSource.driver.database ?? 'unnamed'}"`;
 }
 
@@ -228,14 +252,17 @@ function hasTransaction(runner: QueryRunner | undefined): boolean {
   return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
-function bindTicket(scope: Scope, { isLast }: { readonly isLast: boolean }): Omit<BoundTicket, 'takeTurn'> {
-  const { transaction, part } = scope;
-  const { query, sendWithCommit } = takeTicket(scope);
+function emitClientFor(
+  scope: Scope,
+  { isLast }: { readonly isLast: boolean },
+): Omit<EmitClient, 'waitForEarlierEmits'> {
+  const { transaction, currentSavepoint: savepoint } = scope;
+  const { query, sendWithCommit } = transactionClientFor(scope);
   return {
     query,
     sendWithCommit: isLast ? sendWithCommit : undefined,
     runner: transaction.runner,
-    onCommit: (onCommit) => transaction.onOutcome(part, { onCommit }),
+    onCommit: (onCommit) => transaction.onOutcome(savepoint, { onCommit }),
   };
 }
 

@@ -31,7 +31,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
   constructor(private readonly transactions: MemoryTransactions) {}
 
   async insert(
-    _ticket: unknown,
+    _client: unknown,
     events: readonly StorableEvent[],
     { dedupe, schedule }: StoreOptions = {},
   ): ReturnType<EventStore['insert']> {
@@ -54,7 +54,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
     return { areQueued: false };
   }
 
-  async cancel(_ticket: unknown, target: CancelTarget): Promise<boolean> {
+  async cancel(_client: unknown, target: CancelTarget): Promise<boolean> {
     const canceled = [...this.scheduled]
       .filter(([id, { cancelKey }]) =>
         target.id === undefined ? cancelKey === target.key : id === target.id.toLowerCase(),

@@ -4,7 +4,7 @@ import { ConfigurationError } from '../../core/support/errors/startup-errors.js'
 import { TransactionEndedError } from '../../core/support/errors/transaction-errors.js';
 import { TransactionLocal } from '../../core/transaction/ambient-context.js';
 import { logUnawaited, onUnhandled } from '../../core/transaction/scope/unhandled-rejections.js';
-import type { BoundTicket } from '../../core/transaction/transaction-context.js';
+import type { EmitClient } from '../../core/transaction/transaction-context.js';
 import { rolledBackError } from '../../core/transaction/transaction-errors.js';
 
 interface Frame {
@@ -53,10 +53,10 @@ export class MemoryTransactions {
     set(value);
   }
 
-  withTicket<T>(_manager: unknown, _caller: string, store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
+  withEmitClient<T>(_manager: unknown, _caller: string, store: (client: EmitClient) => Promise<T>): Promise<T> {
     this.rejectIfRolledBack();
     const earlier = this.emitsEnded;
-    const stored = store(this.ticket(earlier));
+    const stored = store(this.client(earlier));
     this.emitsEnded = Promise.allSettled([earlier, stored]).then(() => undefined);
     return this.trackEmit(stored);
   }
@@ -65,9 +65,9 @@ export class MemoryTransactions {
     return this.trackEmit(Promise.reject(error));
   }
 
-  async withLastTicket<T>(store: (ticket: BoundTicket) => Promise<T>): Promise<T> {
+  async withLastEmitClient<T>(store: (client: EmitClient) => Promise<T>): Promise<T> {
     await finishPending(this.openFrame());
-    return store(this.ticket(this.emitsEnded));
+    return store(this.client(this.emitsEnded));
   }
 
   enlist<T>(_runner: QueryRunner, work: () => Promise<T>): Promise<T> {
@@ -133,9 +133,9 @@ export class MemoryTransactions {
     return work.then();
   }
 
-  private ticket(earlierEmits: Promise<void>): BoundTicket {
+  private client(earlierEmits: Promise<void>): EmitClient {
     // The recording store runs no SQL, so it needs neither a runner nor `query`.
-    return { onCommit: (effect) => this.onCommit(effect), takeTurn: () => earlierEmits } as BoundTicket;
+    return { onCommit: (effect) => this.onCommit(effect), waitForEarlierEmits: () => earlierEmits } as EmitClient;
   }
 
   private openFrame(): Frame | undefined {

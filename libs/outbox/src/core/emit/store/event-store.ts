@@ -1,4 +1,4 @@
-import type { TransactionTicket } from '../../transaction/connection/transaction-bound-query.js';
+import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 
 /** An event that has passed every check, ready to be written. */
 export interface StorableEvent {
@@ -45,16 +45,16 @@ export interface StoredEvents {
 }
 
 /**
- * Writes events and their deliveries. Contract: all events of a call are stored by one statement inside the ticket's
- * transaction, or none is and the call rejects; events of one ordered aggregate get consecutive sequence numbers in
- * the order given.
+ * Writes events and their deliveries. Contract: all events of a call are stored by one statement inside the client's
+ * transaction, or none is and the call rejects; events of one ordered aggregate get consecutive sequence numbers in the
+ * order given.
  */
 export interface EventStore {
-  insert(ticket: TransactionTicket, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
+  insert(client: TransactionClient, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
   /**
    * Waits for any other transaction that has canceled with the same cancel key, and sees the events that it scheduled.
    *
    * @returns whether a matching event was still scheduled.
    */
-  cancel(ticket: TransactionTicket, target: CancelTarget): Promise<boolean>;
+  cancel(client: TransactionClient, target: CancelTarget): Promise<boolean>;
 }

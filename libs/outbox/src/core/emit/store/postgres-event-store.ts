@@ -3,7 +3,7 @@ import type { SqlRow } from '../../database/sql-client.js';
 import { type Statement, statementOf } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import type { PgResult } from '../../transaction/connection/pg-client.js';
-import type { TransactionTicket } from '../../transaction/connection/transaction-bound-query.js';
+import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 import { endedError } from '../../transaction/transaction-errors.js';
 import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
@@ -50,7 +50,7 @@ export class PostgresEventStore implements EventStore {
   }
 
   async insert(
-    ticket: TransactionTicket,
+    client: TransactionClient,
     events: readonly StorableEvent[],
     options: StoreOptions = {},
   ): Promise<StoredEvents> {
@@ -63,27 +63,27 @@ export class PostgresEventStore implements EventStore {
     const emit: PendingEmit = {
       hasDedupeKey: options.dedupe !== undefined,
       async execute({ text, name }) {
-        const { rows } = await ticket.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
+        const { rows } = await client.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
         return rows[0] ?? {};
       },
     };
     if (options.schedule !== undefined) {
       return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
     }
-    if (inserted === this.plain.unordered && this.postpone(ticket, rowsJson)) {
+    if (inserted === this.plain.unordered && this.postpone(client, rowsJson)) {
       return { areQueued: this.takeover === 'nothing' };
     }
     return this.insertNow(emit, inserted, events.length);
   }
 
-  async cancel(ticket: TransactionTicket, { id, key }: CancelTarget): Promise<boolean> {
+  async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
     const execute = (text: string): Promise<PgResult> =>
-      ticket.query((transactionId) => ({ text, values: [id, key, transactionId] }));
+      client.query((transactionId) => ({ text, values: [id, key, transactionId] }));
     // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
     const [, { rows }] = await Promise.all([execute(this.lockCancelKeySql), execute(this.cancelSql)]);
     const { is_canceled: isCanceled, details } = rows[0] ?? throwEnded();
     if (typeof details === 'string') {
-      await ticket.query((transactionId) => ({ text: this.recordCancellationsSql, values: [details, transactionId] }));
+      await client.query((transactionId) => ({ text: this.recordCancellationsSql, values: [details, transactionId] }));
     }
     return isCanceled === true;
   }
@@ -101,10 +101,10 @@ export class PostgresEventStore implements EventStore {
     }
   }
 
-  private postpone(ticket: TransactionTicket, rowsJson: string): boolean {
-    if (ticket.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
+  private postpone(client: TransactionClient, rowsJson: string): boolean {
+    if (client.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
     const { text, name } = this.atCommit;
-    return ticket.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
+    return client.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
       this.takeover = takeoverOf(rows[0]);
     });
   }

@@ -3,7 +3,7 @@ import { byteaText } from '../../database/pg-native.js';
 import { isTransientError } from '../../database/sql-state.js';
 import { type Statement, statementOf } from '../../database/statement.js';
 import type { InboxNames } from '../../database/table-names.js';
-import { ticketOf } from '../../transaction/connection/transaction-bound-query.js';
+import { transactionClientOf } from '../../transaction/connection/transaction-client.js';
 import {
   type AppliedPosition,
   type PositionKey,
@@ -55,7 +55,7 @@ export class PostgresInboxStore implements InboxStore {
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
     const digest = byteaText(entry.contentDigest);
     const values = RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
-    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
+    const { rows } = await transactionClientOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
@@ -68,12 +68,12 @@ export class PostgresInboxStore implements InboxStore {
       digest: entry.contentDigest.toString('hex'),
     }));
     const values = [entries[0]?.consumer, JSON.stringify(events), lockTimeout(waitMs)];
-    const { rows } = await ticketOf(manager, waitMs).query(() => ({ ...this.recordAllStatement, values }));
+    const { rows } = await transactionClientOf(manager, waitMs).query(() => ({ ...this.recordAllStatement, values }));
     return JSON.parse(String(rows[0]?.recorded ?? '[]'));
   }
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
-    const { rows } = await ticketOf(manager).query(() => ({
+    const { rows } = await transactionClientOf(manager).query(() => ({
       text: findProcessedEventSql(this.names),
       values: [consumer, eventId],
     }));
@@ -99,13 +99,13 @@ export class PostgresInboxStore implements InboxStore {
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
     const values = positionValues(key, { sequence: 0n }).map(bindable);
-    const { rows } = await ticketOf(manager).query(() => ({ text: lockPositionSql(this.names), values }));
+    const { rows } = await transactionClientOf(manager).query(() => ({ text: lockPositionSql(this.names), values }));
     return positionFromRows(key, rows as unknown as PositionRow[]); // the columns of the statement
   }
 
   async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
     const values = positionValues(key, position).map(bindable);
-    await ticketOf(manager).query(() => ({ text: savePositionSql(this.names), values }));
+    await transactionClientOf(manager).query(() => ({ text: savePositionSql(this.names), values }));
   }
 
   isTransient(error: unknown): boolean {

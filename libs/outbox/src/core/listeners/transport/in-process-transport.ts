@@ -29,6 +29,15 @@ const OPTION_NAMES: OptionNames<InProcessTransportOptions> = { source: true };
  * handler has returned, and that its transaction, if it has one, is committed with the record of the event.
  */
 export class InProcessTransport implements Transport {
+  // The path from `publish` to a listener's commit:
+  //
+  // 1. listeners/in-process-handlers.ts finds the listener for the destination and event type.
+  // 2. listeners/listener.ts creates a message, and inbox/nest/handler-caller.ts runs the guards and interceptors.
+  // 3. inbox/inbound-message.ts admits the message, and passes it to inbox/apply-event.ts.
+  // 4. inbox/inbox.service.ts opens a transaction, and records the event with inbox/store/postgres-inbox-store.ts.
+  // 5. Unless it is a duplicate, apply-event.ts builds the event instance and calls the method.
+  // 6. transaction/owned-transaction.ts commits the record together with the listener's writes.
+
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: true };
   readonly #source: string;
   /** By destination: automatic listeners share one transport. */

@@ -3,7 +3,10 @@ import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { OutboxError } from '../../support/errors/outbox-error.js';
 
-/** What this room uses of node-postgres. `connection` and its events are not documented, hence the checks below. */
+/**
+ * The members of a node-postgres client that the library uses. `connection` and its events are not documented, hence
+ * the checks below.
+ */
 export interface PgClient {
   query(...args: unknown[]): unknown;
   on(event: 'error', listener: () => void): unknown;
@@ -12,7 +15,7 @@ export interface PgClient {
   readonly readyForQuery?: boolean;
   readonly pipeline?: boolean;
   readonly connectionParameters?: { readonly query_timeout?: number | false };
-  /** Of the server process, as the handshake named it. */
+  /** The backend process id that the handshake reported. */
   readonly processID?: number | null;
   getTransactionStatus?(): string | null;
 }
@@ -24,14 +27,14 @@ export interface PgResult {
 export interface PgQueryConfig {
   readonly text: string;
   /**
-   * Under which the statement may stay prepared on the connection, where that is safe (PreparedSession). It must belong
-   * to this text alone, and the first row must then have `backend_pid`, the answer of `pg_backend_pid()`.
+   * The name under which the statement may stay prepared on the connection, where that is safe (PreparedSession). It
+   * must belong to this text alone, and the first row must then have `backend_pid`, the result of `pg_backend_pid()`.
    */
   readonly name?: string | undefined;
   readonly values: readonly unknown[];
 }
 
-export type QueryCallback = (error: Error | null | undefined, result: PgResult) => void;
+type QueryCallback = (error: Error | null | undefined, result: PgResult) => void;
 
 export interface PgQuery {
   /** Read by `submit()`. */
@@ -44,11 +47,12 @@ export type PgQueryClass = new (config: PgQueryConfig, values: undefined, callba
 
 /** The node-postgres client on which an open transaction of this runner runs; undefined when there is none yet. */
 export function clientOf(runner: QueryRunner): PgClient | undefined {
-  // `connect()` would take a new connection on a released runner and answers later; the field is there at once.
+  // `connect()` would take a new connection on a released runner and is asynchronous, so this reads TypeORM's private
+  // field.
   return (runner as unknown as { databaseConnection?: PgClient }).databaseConnection;
 }
 
-/** The Query class of the very node-postgres that TypeORM loaded; undefined with pg-native. */
+/** The Query class of the copy of node-postgres that TypeORM loaded; undefined with pg-native. */
 export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
   const postgres = (dataSource.driver as { postgres?: { Query?: unknown } }).postgres;
   return typeof postgres?.Query === 'function' ? (postgres.Query as PgQueryClass) : undefined;
@@ -66,7 +70,7 @@ export function withMethods(query: PgQuery, replacements: object): PgQuery {
   return Object.assign(query, { emit, listeners }, replacements);
 }
 
-/** Gives the connection up instead of returning it to the pool: its transaction is in an unknown state. */
+/** Closes the connection instead of returning it to the pool: its transaction is in an unknown state. */
 export async function destroyConnection(runner: QueryRunner, reason: Error): Promise<void> {
   const destroyable = runner as unknown as { releasePostgresConnection?(error: Error): Promise<void> };
   if (destroyable.releasePostgresConnection) await destroyable.releasePostgresConnection(reason);
@@ -83,7 +87,7 @@ export function setDepth(runner: QueryRunner, transactionDepth: number): void {
   Object.assign(runner, { transactionDepth });
 }
 
-/** TypeORM 1 says `dataSource`, 0.3 says `connection`. */
+/** The property is `dataSource` in TypeORM 1, and `connection` in 0.3. */
 export function dataSourceOf(manager: EntityManager): DataSource | undefined {
   const either = manager as { dataSource?: DataSource; connection?: DataSource };
   return either.dataSource ?? either.connection;

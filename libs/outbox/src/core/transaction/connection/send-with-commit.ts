@@ -1,6 +1,5 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { asNotStored } from '../not-stored.js';
-import { swallowedError } from '../transaction-errors.js';
+import { asNotStored, swallowedError } from '../transaction-errors.js';
 import { commandsIn } from '../typeorm/transaction-commands.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { withDefaultParsers } from './default-types.js';

@@ -1,11 +1,11 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { outsideTransaction } from '../ambient-context.js';
-import { inExclusiveTurn } from '../scope/exclusive-turn.js';
 import { ambientScope } from '../scope/scope.js';
 import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
 import { checkOut } from './check-out.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { withDefaultTypes } from './default-types.js';
+import { runExclusively } from './single-connection.js';
 
 /** Lends `work` a connection of the application's pool that is outside any transaction, with deadlines. */
 export function withConnection<T>(
@@ -25,5 +25,5 @@ export function withConnection<T>(
   // SQLite has no second connection: a caller inside a transaction would wait for itself.
   const isInTransaction =
     ambientScope(dataSource)?.transaction.holdsRunner || enclosingPlainTransaction(dataSource)?.state === 'open';
-  return isInTransaction ? lend() : inExclusiveTurn(dataSource, lend);
+  return isInTransaction ? lend() : runExclusively(dataSource, lend);
 }

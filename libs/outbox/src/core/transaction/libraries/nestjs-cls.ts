@@ -4,9 +4,8 @@ import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { ambient, contextOutside } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { enlisted, needsHooks } from '../process-state.js';
-import { isOfLeftTransaction } from '../scope/left-transactions.js';
 import { ambientScope } from '../scope/scope.js';
-import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
+import { enclosingPlainTransaction, isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 
 /** The public members of `TransactionHost` from `@nestjs-cls/transactional` that are used here. */
 interface TransactionHost {

@@ -1,12 +1,13 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager } from 'typeorm';
 import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
 import { enlisted, needsHooks } from '../process-state.js';
-import { isOfLeftTransaction } from '../scope/left-transactions.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
-import { HOOKS_KEY, loadPackage, MARK, type Package, type Storage } from './typeorm-transactional-package.js';
+import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 
 /** The synchronous start of one `storage.run()`. */
 interface Run {
@@ -17,7 +18,7 @@ interface Run {
   hasStarted: boolean;
   /** The DataSource of the transactional method. */
   dataSource?: DataSource;
-  /** The package was told that a transaction is open. */
+  /** Whether `get()` reported an open transaction to the package. */
   isInTransaction?: boolean;
 }
 
@@ -38,9 +39,9 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
 /**
  * Makes the propagation modes and hooks of typeorm-transactional apply to the ambient transaction.
  *
- * For each transactional method the package calls `run()`, and asks with `get()` for its current manager. Inside a scope,
- * REQUIRED is told that there is none: it then calls `dataSource.transaction()`, which joins with a savepoint. Every
- * other mode is told that there is one. To leave it, the package calls `run()` again and stores new hooks with `set()`.
+ * For each transactional method the package calls `run()`, and asks with `get()` for its current manager. Inside a
+ * scope, REQUIRED gets none: it then calls `dataSource.transaction()`, which joins with a savepoint. Every other mode
+ * gets a manager. To leave it, the package calls `run()` again and stores new hooks with `set()`.
  */
 class StorageHooks {
   private readonly original: Storage;
@@ -115,7 +116,7 @@ class StorageHooks {
         hooks.emit('end', args[0]);
       }),
     );
-    scope.transaction.onOutcome(scope.part, {
+    scope.transaction.onOutcome(scope.currentSavepoint, {
       onCommit: () => emit('commit'),
       onRollback: (cause) => emit('rollback', cause),
     });
@@ -124,5 +125,72 @@ class StorageHooks {
 }
 
 function innermostScope(): Scope | undefined {
-  return currentScopes().find((scope) => MARK in scope.dataSource && scope.standing() !== 'committed');
+  return currentScopes().find((scope) => MARK in scope.dataSource && scope.activeOrOutcome() !== 'committed');
+}
+
+/** The package marks its DataSources with this property, and stores their managers under `${MARK}/${name}`. */
+const MARK = '@transactional/data-source';
+const HOOKS_KEY = '@transactional/hook';
+
+/** The package's wrapper around cls-hooked or AsyncLocalStorage. */
+export interface Storage {
+  get(key: string): unknown;
+  set(key: string, value: unknown): void;
+  run(callback: () => unknown): unknown;
+}
+
+/** The internals of typeorm-transactional 0.5. It has no public way to learn of a transaction that it did not open. */
+interface Package {
+  readonly storage: Storage;
+  dataSourceOfKey(key: string): DataSource | undefined;
+  /** @param decide the callback in which the package applies the propagation mode of a method. */
+  isRequired(decide: () => unknown): boolean;
+}
+
+interface Enums {
+  Propagation: object;
+}
+
+/** The copy that the application has initialized. It is not a dependency of this library. */
+function loadPackage(): Package | undefined {
+  for (const base of [import.meta.url, join(process.cwd(), 'package.json')]) {
+    try {
+      const load = createRequire(base);
+      if (!load('typeorm-transactional/package.json').version.startsWith('0.5.')) continue;
+      const { getTransactionalContext, getDataSourceByName } = load('typeorm-transactional/dist/common/index.js');
+      const enums: Enums = load('typeorm-transactional/dist/enums/propagation.js');
+      const storage: Storage = getTransactionalContext();
+      return {
+        storage,
+        dataSourceOfKey: (key) => getDataSourceByName(key.slice(MARK.length + 1)),
+        isRequired: (decide) => isRequired(decide, storage, enums),
+      };
+    } catch {
+      // Not installed there, or not initialized. The caller warns if no copy is found.
+    }
+  }
+  return undefined;
+}
+
+/**
+ * The options of a method are private to its wrapper, so this is a synchronous dry run of the wrapper's `switch`. With
+ * REQUIRED as the only mode, any other method matches no case and nothing happens. A REQUIRED method finds no
+ * transaction and calls `run()` to open one, which is where the dry run stops. The method itself is never called.
+ */
+function isRequired(decide: () => unknown, storage: Storage, enums: Enums): boolean {
+  const { get, run } = storage;
+  const { Propagation } = enums;
+  let opensTransaction = false;
+  enums.Propagation = { REQUIRED: 'REQUIRED' };
+  storage.get = () => undefined;
+  storage.run = () => {
+    opensTransaction = true;
+  };
+  try {
+    decide();
+    return opensTransaction;
+  } finally {
+    enums.Propagation = Propagation;
+    Object.assign(storage, { get, run });
+  }
 }

@@ -1,7 +1,7 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
-import { hasSingleConnection } from './exclusive-turn.js';
+import { hasSingleConnection } from '../connection/single-connection.js';
 import type { Scope } from './scope.js';
 
 /** From the weakest to the strongest. PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */
@@ -10,7 +10,7 @@ const ISOLATION_LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
 /** Runs `work` in a savepoint of the open scope, as a call made from `origin`. */
 export function runJoinedCall<T>(open: Scope, origin: Scope, work: (call: Scope) => Promise<T>): Promise<T> {
   const { runner, isOwned } = open.transaction;
-  const run = (): Promise<T> => open.runCall(work, origin.part);
+  const run = (): Promise<T> => open.runCall(work, origin.currentSavepoint);
   return isOwned ? run() : withWatchdog(runner, run, NO_LIMIT);
 }
 

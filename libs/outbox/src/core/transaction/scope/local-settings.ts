@@ -1,7 +1,7 @@
 import type { Savepoint } from './savepoint-stack.js';
 
 const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
-/** Not if the last argument is `false`, which changes the session. */
+/** Does not match if the last argument is `false`, which changes the session. */
 const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
 /** PostgreSQL restores this one at RELEASE, and rejects an earlier attempt. */
 const READ_ONLY = 'transaction_read_only';
@@ -30,9 +30,9 @@ type Rows = readonly { readonly value: string | null }[];
 
 interface Change {
   readonly name: string;
-  /** The part whose end also ends the setting. */
+  /** The savepoint whose end also ends the setting. */
   readonly owner: Savepoint;
-  /** Not read for the whole transaction, whose settings PostgreSQL ends. */
+  /** The value to restore. Absent for the root savepoint, because PostgreSQL resets settings when the transaction ends. */
   readonly previous?: Promise<Rows>;
 }
 
@@ -65,9 +65,9 @@ export class LocalSettings {
     this.changes = this.changes.filter((change) => change.owner !== owner && change.owner.undone === undefined);
   }
 
-  /** A setting that this part has changed, or is about to, and that a concurrent nested transaction has replaced. */
-  replacedFor(part: Savepoint, names: readonly string[]): string | undefined {
-    const own = this.changes.filter(({ owner }) => owner.contains(part));
+  /** A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has replaced. */
+  replacedFor(savepoint: Savepoint, names: readonly string[]): string | undefined {
+    const own = this.changes.filter(({ owner }) => owner.contains(savepoint));
     const concurrent = this.changes.filter((change) => !own.includes(change) && change.owner.undone === undefined);
     return concurrent.find(({ name }) => names.includes(name) || own.some((change) => change.name === name))?.name;
   }

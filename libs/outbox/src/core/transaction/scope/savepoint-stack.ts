@@ -1,12 +1,12 @@
-/** A part of a transaction that can be rolled back. It is undone together with the part that it was started in. */
+/** A savepoint and the work done since it was set. A rollback of its parent also undoes it. */
 export class Savepoint {
-  /** Parts outside this one that wrote while it was the newest savepoint. */
-  readonly intruders = new Set<Savepoint>();
-  /** This part, or one inside it, has sent a statement that may write. */
+  /** Savepoints outside this one whose code wrote while this one was the newest. A rollback to it loses their writes. */
+  readonly outsideWriters = new Set<Savepoint>();
+  /** Code in this savepoint, or in a nested one, has sent a statement that may write. */
   hasWritten = false;
-  /** This part, or one inside it, has sent a statement that may have locked a row or changed a setting. */
+  /** Code in this savepoint, or in a nested one, has sent a statement that may have locked a row or changed a setting. */
   needsIsolation = false;
-  /** Nobody will roll back to it any more, but a newer savepoint has kept it on the stack. */
+  /** It is no longer needed, but a newer savepoint has kept it on the stack. */
   isFinished = false;
   private rollback: { readonly cause: unknown } | undefined;
 
@@ -17,11 +17,11 @@ export class Savepoint {
     readonly setBy?: Savepoint,
   ) {}
 
-  /** The rollback that covers this part, if there was one. */
+  /** The rollback that covers this savepoint, if there was one. */
   get undone(): { readonly cause: unknown } | undefined {
-    let part: Savepoint | undefined = this;
-    while (part !== undefined && part.rollback === undefined) part = part.parent;
-    return part?.rollback;
+    let savepoint: Savepoint | undefined = this;
+    while (savepoint !== undefined && savepoint.rollback === undefined) savepoint = savepoint.parent;
+    return savepoint?.rollback;
   }
 
   markUndone(cause: unknown): void {
@@ -29,17 +29,19 @@ export class Savepoint {
   }
 
   noteWrite(): void {
-    for (let part: Savepoint | undefined = this; part?.hasWritten === false; part = part.parent) part.hasWritten = true;
+    for (let savepoint: Savepoint | undefined = this; savepoint?.hasWritten === false; savepoint = savepoint.parent)
+      savepoint.hasWritten = true;
   }
 
   noteNeedsIsolation(): void {
-    for (let part: Savepoint | undefined = this; part !== undefined; part = part.parent) part.needsIsolation = true;
+    for (let savepoint: Savepoint | undefined = this; savepoint !== undefined; savepoint = savepoint.parent)
+      savepoint.needsIsolation = true;
   }
 
   contains(other: Savepoint): boolean {
-    let part: Savepoint | undefined = other;
-    while (part !== undefined && part !== this) part = part.parent;
-    return part === this;
+    let savepoint: Savepoint | undefined = other;
+    while (savepoint !== undefined && savepoint !== this) savepoint = savepoint.parent;
+    return savepoint === this;
   }
 }
 
@@ -47,18 +49,19 @@ const TYPEORM_SAVEPOINT = /^typeorm_(\d+)$/;
 
 /**
  * The savepoints of one transaction, as the database has them. A rollback to a savepoint undoes every statement since,
- * whoever ran it. The stack records when that includes work which should have stayed, so that the commit can be refused.
+ * including those of concurrent code. The stack records when that includes work which should have stayed, so that the
+ * commit can be refused.
  */
 export class SavepointStack {
   /** The whole transaction. */
   readonly root = new Savepoint('');
   /** The first entry stands for the savepoints that were set before the library joined the transaction. */
   private readonly stack = [new Savepoint('', this.root, this.root)];
-  private readonly losses: { readonly part: Savepoint; readonly cause: unknown }[] = [];
+  private readonly losses: { readonly savepoint: Savepoint; readonly cause: unknown }[] = [];
 
   /** A rollback that removed work which counts as done. */
   get lostWork(): { readonly cause: unknown } | undefined {
-    return this.losses.find(({ part }) => part.undone === undefined);
+    return this.losses.find(({ savepoint }) => savepoint.undone === undefined);
   }
 
   has(savepoint: Savepoint): boolean {
@@ -73,8 +76,8 @@ export class SavepointStack {
     return this.stack.findLast((savepoint, index) => savepoint.name === name || index === 0) ?? this.root;
   }
 
-  /** The part that a statement of a scope belongs to: the newest savepoint that it set by hand, or its own. */
-  currentPartOf(own: Savepoint): Savepoint {
+  /** The savepoint that covers a scope's next statement: the newest one that its code set manually, or its own. */
+  currentSavepointOf(own: Savepoint): Savepoint {
     return this.stack.findLast(({ setBy }) => setBy === own) ?? own;
   }
 
@@ -97,32 +100,32 @@ export class SavepointStack {
     this.stack.push(savepoint);
   }
 
-  noteWrite(part: Savepoint): void {
-    part.noteWrite();
-    this.noteDependent(part);
+  noteWrite(savepoint: Savepoint): void {
+    savepoint.noteWrite();
+    this.noteDependent(savepoint);
   }
 
-  noteLoss(part: Savepoint, cause: unknown): void {
-    this.losses.push({ part, cause });
+  noteLoss(savepoint: Savepoint, cause: unknown): void {
+    this.losses.push({ savepoint, cause });
   }
 
   /** Removes the savepoint and all newer ones. Their work now depends on the one below. */
   release(savepoint: Savepoint): void {
     for (const released of this.stack.splice(Math.max(this.stack.indexOf(savepoint), 1))) {
-      for (const part of [released, ...released.intruders]) this.noteDependent(part);
+      for (const affected of [released, ...released.outsideWriters]) this.noteDependent(affected);
     }
   }
 
   /** Removes the savepoint and all newer ones, together with their work. */
   rollBack(savepoint: Savepoint, cause: unknown): void {
     for (const removed of this.stack.splice(this.stack.indexOf(savepoint))) {
-      for (const part of [removed, ...removed.intruders]) {
-        if (part.undone === undefined) this.noteLoss(part, cause);
+      for (const affected of [removed, ...removed.outsideWriters]) {
+        if (affected.undone === undefined) this.noteLoss(affected, cause);
       }
     }
   }
 
-  /** `ROLLBACK TO` without `RELEASE`: the name stays, for a new and empty part. */
+  /** `ROLLBACK TO` without `RELEASE`: the name stays, for a new and empty savepoint. */
   restart(savepoint: Savepoint): void {
     savepoint.markUndone(undefined);
     this.rollBack(savepoint, undefined);
@@ -131,9 +134,9 @@ export class SavepointStack {
     this.push(empty);
   }
 
-  private noteDependent(part: Savepoint): void {
+  private noteDependent(savepoint: Savepoint): void {
     const newest = this.stack.at(-1);
-    if (newest !== undefined && !newest.contains(part)) newest.intruders.add(part);
+    if (newest !== undefined && !newest.contains(savepoint)) newest.outsideWriters.add(savepoint);
   }
 
   private above(savepoint: Savepoint): Savepoint[] {

@@ -1,16 +1,16 @@
-import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { currentContext, runWith } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
-import { whenSettled } from '../when-settled.js';
 import type { Savepoint } from './savepoint-stack.js';
+import { whenSettled } from './statement-order.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 
-/** A `task` is a statement, or an operation of several statements such as `save()`. */
-type WorkKind = 'call' | 'emit' | 'task';
+/** See Scope. */
+type WorkKind = 'call' | 'emit' | 'operation';
 
-/** What to do with a piece of work, depending on the standing of the scope that it comes from. */
+/** How to run a piece of work, for each result of `Scope.activeOrOutcome()`. */
 export interface Routes<T> {
   open(scope: Scope): Promise<T>;
   committed(): Promise<T>;
@@ -20,7 +20,13 @@ export interface Routes<T> {
 
 /**
  * A transaction, or one call inside it, together with all the work that its async context starts. That work shares the
- * outcome of the scope, however late it runs.
+ * outcome of the scope, however late it runs. There are three kinds of work:
+ *
+ *   call       A function that joins the transaction, such as a nested `@EmitsEvent` method. It gets a scope and a savepoint.
+ *   emit       The validation and insert of events.
+ *   operation  One statement of the application, or a TypeORM method such as `save()` that sends several.
+ *
+ * A scope passes through these states. TransactionContext has a worked example.
  *
  *   open       The function of the scope is running. All work is admitted.
  *   closing    The function has returned. The scope waits for the work that was not awaited, and admits what that work
@@ -32,19 +38,19 @@ export interface Routes<T> {
  */
 export class Scope {
   private state: 'open' | 'closing' | 'ending' | 'succeeded' = 'open';
-  /** Unfinished work, each piece with the part of the transaction that it was started in. */
+  /** Unfinished work, each piece with the savepoint that it was started in. */
   private readonly pending = new Map<Promise<unknown>, Savepoint>();
   private pendingCalls = 0;
-  /** The calls inside this scope that have had their turn and not ended. */
+  /** The calls inside this scope that have started and not ended. */
   private readonly runningCalls = new Set<Scope>();
   /** This call has run at the same time as another call of its parent. */
   private hasOverlapped = false;
-  /** Errors that keep the scope from succeeding, unless their part is rolled back. */
-  private readonly failures: { readonly error: unknown; readonly part: Savepoint }[] = [];
+  /** Errors that keep the scope from succeeding, unless their savepoint is rolled back. */
+  private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
   /** Stands for a `dataSource.transaction()`, which would have had a connection and settings of its own. */
   hasOwnSettings = false;
   /** Resolves when the next call inside this scope may set its savepoint. */
-  private nextTurn: Promise<unknown> | undefined;
+  private nextCallMayStart: Promise<unknown> | undefined;
   private resolveEnded: () => void = () => undefined;
   private readonly ended: Promise<void>;
 
@@ -69,7 +75,7 @@ export class Scope {
     return this.transaction.isOver ? undefined : this.transaction.runner;
   }
 
-  /** The part whose end also ends the local settings that this scope changes. */
+  /** The savepoint whose end also ends the local settings that this scope changes. */
   get settingsOwner(): Savepoint {
     return this.hasOwnSettings || this.parent === undefined ? this.savepoint : this.parent.settingsOwner;
   }
@@ -79,16 +85,16 @@ export class Scope {
     return this.parent?.root ?? this;
   }
 
-  /** The part of the transaction that this scope's work belongs to now. */
-  get part(): Savepoint {
-    return this.transaction.stack.currentPartOf(this.savepoint);
+  /** The savepoint that this scope's work belongs to now. */
+  get currentSavepoint(): Savepoint {
+    return this.transaction.stack.currentSavepointOf(this.savepoint);
   }
 
   /** The unfinished scope that takes this scope's work, or the final outcome. */
-  standing(): Scope | 'committed' | 'rolled-back' {
+  activeOrOutcome(): Scope | 'committed' | 'rolled-back' {
     if (this.savepoint.undone !== undefined) return 'rolled-back';
     if (this.transaction.outcome === 'committed') return 'committed';
-    return this.state === 'succeeded' && this.parent !== undefined ? this.parent.standing() : this;
+    return this.state === 'succeeded' && this.parent !== undefined ? this.parent.activeOrOutcome() : this;
   }
 
   /**
@@ -97,62 +103,63 @@ export class Scope {
    * @param awaitedBy a scope that is already waiting for this work.
    */
   admit<T>(kind: WorkKind, routes: Routes<T>, awaitedBy?: Scope): Promise<T> {
-    const scope = this.standing();
+    const scope = this.activeOrOutcome();
     if (scope === 'rolled-back') return routes.rolledBack?.() ?? Promise.reject(rolledBackError());
     if (scope === 'committed') return routes.committed();
     if (scope.state === 'open') return routes.open(scope);
     if (scope.state === 'closing' && (scope === awaitedBy || scope.admitsWhileClosing(kind))) return routes.open(scope);
     const open = awaitedBy ?? scope.openAncestor();
     const result = scope.ended.then(() => this.admit(kind, routes, open));
-    return open === awaitedBy ? result : (open?.track(result, this.part) ?? result);
+    return open === awaitedBy ? result : (open?.track(result, this.currentSavepoint) ?? result);
   }
 
-  /** Runs a task. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
-  runTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
-    const task = { isRunning: true };
-    return this.track(runWith({ task }, work), part, () => {
-      task.isRunning = false;
+  /** Runs an operation. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
+  runOperation<T>(work: () => Promise<T>, savepoint: Savepoint): Promise<T> {
+    const operation = { isRunning: true };
+    return this.track(runWith({ operation }, work), savepoint, () => {
+      operation.isRunning = false;
     });
   }
 
   /** Makes the scope wait for an emit, and fail with it if the function has returned or the error is not handled. */
-  trackEmit<T>(emit: Promise<T>, part: Savepoint): Promise<T> {
+  trackEmit<T>(emit: Promise<T>, savepoint: Savepoint): Promise<T> {
     emit.catch((error: unknown) => {
-      if (this.state === 'closing') this.fail(error, part);
+      if (this.state === 'closing') this.fail(error, savepoint);
       onUnhandled(error, () => {
-        const scope = this.standing();
+        const scope = this.activeOrOutcome();
         // If the call has rejected with this error, it is the call's promise that nothing handles.
-        if (scope === 'committed' || (scope === 'rolled-back' && (part.undone?.cause ?? error) === error)) return false;
-        if (scope !== 'rolled-back') scope.fail(error, part);
+        if (scope === 'committed' || (scope === 'rolled-back' && (savepoint.undone?.cause ?? error) === error))
+          return false;
+        if (scope !== 'rolled-back') scope.fail(error, savepoint);
         logUnawaited(error);
         return true;
       });
-      // Node reports unhandled rejections before the next turn.
-      void this.track(nextTurnOfEventLoop(), part);
+      // Node reports unhandled rejections before the next iteration of the event loop.
+      void this.track(yieldToEventLoop(), savepoint);
     });
-    return this.track(emit, part);
+    return this.track(emit, savepoint);
   }
 
-  /** Makes the scope reject with this error instead of succeeding, unless `part` is rolled back first. */
-  fail(error: unknown, part: Savepoint): void {
-    this.failures.push({ error, part });
+  /** Makes the scope reject with this error instead of succeeding, unless `savepoint` is rolled back first. */
+  fail(error: unknown, savepoint: Savepoint): void {
+    this.failures.push({ error, savepoint });
   }
 
   /**
-   * Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope take turns. If
-   * one stalls, the next starts anyway, because the running one may be waiting for it.
+   * Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope run one at a
+   * time. If one stalls, the next starts anyway, because the running one may be waiting for it.
    */
-  runCall<T>(work: (call: Scope) => Promise<T>, part: Savepoint): Promise<T> {
-    const call = new Scope(this.transaction, this.transaction.savepoints.create(part), this);
-    const turn = this.nextTurn ?? Promise.resolve();
-    this.nextTurn = turn.then(() => this.transaction.stallsBefore(call.ended));
-    const result = turn.then(() => {
+  runCall<T>(work: (call: Scope) => Promise<T>, savepoint: Savepoint): Promise<T> {
+    const call = new Scope(this.transaction, this.transaction.savepoints.create(savepoint), this);
+    const mayStart = this.nextCallMayStart ?? Promise.resolve();
+    this.nextCallMayStart = mayStart.then(() => this.transaction.stallsBefore(call.ended));
+    const result = mayStart.then(() => {
       this.runningCalls.add(call);
       if (this.runningCalls.size > 1) for (const running of this.runningCalls) running.hasOverlapped = true;
       return call.runInSavepoint(() => work(call));
     });
     this.pendingCalls += 1;
-    return this.track(result, part, () => {
+    return this.track(result, savepoint, () => {
       this.pendingCalls -= 1;
       this.runningCalls.delete(call);
       if (call.hasOverlapped && call.savepoint.needsIsolation) this.fail(overlapError(), this.savepoint);
@@ -164,32 +171,32 @@ export class Scope {
   close<T>(state: 'closing' | 'ending', next: () => Promise<T>): Promise<T> {
     this.state = 'closing';
     if (this.pending.size > 0) {
-      // The extra turn is for an emit that follows the write which has just ended.
-      const finished = this.waitForWorkIn(this.savepoint).then(() => nextTurnOfEventLoop());
+      // One more iteration of the event loop admits an emit that follows the write which has just ended.
+      const finished = this.waitForWorkIn(this.savepoint).then(() => yieldToEventLoop());
       return finished.then(() => this.close(state, next));
     }
     if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
-    const failure = this.failures.find(({ part }) => part.undone === undefined);
+    const failure = this.failures.find(({ savepoint }) => savepoint.undone === undefined);
     if (failure !== undefined) return Promise.reject(failure.error);
     this.state = state;
     return next();
   }
 
-  /** Runs a task that TypeORM would roll back as a whole. If it fails after a write, the scope cannot succeed. */
-  runAtomicTask<T>(work: () => Promise<T>, part: Savepoint): Promise<T> {
-    const operation = { writes: 0 };
+  /** Runs an operation that TypeORM would roll back as a whole. If it fails after a write, the scope cannot succeed. */
+  runAtomicOperation<T>(work: () => Promise<T>, savepoint: Savepoint): Promise<T> {
+    const atomic = { writes: 0 };
     const noteFailure = (error: unknown): never => {
-      if (operation.writes > 0) this.fail(partialWriteError(error), part);
+      if (atomic.writes > 0) this.fail(partialWriteError(error), savepoint);
       throw error;
     };
-    return this.runTask(() => runWith({ operation }, work).catch(noteFailure), part);
+    return this.runOperation(() => runWith({ atomic }, work).catch(noteFailure), savepoint);
   }
 
-  /** Waits for the unfinished work that was started in this part of the transaction. */
-  async waitForWorkIn(part: Savepoint): Promise<void> {
+  /** Waits for the unfinished work that was started in this savepoint. */
+  async waitForWorkIn(savepoint: Savepoint): Promise<void> {
     for (const [work, startedIn] of this.pending) {
       if (startedIn.undone !== undefined) this.pending.delete(work);
-      else if (part.contains(startedIn)) await this.transaction.waitFor(work);
+      else if (savepoint.contains(startedIn)) await this.transaction.waitFor(work);
     }
   }
 
@@ -199,14 +206,14 @@ export class Scope {
 
   private admitsWhileClosing(kind: WorkKind): boolean {
     // An emit is of no use after the commit.
-    if (kind === 'emit' || currentContext().task?.isRunning || this.transaction.order.isInCommand) return true;
-    // An unfinished call may depend on a task from elsewhere, through a mutex or a batching loader.
-    return kind === 'task' && this.pendingCalls > 0;
+    if (kind === 'emit' || currentContext().operation?.isRunning || this.transaction.order.isInCommand) return true;
+    // An unfinished call may depend on an operation from elsewhere, through a mutex or a batching loader.
+    return kind === 'operation' && this.pendingCalls > 0;
   }
 
   /** @returns a new promise, so that a rejection which the application ignores is still reported as unhandled. */
-  private track<T>(work: Promise<T>, part: Savepoint, onEnd?: () => void): Promise<T> {
-    this.pending.set(work, part);
+  private track<T>(work: Promise<T>, savepoint: Savepoint, onEnd?: () => void): Promise<T> {
+    this.pending.set(work, savepoint);
     return whenSettled(work, () => {
       this.pending.delete(work);
       onEnd?.();
@@ -236,11 +243,11 @@ export function currentScopes(): readonly Scope[] {
 
 /** The innermost scope of this DataSource that is open or was rolled back. */
 export function ambientScope(dataSource: DataSource | undefined): Scope | undefined {
-  return currentScopes().find((scope) => scope.dataSource === dataSource && scope.standing() !== 'committed');
+  return currentScopes().find((scope) => scope.dataSource === dataSource && scope.activeOrOutcome() !== 'committed');
 }
 
 export function runInScope<T>(scope: Scope, work: () => T): T {
   const stillApplies = (outer: Scope): boolean =>
-    outer.transaction !== scope.transaction && outer.standing() !== 'committed';
+    outer.transaction !== scope.transaction && outer.activeOrOutcome() !== 'committed';
   return runWith({ scopes: [scope, ...currentScopes().filter(stillApplies)], commandOf: undefined }, work);
 }

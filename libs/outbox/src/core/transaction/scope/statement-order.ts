@@ -1,5 +1,4 @@
 import { currentContext, runWith } from '../ambient-context.js';
-import { whenSettled } from '../when-settled.js';
 
 /**
  * Keeps the commands of one transaction (SAVEPOINT, RELEASE, COMMIT, ROLLBACK) behind the statements that were admitted
@@ -43,4 +42,21 @@ export class StatementOrder {
     this.lastStep = result;
     return result;
   }
+}
+
+/**
+ * Like `work.finally(callback)`, with one promise instead of three. Every statement passes through here, and each promise
+ * costs time while an AsyncLocalStorage is in use.
+ */
+export function whenSettled<T>(work: Promise<T>, callback: () => void): Promise<T> {
+  return work.then(
+    (value) => {
+      callback();
+      return value;
+    },
+    (error: unknown) => {
+      callback();
+      throw error;
+    },
+  );
 }

@@ -1,18 +1,18 @@
+import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { describeError } from '../../support/errors/describe-error.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { outsideTransaction } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { hookSecondConnections } from '../connection/second-connections.js';
+import { hasSingleConnection } from '../connection/single-connection.js';
 import { connectTypeormTransactional } from '../libraries/typeorm-transactional.js';
 import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from '../process-state.js';
-import { hasSingleConnection } from '../scope/exclusive-turn.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
-import { hookWritingBuilders } from './builder-hooks.js';
 import { PlainTransaction } from './plain-transaction.js';
-import { hookQueryCache } from './query-cache.js';
 import { scopeOn } from './runner-hooks.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
@@ -32,7 +32,7 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
  * DataSource take part in the ambient transaction. Idempotent. Outside a transaction nothing changes.
  *
  * The hooks are on the prototype of EntityManager, because many applications build repositories with
- * `dataSource.createEntityManager()` before this library is there.
+ * `dataSource.createEntityManager()` before the module is initialized.
  */
 export function enlistDataSource(dataSource: DataSource): void {
   if (isEnlistedByEarlierRelease(dataSource)) {
@@ -73,9 +73,9 @@ function runnerFor(dataSource: DataSource | undefined, named: QueryRunner | unde
   const scope = named ? scopeOn(named) : ambientScope(dataSource);
   if (scope === undefined) return named;
   const { transaction } = scope;
-  const standing = scope.standing();
-  if (standing === 'rolled-back') return readOnlyRunner(transaction.dataSource, rolledBackError);
-  if (standing === 'committed') return readOnlyRunner(transaction.dataSource, managerCommittedError);
+  const active = scope.activeOrOutcome();
+  if (active === 'rolled-back') return readOnlyRunner(transaction.dataSource, rolledBackError);
+  if (active === 'committed') return readOnlyRunner(transaction.dataSource, managerCommittedError);
   return transaction.runner;
 }
 
@@ -120,8 +120,11 @@ function asOperation(manager: Manager, method: Method, args: unknown[]): unknown
   if (scope === undefined) return method.apply(manager, args);
   const work = async (): Promise<unknown> => method.apply(manager, args);
   const isAtomic = manager[OWN_RUNNER] === undefined && (args.length < 2 || Object(args.at(-1)).transaction !== false);
-  return scope.admit('task', {
-    open: (open) => (isAtomic ? open.runAtomicTask(work, scope.part) : open.runTask(work, scope.part)),
+  return scope.admit('operation', {
+    open: (open) =>
+      isAtomic
+        ? open.runAtomicOperation(work, scope.currentSavepoint)
+        : open.runOperation(work, scope.currentSavepoint),
     committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
   });
 }
@@ -174,4 +177,70 @@ function entityManagerPrototype(manager: EntityManager): EntityManager {
     if (Object.getPrototypeOf(prototype) === Object.prototype) return prototype as EntityManager;
   }
   throw new ConfigurationError('dataSource.manager is not an EntityManager. Provide a TypeORM DataSource.');
+}
+
+/** A query builder that writes. TypeORM declares its runner as protected. */
+interface WritingBuilder {
+  queryRunner?: QueryRunner | undefined;
+  readonly expressionMap: { readonly useTransaction: boolean };
+  execute(): Promise<unknown>;
+}
+
+/**
+ * Makes the execution of an insert, update or delete one operation, so that a commit does not come between its
+ * statement and what its subscribers write. The corresponding methods of managers and repositories use these builders.
+ */
+function hookWritingBuilders(dataSource: DataSource): void {
+  const select = (): ReturnType<DataSource['createQueryBuilder']> => dataSource.createQueryBuilder();
+  for (const builder of [select().insert(), select().update(), select().delete(), select().softDelete()]) {
+    const prototype: WritingBuilder = Object.getPrototypeOf(builder);
+    if (needsHooks(prototype)) hookExecute(prototype);
+  }
+}
+
+function hookExecute(prototype: WritingBuilder): void {
+  const { execute } = prototype;
+  function executeInScope(this: WritingBuilder): Promise<unknown> {
+    const scope = this.queryRunner && scopeOn(this.queryRunner);
+    if (!scope) return execute.call(this);
+    const work = (): Promise<unknown> => execute.call(this);
+    const isAtomic = this.expressionMap.useTransaction && ambientScope(scope.dataSource) !== undefined;
+    return scope.admit('operation', {
+      open: (open) =>
+        isAtomic
+          ? open.runAtomicOperation(work, scope.currentSavepoint)
+          : open.runOperation(work, scope.currentSavepoint),
+      committed: () => {
+        this.queryRunner = ambientScope(scope.dataSource)?.transaction.runner;
+        return executeInScope.call(this);
+      },
+    });
+  }
+  prototype.execute = executeInScope;
+}
+
+/** Makes removals from TypeORM's query cache use the ambient transaction, in which a cached read has stored its entry. */
+function hookQueryCache(dataSource: DataSource): void {
+  const cache = dataSource.queryResultCache;
+  if (cache === undefined) return;
+  const { remove, clear } = cache;
+  cache.remove = (ids, runner) => invalidate(dataSource, runner, (on) => remove.call(cache, ids, on));
+  cache.clear = (runner) => invalidate(dataSource, runner, (on) => clear.call(cache, on));
+}
+
+function invalidate(
+  dataSource: DataSource,
+  given: QueryRunner | undefined,
+  remove: (runner?: QueryRunner) => Promise<void>,
+): Promise<void> {
+  const scope = ambientScope(dataSource)?.activeOrOutcome();
+  if (given !== undefined || typeof scope !== 'object') return remove(given);
+  // Until the commit, other connections can cache the old value again.
+  const onCommit = (): void => {
+    remove().catch((error: unknown) => {
+      new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);
+    });
+  };
+  scope.transaction.onOutcome(scope.currentSavepoint, { onCommit });
+  return remove(scope.transaction.runner);
 }

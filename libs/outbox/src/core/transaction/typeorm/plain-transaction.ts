@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { currentContext, runWith } from '../ambient-context.js';
+import { currentScopes } from '../scope/scope.js';
 import { leaveToNode } from '../scope/unhandled-rejections.js';
 
 /**
@@ -73,6 +74,16 @@ export function enclosingPlainTransaction(dataSource: DataSource): PlainTransact
   return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
 }
 
-export function plainTransactions(): readonly PlainTransaction[] {
+function plainTransactions(): readonly PlainTransaction[] {
   return currentContext().plain as readonly PlainTransaction[]; // only this file adds entries
+}
+
+/** True if another library offers the manager of a transaction that the running code has left with `outsideTransaction()`. */
+export function isOfLeftTransaction(manager: EntityManager | undefined): boolean {
+  const runner = currentContext().isOutside ? manager?.queryRunner : undefined;
+  if (runner === undefined) return false;
+  const wasOpenedInside =
+    currentScopes().some(({ transaction }) => transaction.runner === runner) ||
+    plainTransactions().some((plain) => plain.manager?.queryRunner === runner);
+  return !wasOpenedInside;
 }

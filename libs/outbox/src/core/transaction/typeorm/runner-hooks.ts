@@ -1,14 +1,16 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { countAtomicWrite } from '../ambient-context.js';
 import { withWatchdog } from '../connection/connection-watchdog.js';
-import { depthOf, destroyConnection, setDepth } from '../connection/pg-client.js';
-import { sendStatement } from '../connection/send-statement.js';
+import { depthOf, destroyConnection, hasState, IN_FAILED_TRANSACTION, setDepth } from '../connection/pg-client.js';
+import { hasSingleConnection } from '../connection/single-connection.js';
 import { processWide } from '../process-state.js';
-import { hasSingleConnection } from '../scope/exclusive-turn.js';
 import { queryOnItsOwn, readOnItsOwn } from '../scope/late-statements.js';
-import { currentScopes, Scope } from '../scope/scope.js';
+import { settingsIn } from '../scope/local-settings.js';
+import type { Savepoint } from '../scope/savepoint-stack.js';
+import { ambientScope, currentScopes, Scope } from '../scope/scope.js';
 import { TrackedTransaction } from '../tracked-transaction.js';
-import { committedError, rolledBackError } from '../transaction-errors.js';
-import { commandsIn, type TransactionCommand } from './transaction-commands.js';
+import { abortedError, committedError, replacedSettingError, rolledBackError } from '../transaction-errors.js';
+import { commandsIn, isPlainRead, needsIsolation, type TransactionCommand } from './transaction-commands.js';
 
 type Send = () => Promise<unknown>;
 
@@ -44,7 +46,7 @@ export function scopeOn(runner: QueryRunner): Scope | undefined {
   if (root === undefined || root.transaction.order.isInCommand) return undefined;
   const own = currentScopes().find(({ transaction }) => transaction.runner === runner);
   // After a commit, the application may use a runner of its own for further work.
-  if (own !== undefined && (runner.isReleased || own.standing() !== 'committed')) return own;
+  if (own !== undefined && (runner.isReleased || own.activeOrOutcome() !== 'committed')) return own;
   const { holdsRunner, isOver, dataSource } = root.transaction;
   // On a single connection, a statement without a scope comes from unrelated code, which the outcome must not affect.
   return holdsRunner && !(isOver && hasSingleConnection(dataSource)) ? root : undefined;
@@ -87,8 +89,9 @@ function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], 
   }
   if (commands.length > 0) return routeCommands(scope, commands, send);
   const { dataSource } = scope;
-  return scope.admit('task', {
-    open: (open) => open.runTask(() => sendStatement(open, scope.part, args, send), scope.part),
+  return scope.admit('operation', {
+    open: (open) =>
+      open.runOperation(() => sendStatement(open, scope.currentSavepoint, args, send), scope.currentSavepoint),
     committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
     rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
   });
@@ -107,7 +110,7 @@ async function routeCommands(scope: Scope, commands: readonly TransactionCommand
     transaction.holdsRunner = false;
     return result;
   }
-  return scope.admit('task', {
+  return scope.admit('operation', {
     open: () => transaction.savepoints.follow(commands, scope.savepoint, send),
     committed: () => Promise.reject(committedError('a savepoint')),
   });
@@ -132,10 +135,10 @@ async function start(runner: QueryRunner, startTransaction: () => Promise<void>)
 async function commit(runner: QueryRunner, commitTransaction: () => Promise<void>): Promise<void> {
   const scope = scopeOn(runner);
   if (scope === undefined) return commitTransaction();
-  const { transaction, part } = scope;
+  const { transaction, currentSavepoint: savepoint } = scope;
   const open = requireOpen(scope);
   if (depthFor(scope) > 1) {
-    await open.waitForWorkIn(part);
+    await open.waitForWorkIn(savepoint);
     return commitTransaction();
   }
   try {
@@ -165,18 +168,58 @@ async function rollBack(runner: QueryRunner, rollbackTransaction: () => Promise<
 }
 
 /** TypeORM's transaction depth for this scope, without the nested transactions that a concurrent call has open. */
-function depthFor({ transaction, part }: Scope): number {
-  return transaction.stack.typeormDepthAt(part) ?? depthOf(transaction.runner);
+function depthFor({ transaction, currentSavepoint: savepoint }: Scope): number {
+  return transaction.stack.typeormDepthAt(savepoint) ?? depthOf(transaction.runner);
 }
 
-/** What is left of a failed call must not end the transaction of its caller. */
+/** Code that a failed call left running must not end the transaction of its caller. */
 function mayRollBack(scope: Scope): boolean {
-  return scope === scope.root ? scope.transaction.holdsRunner : typeof scope.standing() !== 'string';
+  return scope === scope.root ? scope.transaction.holdsRunner : typeof scope.activeOrOutcome() !== 'string';
 }
 
 function requireOpen(scope: Scope): Scope {
-  const standing = scope.standing();
-  if (standing === 'rolled-back') throw rolledBackError();
-  if (standing === 'committed') throw committedError('a query runner');
-  return standing;
+  const active = scope.activeOrOutcome();
+  if (active === 'rolled-back') throw rolledBackError();
+  if (active === 'committed') throw committedError('a query runner');
+  return active;
+}
+
+const SESSION_LOCK = /\bpg_(try_)?advisory_(un)?lock/i;
+
+/**
+ * Sends a statement of the application in an open scope, and records the writes, locks and settings that it leaves on
+ * the shared connection.
+ */
+export async function sendStatement(
+  scope: Scope,
+  savepoint: Savepoint,
+  [sql, parameters]: readonly [string, ...unknown[]],
+  send: () => Promise<unknown>,
+): Promise<unknown> {
+  const { transaction } = scope;
+  const { settings } = transaction.savepoints;
+  const names = settingsIn(sql, parameters);
+  const replaced = settings.replacedFor(savepoint, names);
+  if (replaced !== undefined) {
+    const error = replacedSettingError(replaced);
+    scope.fail(error, savepoint);
+    throw error;
+  }
+  const isWrite = !/^\s*select\b/i.test(sql);
+  try {
+    if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
+    if (isWrite) countAtomicWrite();
+    if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
+    if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
+    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
+    return await transaction.sendWrite(savepoint, names.length === 0 ? send : noteAndSend);
+  } catch (error) {
+    // SQLite undoes only the failed statement. PostgreSQL refuses the commit by itself.
+    if (isWrite && hasSingleConnection(scope.dataSource)) countAtomicWrite(-1);
+    // Outside a call, the error is the same without the library.
+    const isInCall = ambientScope(scope.dataSource)?.transaction === transaction;
+    if (!isInCall || !hasState(error, IN_FAILED_TRANSACTION)) throw error;
+    if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add('refused');
+    throw abortedError(error);
+  }
 }

@@ -67,7 +67,8 @@ export class SavepointCommands {
     return this.order.step(async () => {
       if (setBy.undone !== undefined) throw rolledBackError();
       const [first] = commands;
-      // A call can only mean a savepoint of its own, which it has set in the middle of a longer text.
+      // An unknown name must be a savepoint that the call set in the middle of a multi-statement query, which is not
+      // parsed.
       const isUnseen = first?.kind === 'rollback-to' && setBy !== this.stack.root && !this.stack.knows(first.name);
       if (isUnseen) return this.order.sendCommand(send);
       setBy.noteWrite();
@@ -81,7 +82,7 @@ export class SavepointCommands {
 
   private apply(command: TransactionCommand, setBy: Savepoint): void {
     const { stack } = this;
-    if (command.kind === 'savepoint') stack.push(new Savepoint(command.name, stack.currentPartOf(setBy), setBy));
+    if (command.kind === 'savepoint') stack.push(new Savepoint(command.name, stack.currentSavepointOf(setBy), setBy));
     if (command.kind === 'release') stack.release(stack.named(command.name));
     if (command.kind === 'rollback-to') stack.restart(stack.named(command.name));
   }

@@ -36,7 +36,7 @@ export function needsIsolation(sql: string): boolean {
   return !isPlainInsert && !isPlainRead(sql);
 }
 
-/** True for a SELECT that takes no row lock and calls no function that might write. A rollback takes nothing from it. */
+/** True for a SELECT that takes no row lock and calls no function that might write. A rollback cannot undo it. */
 export function isPlainRead(sql: string): boolean {
   if (!/^\s*select\b/i.test(sql) || LOCKS_OR_WRITES.test(sql)) return false;
   return [...sql.matchAll(BEFORE_PARENTHESIS)].every(([, word = '']) => WITHOUT_EFFECT.test(word));

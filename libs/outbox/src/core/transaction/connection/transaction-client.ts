@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import type { EntityManager } from 'typeorm';
 import { NoActiveTransactionError, TransactionNotCommittedError } from '../../support/errors/transaction-errors.js';
-import { noteWriteOfOperation } from '../ambient-context.js';
+import { countAtomicWrite } from '../ambient-context.js';
 import type { Scope } from '../scope/scope.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { endedError, rolledBackError } from '../transaction-errors.js';
@@ -20,7 +20,6 @@ import {
   queryClassOf,
   withMethods,
 } from './pg-client.js';
-import { PreparedSession } from './prepared-session.js';
 import { canSendWithCommit } from './send-with-commit.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
@@ -30,8 +29,8 @@ interface Epoch {
 
 const epochs = new WeakMap<PgClient, Epoch>();
 
-/** Proof of one transaction, taken while it is certainly the right one. */
-export interface TransactionTicket {
+/** Sends the library's own statements in one specific transaction, and never in a later one on the same connection. */
+export interface TransactionClient {
   /**
    * Runs a statement in that transaction, or does nothing and fails: with TransactionEndedError when it is over, with
    * TransactionNotCommittedError when an earlier statement failed, so that it cannot commit any more.
@@ -48,26 +47,27 @@ export interface TransactionTicket {
   sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
 }
 
-/** The ticket of the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
-export function ticketOf(manager: EntityManager, lockLimitMs?: number): TransactionTicket {
+/** The client for the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
+export function transactionClientOf(manager: EntityManager, lockLimitMs?: number): TransactionClient {
   const runner = manager.queryRunner;
   const dataSource = dataSourceOf(manager);
-  if (runner && scopeOn(runner)?.standing() === 'rolled-back') throw rolledBackError();
+  if (runner && scopeOn(runner)?.activeOrOutcome() === 'rolled-back') throw rolledBackError();
   if (dataSource === undefined || !runner?.isTransactionActive) {
     throw new NoActiveTransactionError('this manager has no transaction.');
   }
-  return takeTicket(joinRunner(dataSource, runner), lockLimitMs);
+  return transactionClientFor(joinRunner(dataSource, runner), lockLimitMs);
 }
 
 /**
- * Takes the ticket of the scope's transaction, for work that the scope waits for. The ticket also checks at the connection,
- * because a transaction can end in ways that the scope does not see, such as a ROLLBACK that was already in progress.
+ * Creates a client for the scope's transaction, for work that the scope waits for. The client also checks at the
+ * connection, because a transaction can end in ways that the scope does not see, such as a ROLLBACK that was already in
+ * progress.
  *
  * @param lockLimitMs see withWatchdog.
  * @throws NoActiveTransactionError when no transaction is open on the runner.
  */
-export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicket {
-  const { transaction, part } = scope;
+export function transactionClientFor(scope: Scope, lockLimitMs?: number): TransactionClient {
+  const { transaction, currentSavepoint: savepoint } = scope;
   const { runner } = transaction;
   const client = runner.isReleased ? undefined : clientOf(runner);
   if (client === undefined || !runner.isTransactionActive) {
@@ -75,32 +75,32 @@ export function takeTicket(scope: Scope, lockLimitMs?: number): TransactionTicke
       'no transaction is active on this query runner. Call startTransaction() and await it first.',
     );
   }
-  const ticket = ticketBySubmit(transaction, client) ?? ticketByTransactionId(client);
+  const bound = bindBySubmit(transaction, client) ?? bindByTransactionId(client);
   return {
-    sendWithCommit: ticket.sendWithCommit,
+    sendWithCommit: bound.sendWithCommit,
     query(build) {
-      if (part.undone !== undefined) return Promise.reject(rolledBackError());
-      noteWriteOfOperation();
-      return transaction.sendWrite(part, () => withWatchdog(runner, () => ticket.query(build), lockLimitMs));
+      if (savepoint.undone !== undefined) return Promise.reject(rolledBackError());
+      countAtomicWrite();
+      return transaction.sendWrite(savepoint, () => withWatchdog(runner, () => bound.query(build), lockLimitMs));
     },
   };
 }
 
 /**
- * Checks status and epoch in `submit()`, which node-postgres calls when it is this query's turn, after the answer to
- * the previous one: there the status is exact. Undefined where the client cannot do it (pg-native, pipelining, old pg).
+ * Checks status and epoch in `submit()`, which node-postgres calls after the response to the previous query, when the
+ * status is accurate. Undefined where the client cannot do it (pg-native, pipelining, old pg).
  */
-function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): TransactionTicket | undefined {
+function bindBySubmit(transaction: TrackedTransaction, client: PgClient): TransactionClient | undefined {
   const { runner, dataSource } = transaction;
   const Query = queryClassOf(dataSource);
   if (Query === undefined || client.pipeline || !client.connection || !client.getTransactionStatus) return undefined;
   const epoch = epochOf(client, client.connection);
   const session = PreparedSession.of(client, client.connection);
-  const ticket = epoch.value;
+  const boundEpoch = epoch.value;
 
   function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
     const status = client.getTransactionStatus?.();
-    if (epoch.value !== ticket || status === 'I' || status === null) return endedError();
+    if (epoch.value !== boundEpoch || status === 'I' || status === null) return endedError();
     if (status === 'E') return failedError();
     if (!session.keepsStatements) this.name = undefined;
     return Query?.prototype.submit.call(this, connection);
@@ -115,12 +115,12 @@ function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): Tran
           if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
           resolve(result);
         });
-        // A subclass per ticket would give every query a new shape and deoptimize node-postgres.
+        // A subclass per TransactionClient would give every query a new shape and deoptimize node-postgres.
         client.query(withMethods(query, { submit }));
       }),
     sendWithCommit(statement, onResult) {
       const isPossible =
-        epoch.value === ticket && session.keepsStatements && canSendWithCommit({ runner, client, Query });
+        epoch.value === boundEpoch && session.keepsStatements && canSendWithCommit({ runner, client, Query });
       if (isPossible) transaction.lastStatement = { session: { runner, client, Query }, statement, onResult };
       return isPossible;
     },
@@ -129,11 +129,11 @@ function ticketBySubmit(transaction: TrackedTransaction, client: PgClient): Tran
 
 /**
  * Needs nothing but SQL: reads the transaction's id at once, and the statement itself compares it with the current one.
- * Costs a round trip for each ticket.
+ * It costs one extra round trip.
  */
-function ticketByTransactionId(client: PgClient): TransactionTicket {
+function bindByTransactionId(client: PgClient): TransactionClient {
   const owner = sendTo(client, { text: 'select pg_current_xact_id()::text as id', values: [] });
-  owner.catch(() => undefined); // query() reports it; this only keeps an unused ticket from counting as unhandled
+  owner.catch(() => undefined); // query() reports it; this only keeps the rejection from being unhandled if no query follows
   return {
     query: async (build) => {
       try {
@@ -173,4 +173,43 @@ function failedError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
     'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate, and check work that was not awaited, such as an @OnEvent listener.',
   );
+}
+
+/** The tags of the commands that drop prepared statements, which node-postgres does not notice. */
+const FORGOTTEN = /^(DISCARD ALL|DEALLOCATE|DEALLOCATE ALL)$/;
+
+const sessions = new WeakMap<PgClient, PreparedSession>();
+
+/**
+ * Decides whether a connection may use prepared statements, which save the planning time. Behind a pooler in
+ * transaction mode, the next statement may reach a session that lacks the name, which would abort the caller's
+ * transaction. So names are used only after an unnamed statement has returned the process id of the handshake. A pooler
+ * reports a different id there.
+ */
+export class PreparedSession {
+  private isDirect = false;
+  private hasForgotten = false;
+
+  static of(client: PgClient, connection: EventEmitter): PreparedSession {
+    const known = sessions.get(client);
+    if (known !== undefined) return known;
+    const session = new PreparedSession(client);
+    connection.prependListener('commandComplete', (message: { text?: string }) => {
+      if (FORGOTTEN.test(message.text ?? '')) session.hasForgotten = true;
+    });
+    sessions.set(client, session);
+    return session;
+  }
+
+  private constructor(private readonly client: PgClient) {}
+
+  /** Accurate inside `submit()`. It stays false after a DISCARD ALL or DEALLOCATE, which may happen again. */
+  get keepsStatements(): boolean {
+    return this.isDirect && !this.hasForgotten;
+  }
+
+  /** @param backendPid of the process that has just run a statement of this client. */
+  learn(backendPid: unknown): void {
+    this.isDirect = typeof backendPid === 'number' && backendPid === this.client.processID;
+  }
 }
