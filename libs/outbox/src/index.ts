@@ -101,7 +101,9 @@ export {
   ConnectionError,
   DeliveryError,
   OutOfRangeError,
+  RelayNotChangedError,
   UnexpectedStateError,
+  UpkeepPostponedError,
 } from './core/support/errors/runtime-errors.js';
 export {
   ConfigurationError,
@@ -114,7 +116,6 @@ export {
   TransactionEndedError,
   TransactionNotCommittedError,
 } from './core/support/errors/transaction-errors.js';
-export { RelayNotChangedError, UpkeepPostponedError } from './core/support/errors/upkeep-errors.js';
 export { outsideTransaction } from './core/transaction/ambient-context.js';
 export type { IsolationLevel } from './core/transaction/owned-transaction.js';
 export type { CurrentManager } from './core/transaction/transaction-context.js';

@@ -1,7 +1,7 @@
 import { wholeNumber } from '../../core/config/option-checks.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
-import { UpkeepPostponedError } from '../../core/support/errors/upkeep-errors.js';
+import { UpkeepPostponedError } from '../../core/support/errors/runtime-errors.js';
 import { fullJitterMs } from '../../core/support/runtime/full-jitter.js';
 import { systemRandom } from '../../core/support/runtime/random.js';
 import { waitFor } from '../../core/support/runtime/wait.js';

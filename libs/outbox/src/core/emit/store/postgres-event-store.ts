@@ -23,15 +23,13 @@ export class PostgresEventStore implements EventStore {
   private readonly deduplicating: Statements;
   private readonly atCommit: Statement;
   private readonly scheduling: Statement;
-  private readonly lockCancelKeySql: string;
-  private readonly cancelSql: string;
-  private readonly recordCancellationsSql: string;
+
   /** The takeover that was last seen, if any. Each statement checks the current one itself. */
   private takeover: Takeover | undefined;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
   constructor(
-    names: OutboxNames,
+    private readonly names: OutboxNames,
     private readonly relay: Pick<EventRelay, 'store'>,
     options: { readonly preparesStatements: boolean },
   ) {
@@ -44,9 +42,6 @@ export class PostgresEventStore implements EventStore {
     this.deduplicating = statements(unlessDuplicate(names));
     this.atCommit = statement(insertEventsAtCommitSql(names));
     this.scheduling = statement(scheduleEventsSql(names));
-    this.lockCancelKeySql = lockCancelKeySql(names);
-    this.cancelSql = cancelEventsSql(names);
-    this.recordCancellationsSql = recordCancellationsSql(names);
   }
 
   async insert(
@@ -77,13 +72,17 @@ export class PostgresEventStore implements EventStore {
   }
 
   async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
+    const { names } = this;
     const execute = (text: string): Promise<PgResult> =>
       client.query((transactionId) => ({ text, values: [id, key, transactionId] }));
     // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
-    const [, { rows }] = await Promise.all([execute(this.lockCancelKeySql), execute(this.cancelSql)]);
+    const [, { rows }] = await Promise.all([execute(lockCancelKeySql(names)), execute(cancelEventsSql(names))]);
     const { is_canceled: isCanceled, details } = rows[0] ?? throwEnded();
     if (typeof details === 'string') {
-      await client.query((transactionId) => ({ text: this.recordCancellationsSql, values: [details, transactionId] }));
+      await client.query((transactionId) => ({
+        text: recordCancellationsSql(names),
+        values: [details, transactionId],
+      }));
     }
     return isCanceled === true;
   }

@@ -1,13 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
-import { INTERCEPTORS_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ListenerForm } from '../../config/module-options.js';
 import { findEventDefinition } from '../../event/event-definition.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { consumerOf } from '../discovery/describe-handler.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
-import { InboxInterceptor } from '../nest/inbox.interceptor.js';
-import { inboxDecoratorsOf } from '../nest/parameter.decorators.js';
+import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';
+import { inboxDecoratorsOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
 
 /** A method that the dispatcher calls. */
 export interface FormedListener {
@@ -87,14 +86,12 @@ function problemOf(handler: HandlerMethod): string | undefined {
     return 'has "background", which is for HTTP routes. A broker keeps its messages itself.';
   if (!isRoute) return undefined;
 
-  const parameters: Record<string, { index: number }> =
-    Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {};
+  const parameters = parameterEntriesOf(controller, name);
   const foreign = Object.values(parameters).find(({ index }) => !decorators.some((one) => one.index === index));
   if (foreign !== undefined) {
     return `runs in the background, where there is no request for its parameter ${foreign.index + 1}. Use @InboxEvent, @InboxEnvelope, @InboxTransaction and @InboxAttempt; a source can copy request headers into the event.`;
   }
-  const interceptors: readonly unknown[] = Reflect.getMetadata(INTERCEPTORS_METADATA, method) ?? [];
-  if (interceptors.some((interceptor) => !(interceptor instanceof InboxInterceptor))) {
+  if (hasOtherInterceptors(method)) {
     return 'runs in the background, so an interceptor on the method would never run. Put it on the class to intercept the request, or use "aroundHandler".';
   }
   return undefined;

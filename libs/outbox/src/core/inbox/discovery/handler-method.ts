@@ -89,7 +89,7 @@ function subscriptionOf(method: object): Subscription | undefined {
   };
 }
 
-function guardsOf(target: object): readonly unknown[] {
+export function guardsOf(target: object): readonly unknown[] {
   return (Reflect.getMetadata(GUARDS_METADATA, target) as readonly unknown[] | undefined) ?? [];
 }
 

@@ -1,13 +1,12 @@
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import { findConsumer } from '../nest/consumer.decorator.js';
-import { inboxParametersOf } from '../nest/parameter.decorators.js';
-import type { HandlerMethod } from './handler-method.js';
+import { inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
+import { type HandlerMethod } from './handler-method.js';
 import 'reflect-metadata';
 import {
   REDIRECT_METADATA,
   RENDER_METADATA,
   RESPONSE_PASSTHROUGH_METADATA,
-  ROUTE_ARGS_METADATA,
   SSE_METADATA,
 } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
@@ -69,8 +68,7 @@ function findRespondingDecorator({ controller, name, method }: HandlerMethod): s
   const decorator = RESPONDING_DECORATORS.find(([key]) => Reflect.hasMetadata(key, method));
   if (decorator !== undefined) return decorator[1];
   if (Reflect.getMetadata(RESPONSE_PASSTHROUGH_METADATA, controller, name) === true) return undefined;
-  const parameters: unknown = Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name);
-  const kinds = Object.keys(parameters ?? {}).map((key) => Number(key.split(':')[0]));
+  const kinds = Object.keys(parameterEntriesOf(controller, name)).map((key) => Number(key.split(':')[0]));
   if (kinds.includes(RouteParamtypes.RESPONSE)) return '@Res() without { passthrough: true }';
   return kinds.includes(RouteParamtypes.NEXT) ? '@Next()' : undefined;
 }

@@ -1,21 +1,16 @@
 import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from '@nestjs/common';
-import {
-  GUARDS_METADATA,
-  INTERCEPTORS_METADATA,
-  PIPES_METADATA,
-  ROUTE_ARGS_METADATA,
-} from '@nestjs/common/constants.js';
+import { PIPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
-import type { HandlerMethod } from '../discovery/handler-method.js';
+import { guardsOf, type HandlerMethod } from '../discovery/handler-method.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { attachMessages } from './attached-messages.js';
 import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
-import { InboxInterceptor, valuesOf } from './inbox.interceptor.js';
+import { hasOtherInterceptors, valuesOf } from './inbox.interceptor.js';
+import { parameterEntriesOf, readerOf } from './parameter.decorators.js';
 import 'reflect-metadata';
 import { isObservable } from 'rxjs';
-import { readerOf } from './parameter.decorators.js';
 
 /** `RpcParamtype` of `@nestjs/microservices`, which is optional. */
 const PAYLOAD = 3;
@@ -140,17 +135,12 @@ export class HandlerCaller {
 
 /** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */
 function hasOwnEnhancers(target: object): boolean {
-  const guards: readonly unknown[] = Reflect.getMetadata(GUARDS_METADATA, target) ?? [];
-  const interceptors: readonly unknown[] = Reflect.getMetadata(INTERCEPTORS_METADATA, target) ?? [];
-  return guards.some((guard) => guard !== InboxGuard) || interceptors.some((one) => !(one instanceof InboxInterceptor));
+  return guardsOf(target).some((guard) => guard !== InboxGuard) || hasOtherInterceptors(target);
 }
 
 function moduleOf(modules: ModulesContainer, controller: unknown): string {
   return [...modules.entries()].find(([, { controllers }]) => controllers.has(controller as InjectionToken))?.[0] ?? '';
 }
-
-/** Nest's metadata of a method: one entry for each parameter decorator. */
-type Entries = Readonly<Record<string, { readonly index: number; readonly factory?: unknown }>>;
 
 /**
  * Calls a method without building a Nest context. Only for a method without guards, interceptors and pipes.
@@ -162,7 +152,7 @@ function directCall(
   method: (...args: unknown[]) => unknown,
   { controller, name }: HandlerMethod,
 ): ((message: InboundMessage, context: object) => Promise<unknown>) | undefined {
-  const entries: Entries = Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {};
+  const entries = parameterEntriesOf(controller, name);
   const parameters = Object.values(entries).map(({ index, factory }) => ({ index, read: readerOf(factory) }));
   if (parameters.length === 0 || parameters.some(({ read }) => read === undefined)) return undefined;
   return async (message, context) => {

@@ -63,6 +63,10 @@ export function receivedEventOf(context: ExecutionContext): ReceivedEvent | unde
   return message?.sender.isBatch ? undefined : message?.event;
 }
 
+export function hasOtherInterceptors(target: object): boolean {
+  return interceptorsOf(target).some((interceptor) => !(interceptor instanceof InboxInterceptor));
+}
+
 function interceptorsOf(method: object): readonly unknown[] {
   return (Reflect.getMetadata(INTERCEPTORS_METADATA, method) as readonly unknown[] | undefined) ?? [];
 }

@@ -1,3 +1,11 @@
+import {
+  addEventClasses,
+  ContextParameter,
+  hideTypeFromPipes,
+  InboxEventOf,
+  inboxParametersOf,
+  parameterEntriesOf,
+} from './parameter.decorators.js';
 import 'reflect-metadata';
 import { applyDecorators, UseGuards } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
@@ -8,13 +16,6 @@ import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js
 import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
-import {
-  addEventClasses,
-  ContextParameter,
-  hideTypeFromPipes,
-  InboxEventOf,
-  inboxParametersOf,
-} from './parameter.decorators.js';
 
 /**
  * Earlier versions passed every option on to `@Inbox`, so two of its options work without being declared.
@@ -77,9 +78,6 @@ export function isInProcessHandler(method: object): boolean {
   return Reflect.hasMetadata(IN_PROCESS, method);
 }
 
-/** Nest's metadata of a method: one entry for each parameter decorator. */
-type Entries = Readonly<Record<string, { readonly index: number }>>;
-
 /** The entries that `addDefaultParameters` added to a method. */
 const DEFAULTS = Symbol('nestjs-transactional-outbox:default-parameters');
 
@@ -95,7 +93,7 @@ function addDefaultParameters(
   { transaction }: { readonly transaction?: boolean } = {},
 ): void {
   dropInheritedDefaults(prototype, member);
-  const explicit = Object.values(entriesOf(prototype, member));
+  const explicit = Object.values(parameterEntriesOf(prototype.constructor, member));
   // `length` omits parameters with a default, and the types are missing without `emitDecoratorMetadata`.
   const types: readonly unknown[] = Reflect.getOwnMetadata('design:paramtypes', prototype, member) ?? [];
   if (transaction === false && method.length > 1 && !explicit.some(({ index }) => index === 1)) {
@@ -112,7 +110,9 @@ function addDefaultParameters(
     ContextParameter()(prototype, member, 1);
     hideTypeFromPipes(prototype, member, 1);
   }
-  const added = Object.values(entriesOf(prototype, member)).filter((entry) => !explicit.includes(entry));
+  const added = Object.values(parameterEntriesOf(prototype.constructor, member)).filter(
+    (entry) => !explicit.includes(entry),
+  );
   Reflect.defineMetadata(DEFAULTS, added, prototype, member);
 }
 
@@ -120,11 +120,9 @@ function addDefaultParameters(
 function dropInheritedDefaults(prototype: object, member: string | symbol): void {
   const defaults: readonly unknown[] | undefined = Reflect.getMetadata(DEFAULTS, prototype, member);
   if (defaults === undefined) return;
-  const explicit = Object.entries(entriesOf(prototype, member)).filter(([, entry]) => !defaults.includes(entry));
+  const explicit = Object.entries(parameterEntriesOf(prototype.constructor, member)).filter(
+    ([, entry]) => !defaults.includes(entry),
+  );
   Reflect.defineMetadata(ROUTE_ARGS_METADATA, Object.fromEntries(explicit), prototype.constructor, member);
   addEventClasses(prototype, member, () => []);
-}
-
-function entriesOf(prototype: object, member: string | symbol): Entries {
-  return Reflect.getMetadata(ROUTE_ARGS_METADATA, prototype.constructor, member) ?? {};
 }

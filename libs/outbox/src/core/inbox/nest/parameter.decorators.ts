@@ -1,3 +1,4 @@
+import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { type EventClass, findEventDefinition } from '../../event/event-definition.js';
@@ -128,4 +129,12 @@ function requireMessage(context: ExecutionContext): InboundMessage {
   throw new ConfigurationError(
     `${context.getClass().name}.${context.getHandler().name} has an inbox parameter decorator, but InboxGuard does not guard it. Add @Inbox('consumer').`,
   );
+}
+
+/** Nest's metadata of a method: one entry for each parameter decorator. */
+export function parameterEntriesOf(
+  controller: object,
+  member: string | symbol,
+): Readonly<Record<string, { readonly index: number; readonly factory?: unknown }>> {
+  return Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, member) ?? {};
 }

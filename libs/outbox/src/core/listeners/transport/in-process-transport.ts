@@ -1,4 +1,3 @@
-import type { EventEnvelope, ReceivedEvent } from '../../event/envelope.js';
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
 import { describeError } from '../../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors/inbox-errors.js';
@@ -80,17 +79,17 @@ export class InProcessTransport implements Transport {
     const destination = batch[0]?.destination ?? '';
     const handlers = this.#handlers.get(destination);
     if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
-      return Promise.all(batch.map((event) => this.#handleToItsEnd(event, signal)));
+      return Promise.all(batch.map((event) => this.#handleToCompletion(event, signal)));
     }
     const deliveries = batch.map(({ envelope, attempt }) => ({
-      event: toReceivedEvent(envelope, this.#source),
+      event: { ...envelope, source: this.#source },
       attempt,
     }));
     return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
   /** A listener that ignores its signal continues, and its result counts. */
-  async #handleToItsEnd(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+  async #handleToCompletion(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     const handled = this.#handle(event, signal);
     signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled), { once: true });
     const outcome = await handled;
@@ -105,11 +104,8 @@ export class InProcessTransport implements Transport {
     try {
       const handlers = this.#handlers.get(destination);
       if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
-      const outcome = await handlers.handle(destination, toReceivedEvent(envelope, this.#source), {
-        number: attempt,
-        signal,
-      });
-      return toPublishOutcome(outcome);
+      const event = { ...envelope, source: this.#source };
+      return toPublishOutcome(await handlers.handle(destination, event, { number: attempt, signal }));
     } catch (error) {
       return toPublishOutcome({ error });
     }
@@ -131,8 +127,4 @@ function failureOf(error: unknown): PublishOutcome {
     return { kind: 'defer', reason: text, delayMs: error.retryAfterSeconds * 1000 };
   }
   return { kind: 'retry', error: text };
-}
-
-function toReceivedEvent(envelope: EventEnvelope, source: string): ReceivedEvent {
-  return { ...envelope, source };
 }

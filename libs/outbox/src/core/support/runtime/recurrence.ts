@@ -7,7 +7,7 @@ const LONGEST_FIRST_WAIT_MS = 60_000;
 /** Jitter shortens the interval between runs to no less than this fraction. */
 const SHORTEST_SHARE = 0.75;
 
-export interface RecurrenceEvents {
+interface RecurrenceEvents {
   /** Called for the first of consecutive failures. */
   readonly onFailed: (error: unknown) => void;
   readonly onRecovered: () => void;
