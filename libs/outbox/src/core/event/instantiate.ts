@@ -19,6 +19,7 @@ interface Executor {
 }
 
 const Executor: new (type: TransformationType, options: ClassTransformOptions) => Executor = TransformOperationExecutor;
+const FACTORIES = new WeakMap<EventClass, BlankFactory>();
 const KEYS_PER_CALL = 128;
 
 /**
@@ -118,8 +119,6 @@ interface BlankFactory {
   readonly requiresArguments: boolean;
   create(): object;
 }
-
-const FACTORIES = new WeakMap<EventClass, BlankFactory>();
 
 /**
  * Prefers the constructor, which sets the defaults of fields: without arguments, then with an empty object to
