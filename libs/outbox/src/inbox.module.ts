@@ -57,7 +57,6 @@ import { TransactionContext } from './core/transaction/transaction-context.js';
 import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
 import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
-import { InboxStarter } from './inbox-starter.js';
 import { inboxDatabaseOf } from './operations/choose-inbox-database.js';
 import { checkInboxAtStart } from './operations/doctor/check-at-start.js';
 import { examinedAt } from './operations/doctor/examined-at.js';

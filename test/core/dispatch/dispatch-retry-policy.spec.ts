@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fullJitterMs } from '../../../libs/outbox/src/core/support/runtime/full-jitter.js';
+import { fullJitterMs } from '../../../libs/outbox/src/core/support/runtime/random.js';
 
 const LOWEST = (): number => 0;
 const HIGHEST = (): number => 1 - Number.EPSILON;

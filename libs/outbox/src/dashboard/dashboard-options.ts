@@ -1,5 +1,5 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
-import type { OptionNames } from '../core/support/errors/option-names.js';
+import type { OptionNames } from '../core/support/errors/unknown-options.js';
 
 /** The dashboard's route, access control and thresholds. */
 export interface OutboxDashboardOptions {

@@ -1,6 +1,7 @@
-import { wholeNumber } from '../core/config/option-checks.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
+import { DAY_MS } from '../core/support/runtime/clock.js';
+import { wholeNumber } from '../core/support/runtime/whole-number.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/health-verdict.js';
 import {
   DASHBOARD_OPTION_NAMES,
@@ -8,7 +9,6 @@ import {
   type ResolvedDashboardOptions,
 } from './dashboard-options.js';
 
-const DAY_MS = 86_400_000;
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;
 const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', 'test']);
 

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../core/config/option-checks.js';
+import { wholeNumber } from '../core/support/runtime/whole-number.js';
 
 const TEN_YEARS_MS = 3650 * 86_400_000;
 

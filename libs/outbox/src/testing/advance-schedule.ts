@@ -1,5 +1,5 @@
 import type { INestApplicationContext } from '@nestjs/common';
-import { wholeNumber } from '../core/config/option-checks.js';
+import { wholeNumber } from '../core/support/runtime/whole-number.js';
 import { type OutboxChoice, outboxOf } from './test-outbox.js';
 
 /**

@@ -1,8 +1,8 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
-import type { OptionNames } from '../core/support/errors/option-names.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import type { OptionNames } from '../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
 import { waitFor } from '../core/support/runtime/wait.js';
 import type { UnfinishedDelivery } from './store/postgres-test-store.js';

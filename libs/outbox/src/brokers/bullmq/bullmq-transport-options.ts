@@ -1,9 +1,8 @@
 import type { JobsOptions } from 'bullmq';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { isolated } from '../../core/support/runtime/detached.js';
-import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { requireWhole } from '../../core/support/runtime/whole-number.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomValue, invalidEncoding } from '../../formats/encoding/custom-message.js';

@@ -1,7 +1,6 @@
 import { type JobsOptions, Queue } from 'bullmq';
 import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
-import { withDeadline } from '../../core/support/runtime/with-deadline.js';
+import { untilAborted, withDeadline } from '../../core/support/runtime/wait.js';
 import {
   type Dead,
   delivered,

@@ -2,11 +2,10 @@ import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
 import { describeError } from '../../core/support/errors/describe-error.js';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import {
   type Dead,
   delivered,

@@ -1,6 +1,6 @@
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { groupBy } from '../../core/support/runtime/group-by.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encoding/encode-batch.js';

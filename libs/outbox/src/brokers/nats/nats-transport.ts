@@ -1,7 +1,7 @@
 import { JetStreamApiError, type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
 import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import {
   type Dead,
   delivered,

@@ -1,5 +1,5 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
-import { within } from '../../core/support/runtime/within.js';
+import { resolvesWithin, within } from '../../core/support/runtime/wait.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
 /** Limits the wait for a graceful close. On a dead connection it would last until the heartbeat timeout. */
@@ -133,12 +133,7 @@ async function setUp(connection: ChannelModel, options: ResolvedRabbitmqOptions)
 
 /** Leaves no connection behind, whether RabbitMQ responds or not. Never rejects. */
 async function close(connection: ChannelModel, severing: AbortController): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, CLOSE_TIMEOUT_MS);
-  });
   const closed = connection.close().catch(() => undefined); // closed by the other side, or just now by us
-  await Promise.race([closed, timeout]);
-  clearTimeout(timer);
+  await resolvesWithin(CLOSE_TIMEOUT_MS, closed);
   severing.abort();
 }

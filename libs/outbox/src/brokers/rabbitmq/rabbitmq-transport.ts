@@ -1,5 +1,5 @@
 import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import {
   type Dead,
   delivered,

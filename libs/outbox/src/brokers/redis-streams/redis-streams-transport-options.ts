@@ -1,8 +1,7 @@
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { requireWhole } from '../../core/support/runtime/whole-number.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';

@@ -8,7 +8,7 @@ import {
 } from '@aws-sdk/client-sqs';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import {
   type Dead,
   delivered,

@@ -1,20 +1,5 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-
-/** @throws ConfigurationError naming the option when the value is not a whole number within the bounds. */
-export function wholeNumber(
-  name: string,
-  given: number | undefined,
-  fallback: number,
-  min: number,
-  max: number,
-): number {
-  const value = given ?? fallback;
-  if (!Number.isSafeInteger(value) || value < min || value > max) {
-    const shown = typeof value === 'string' ? `the string "${value}"` : String(value);
-    throw new ConfigurationError(`${name} is ${shown}; it must be a whole number from ${min} to ${max}.`);
-  }
-  return value;
-}
+import { wholeNumber } from '../support/runtime/whole-number.js';
 
 /** The whole-number options of one object. Their names, resolved types and checks all derive from this table. */
 type NumberTable<Name extends string> = Readonly<Record<Name, Readonly<Record<'default' | 'min' | 'max', number>>>>;

@@ -1,5 +1,5 @@
 import type { ConfigurableModuleAsyncOptions } from '@nestjs/common';
-import type { OptionNames } from '../support/errors/option-names.js';
+import type { OptionNames } from '../support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import type {
   DestinationOptions,

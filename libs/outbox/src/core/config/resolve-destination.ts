@@ -1,8 +1,9 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { DAY_MS } from '../support/runtime/clock.js';
+import { wholeNumber } from '../support/runtime/whole-number.js';
 import type { TransportCapabilities } from '../transport/transport.js';
 import type { DestinationOptions, RateLimitOptions } from './module-options.js';
-import { optionalFunction, wholeNumber } from './option-checks.js';
+import { optionalFunction } from './option-checks.js';
 
 export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff'>> {
   readonly backoff: DestinationOptions['backoff'];

@@ -1,8 +1,9 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { wholeNumber } from '../support/runtime/whole-number.js';
 import { resolveHooks } from './hooks.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
-import { oneOf, optionalFunction, resolveDatabaseTimeout, wholeNumber } from './option-checks.js';
+import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';
 import { resolveRetention } from './resolve-retention.js';
 import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';
 import { resolveSchema, resolveTables } from './resolve-tables.js';

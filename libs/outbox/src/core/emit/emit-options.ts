@@ -4,7 +4,7 @@ import type { EventHeaders } from '../event/envelope.js';
 import { definitionOf } from '../event/event-definition.js';
 import { describeError } from '../support/errors/describe-error.js';
 import { InvalidEventError, LimitExceededError } from '../support/errors/event-errors.js';
-import type { OptionNames } from '../support/errors/option-names.js';
+import type { OptionNames } from '../support/errors/unknown-options.js';
 import { DAY_MS } from '../support/runtime/clock.js';
 import type { CancelTarget, Schedule, StoreOptions } from './store/event-store.js';
 

@@ -1,5 +1,5 @@
-import type { OptionNames } from '../support/errors/option-names.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import type { OptionNames } from '../support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import {
   type EventClass,

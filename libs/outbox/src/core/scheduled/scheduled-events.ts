@@ -4,7 +4,7 @@ import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { runDetached } from '../support/runtime/detached.js';
 import { logLine } from '../support/runtime/log-line.js';
 import type { Signal } from '../support/runtime/signal.js';
-import { waitFor } from '../support/runtime/wait.js';
+import { resolvesWithin } from '../support/runtime/wait.js';
 import {
   type BusyAggregate,
   CONCURRENT_WAITS,
@@ -197,9 +197,7 @@ class BusyAggregates {
 
   /** Resolves when the current waits have ended, or after `SETTLE_MS`. */
   async settle(): Promise<void> {
-    const settled = new AbortController();
-    await Promise.race([Promise.all(this.waits.values()), waitFor(SETTLE_MS, settled.signal)]);
-    settled.abort();
+    await resolvesWithin(SETTLE_MS, Promise.all(this.waits.values()));
   }
 
   /** The number of events that waits have promoted since the last call. */

@@ -1,7 +1,8 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { resolvesWithin } from '../support/runtime/wait.js';
 import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
-import { databaseTimeoutMs, resolvesWithin } from './connection/database-timeout.js';
+import { databaseTimeoutMs } from './connection/database-timeout.js';
 import { clientOf } from './connection/pg-client.js';
 import { type LastStatement, sendCommit } from './connection/send-with-commit.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';

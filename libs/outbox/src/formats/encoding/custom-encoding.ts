@@ -1,6 +1,6 @@
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { runIsolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import { type Dead, held, type PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 import { isDead } from './cloud-event-message.js';

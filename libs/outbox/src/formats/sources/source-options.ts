@@ -1,4 +1,3 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type {
   InboxSource,
   SignedSourceOptions,
@@ -6,8 +5,9 @@ import type {
   SourceOptions,
   TimestampedSourceOptions,
 } from '../../core/inbox/inbox-source.js';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import type { OptionNames } from '../../core/support/errors/unknown-options.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 
 export const SOURCE_OPTION_NAMES: OptionNames<SourceOptions> = { map: true };
 export const SIGNED_OPTION_NAMES: OptionNames<SignedSourceOptions> = { ...SOURCE_OPTION_NAMES, secret: 'opaque' };

@@ -1,11 +1,11 @@
 import { lookup as systemLookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { describeError } from '../../core/support/errors/describe-error.js';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import type { OptionNames } from '../../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { isolated } from '../../core/support/runtime/detached.js';
-import { requireWhole } from '../../core/support/runtime/require-whole.js';
+import { requireWhole } from '../../core/support/runtime/whole-number.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { isDead } from '../../formats/encoding/cloud-event-message.js';

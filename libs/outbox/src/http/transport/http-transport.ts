@@ -1,9 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { Agent } from 'undici';
 import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { halfJitterMs } from '../../core/support/runtime/full-jitter.js';
-import { systemRandom } from '../../core/support/runtime/random.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
+import { halfJitterMs, systemRandom } from '../../core/support/runtime/random.js';
+import { untilAborted } from '../../core/support/runtime/wait.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { Operation, OperationStore } from './operation-store.js';
 
 /** Reads the audit log of operator actions. */

@@ -1,6 +1,6 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { checkChange, checkFilter } from '../check-change.js';
 import { BLOCKED_KEY_FILTER } from '../health/conditions.js';
 import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from './blocked-key-store.js';

@@ -1,7 +1,7 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { ChangedDeliveries, Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { checkChange, checkDeliveryIds, checkFilter } from '../check-change.js';
 import { DEAD_LETTER_FILTER } from '../health/conditions.js';
 import type {

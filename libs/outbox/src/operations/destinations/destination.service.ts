@@ -1,7 +1,7 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { checkChange } from '../check-change.js';
 import type { DestinationState, DestinationStore } from './destination-store.js';
 import type { FailingEndpoint } from './failing-endpoint.js';

@@ -1,5 +1,6 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
@@ -13,8 +14,6 @@ import {
   worstOf,
 } from './health-verdict.js';
 import type { VitalSignsStore } from './vital-signs-store.js';
-
-const DAY_MS = 86_400_000;
 
 /** The health of the outbox and each of its destinations. */
 export interface OutboxHealth {

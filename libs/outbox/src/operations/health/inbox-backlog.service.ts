@@ -1,7 +1,7 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
 
-const DAY_MS = 86_400_000;
 const FIVE_MINUTES_MS = 300_000;
 
 /** Reports the throughput, failures and parked messages of each consumer. */

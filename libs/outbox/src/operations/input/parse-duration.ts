@@ -1,6 +1,6 @@
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { InvalidInput, plainText } from './typed-text.js';
 
-const DAY_MS = 86_400_000;
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(ms|msecs?|millis|milliseconds?)$/i, 1],
   [/^(s|secs?|seconds?)$/i, 1000],

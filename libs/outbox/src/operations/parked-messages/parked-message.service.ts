@@ -5,12 +5,12 @@ import type {
   ParkedMessage,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { checkFilter } from '../../core/manual-changes/check-filter.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/runtime/detached.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-store.js';
 import { maskedBody } from './masked-body.js';

@@ -1,5 +1,4 @@
-/** Days of UTC, which are all of one length. */
-export const DAY_MS = 86_400_000;
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 
 /** Beginning of the day, in ms since 1970. */
 export function startOfDay(ms: number): number {

@@ -1,7 +1,8 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { DAY_MS, startOfDay, timeOfId } from './event-day.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { startOfDay, timeOfId } from './event-day.js';
 import { READ_LOG_LAYOUT_SQL } from './read-log-layout.sql.js';
 
 /** A partition of the event log. */

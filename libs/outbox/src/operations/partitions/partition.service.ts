@@ -1,12 +1,12 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors/runtime-errors.js';
-import { fullJitterMs } from '../../core/support/runtime/full-jitter.js';
-import { systemRandom } from '../../core/support/runtime/random.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { fullJitterMs, systemRandom } from '../../core/support/runtime/random.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { ageMs, lockTimeoutMs } from '../upkeep-bounds.js';
-import { DAY_MS, startOfDay } from './event-day.js';
+import { startOfDay } from './event-day.js';
 import { coversDay, type LogLayout, type LogPartition } from './log-layout.js';
 import type { LogConversion, PartitionContents, PartitionStore } from './partition-store.js';
 

@@ -1,9 +1,10 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { countPartitionContentsSql } from './count-partition-contents.sql.js';
 import { mustPartitionStaySql } from './drop-partition.sql.js';
-import { DAY_MS, dayName, lowestIdAt } from './event-day.js';
+import { dayName, lowestIdAt } from './event-day.js';
 import { coversDay, type LogLayout, type LogPartition, readLogLayout } from './log-layout.js';
 import { longHolder } from './long-holder.js';
 import { countInDefaultSql, moveFromDefaultSql, TAKE_OVER_OWNER_SQL } from './make-partition.sql.js';

@@ -1,8 +1,8 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { checkChange, checkFilter } from '../check-change.js';
 import { REPLAY_FILTER } from '../health/conditions.js';
 import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from './replay-store.js';

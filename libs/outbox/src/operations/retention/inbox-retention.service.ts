@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { ProcessedEventRetention } from './processed-event-retention.js';
 
 /** What pruning the inbox removed. */

@@ -1,5 +1,5 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { Turn } from '../../core/database/turns.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type {
   LockOptions,
   MaintainedPartitions,

@@ -1,13 +1,12 @@
-import { wholeNumber } from '../../core/config/option-checks.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
 import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
+import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { checkChange, checkEventIds, checkFilter } from '../check-change.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../health/conditions.js';
-import { DAY_MS } from '../partitions/event-day.js';
 import { checkCursor, checkedFilter } from './check-event-filter.js';
 import { EventSearch, hasKey } from './event-search.js';
 import type {

@@ -1,8 +1,6 @@
-import type { OptionNames } from '../../core/support/errors/option-names.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { isolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/until-aborted.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
+import { untilAborted, waitFor } from '../../core/support/runtime/wait.js';
 import {
   delivered,
   held,

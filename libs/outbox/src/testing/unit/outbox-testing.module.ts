@@ -7,7 +7,7 @@ import { OutboxService } from '../../core/emit/outbox.service.js';
 import { InboxService } from '../../core/inbox/inbox.service.js';
 import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
 import { INBOX_OPTION_NAMES, resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
+import type { OptionNames } from '../../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { memoryInboxProviders } from './memory-inbox-providers.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';

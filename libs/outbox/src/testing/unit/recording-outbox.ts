@@ -4,7 +4,7 @@ import { resolveOptions } from '../../core/config/resolved-options.js';
 import type { EmitOptions } from '../../core/emit/emit-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
-import type { OptionNames } from '../../core/support/errors/option-names.js';
+import type { OptionNames } from '../../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { Signal } from '../../core/support/runtime/signal.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';

@@ -12,7 +12,7 @@ import { millis, nanos } from '@nats-io/transport-node';
 import type { LoggerService } from '@nestjs/common';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
-import { requireWhole } from '../../../core/support/runtime/require-whole.js';
+import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 
 /** How long a pull request waits for messages. */

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
-import type { OptionNames } from '../../../core/support/errors/option-names.js';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../../core/support/runtime/require-whole.js';
+import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 import { wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../shared/message-server/message-server-options.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';

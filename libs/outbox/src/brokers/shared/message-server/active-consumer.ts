@@ -1,8 +1,7 @@
 import type { LoggerService } from '@nestjs/common';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
-import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
-import { waitFor } from '../../../core/support/runtime/wait.js';
+import { untilAborted, waitFor } from '../../../core/support/runtime/wait.js';
 
 const STANDBY_POLL_MS = 500;
 

@@ -1,5 +1,5 @@
-import type { OptionNames } from '../../../core/support/errors/option-names.js';
-import { requireWhole } from '../../../core/support/runtime/require-whole.js';
+import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
+import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 
 /** The deadlines of a Redis Streams, JetStream or SQS server. */
 export interface MessageServerOptions {

@@ -14,9 +14,9 @@ import {
 import { RetryLaterError } from '../../../core/support/errors/retry-control.js';
 import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
 import { monotonicMs } from '../../../core/support/runtime/clock.js';
-import { fullJitterMs } from '../../../core/support/runtime/full-jitter.js';
 import { logLine } from '../../../core/support/runtime/log-line.js';
 import type { Random } from '../../../core/support/runtime/random.js';
+import { fullJitterMs } from '../../../core/support/runtime/random.js';
 import type { UnfinishedWork } from '../../../core/support/runtime/unfinished-work.js';
 import { detachHooks } from '../../../core/support/runtime/unfinished-work.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';

@@ -1,11 +1,8 @@
 import { describeError } from '../../../core/support/errors/describe-error.js';
 import { ConnectionError } from '../../../core/support/errors/runtime-errors.js';
 import { runDetached } from '../../../core/support/runtime/detached.js';
-import { untilAborted } from '../../../core/support/runtime/until-aborted.js';
-import { waitFor } from '../../../core/support/runtime/wait.js';
-import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
-import type { Retry } from '../../../core/transport/publish-outcome.js';
-import { held, type PublishOutcome, withCause } from '../../../core/transport/publish-outcome.js';
+import { resolvesWithin, untilAborted, withDeadline } from '../../../core/support/runtime/wait.js';
+import { held, type PublishOutcome, type Retry, withCause } from '../../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../../core/transport/transport.js';
 
 /** Upper bounds for clients that have no timeout, or retry indefinitely. */
@@ -78,10 +75,7 @@ export class Link<T> {
   /** Closes the link permanently, including a connection that is still being opened. */
   async close(): Promise<void> {
     this.isClosed = true;
-    const finished = new AbortController();
-    await Promise.race([this.closeWhenOpen(), waitFor(CLOSE_TIMEOUT_MS, finished.signal)]).finally(() =>
-      finished.abort(),
-    );
+    await resolvesWithin(CLOSE_TIMEOUT_MS, this.closeWhenOpen());
   }
 
   private async closeWhenOpen(): Promise<void> {

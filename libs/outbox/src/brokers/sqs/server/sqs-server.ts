@@ -5,10 +5,10 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import type { OptionNames } from '../../../core/support/errors/option-names.js';
+import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
 import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../../core/support/runtime/require-whole.js';
-import { withDeadline } from '../../../core/support/runtime/with-deadline.js';
+import { withDeadline } from '../../../core/support/runtime/wait.js';
+import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import {

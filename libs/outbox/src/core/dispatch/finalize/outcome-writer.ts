@@ -1,7 +1,7 @@
 import { isRejectedData } from '../../database/sql-state.js';
 import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { monotonicMs } from '../../support/runtime/clock.js';
-import { fullJitterMs } from '../../support/runtime/full-jitter.js';
+import { fullJitterMs } from '../../support/runtime/random.js';
 import { waitFor } from '../../support/runtime/wait.js';
 import type { HeldClaim } from '../claim/held-claim.js';
 import type { DispatchParts } from '../dispatch-parts.js';

@@ -6,8 +6,7 @@ import { describeError, storableText } from '../../support/errors/describe-error
 import { NonRetryableError } from '../../support/errors/retry-control.js';
 import { DeliveryError } from '../../support/errors/runtime-errors.js';
 import { runIsolated } from '../../support/runtime/detached.js';
-import { halfJitterMs } from '../../support/runtime/full-jitter.js';
-import type { Random } from '../../support/runtime/random.js';
+import { halfJitterMs, type Random } from '../../support/runtime/random.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../queue/delivery-store.js';
 import type { Postponement } from '../retry/endpoint-gate.js';

@@ -1,7 +1,7 @@
 import { describeError } from '../../support/errors/describe-error.js';
 import { ConnectionError } from '../../support/errors/runtime-errors.js';
 import { monotonicMs } from '../../support/runtime/clock.js';
-import { halfJitterMs } from '../../support/runtime/full-jitter.js';
+import { halfJitterMs } from '../../support/runtime/random.js';
 import { waitFor } from '../../support/runtime/wait.js';
 import { AT_ONCE, type NextClaim } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';

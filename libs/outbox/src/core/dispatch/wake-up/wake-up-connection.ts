@@ -5,8 +5,7 @@ import { destroyedError } from '../../database/on-destroy.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { probeChannel } from '../../database/wake-up-channel.js';
 import { ConnectionError } from '../../support/errors/runtime-errors.js';
-import { waitFor } from '../../support/runtime/wait.js';
-import { within } from '../../support/runtime/within.js';
+import { resolvesWithin, within } from '../../support/runtime/wait.js';
 
 interface ListenClient extends EventEmitter, PostgresConnection {
   /** A private member of node-postgres, so it may be missing. */
@@ -81,9 +80,7 @@ export class WakeUpConnection {
   /** Disconnects gracefully, or destroys the socket if the server does not respond. Never rejects. */
   async close(): Promise<void> {
     this.client.removeAllListeners('notification');
-    const answered = new AbortController();
-    await Promise.race([this.disconnect(), waitFor(DISCONNECT_TIMEOUT_MS, answered.signal)]);
-    answered.abort();
+    await resolvesWithin(DISCONNECT_TIMEOUT_MS, this.disconnect());
     const stream = this.client.connection?.stream;
     // pg-native has no stream. Unless it is ended, it keeps polling a closed socket, which crashes the process.
     if (stream === undefined) await this.client.end();

@@ -5,8 +5,7 @@ import type { SqlClient } from '../../database/sql-client.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
 import { ConnectionError } from '../../support/errors/runtime-errors.js';
 import { type Random, systemRandom } from '../../support/runtime/random.js';
-import { waitFor } from '../../support/runtime/wait.js';
-import { within } from '../../support/runtime/within.js';
+import { waitFor, within } from '../../support/runtime/wait.js';
 import { WakeUpConnection } from './wake-up-connection.js';
 
 export interface WakeUpListenerEvents {

@@ -7,7 +7,7 @@ import { notifyDestinations, wakeUpChannel } from '../../database/wake-up-channe
 import { describeError } from '../../support/errors/describe-error.js';
 import { logLine } from '../../support/runtime/log-line.js';
 import { Signal } from '../../support/runtime/signal.js';
-import { waitFor } from '../../support/runtime/wait.js';
+import { resolvesWithin, waitFor } from '../../support/runtime/wait.js';
 import { WakeUpListener } from './wake-up-listener.js';
 
 export interface WakeUpParts {
@@ -190,9 +190,7 @@ export class WakeUpNotifier {
   async stop(): Promise<void> {
     this.stopping.abort();
     if (this.sending === undefined) return;
-    const sent = new AbortController();
-    await Promise.race([this.sending, waitFor(STOP_TIMEOUT_MS, sent.signal)]);
-    sent.abort();
+    await resolvesWithin(STOP_TIMEOUT_MS, this.sending);
   }
 
   private async sendAll(): Promise<void> {

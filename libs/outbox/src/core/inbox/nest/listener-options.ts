@@ -1,9 +1,10 @@
 import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/module-options.js';
-import { optionalFunction, wholeNumber } from '../../config/option-checks.js';
+import { optionalFunction } from '../../config/option-checks.js';
 import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
 import { isObject } from '../../event/json-object.js';
-import type { OptionNames } from '../../support/errors/option-names.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import type { OptionNames } from '../../support/errors/unknown-options.js';
+import { wholeNumber } from '../../support/runtime/whole-number.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {

@@ -1,9 +1,10 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { ConnectionError } from '../../support/errors/runtime-errors.js';
 import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
+import { resolvesWithin } from '../../support/runtime/wait.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
-import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
+import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
 
 interface Progress {

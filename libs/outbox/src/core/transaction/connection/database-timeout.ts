@@ -13,20 +13,3 @@ export function setDatabaseTimeout({ driver }: DataSource, timeoutMs: number | u
 export function databaseTimeoutMs({ driver }: DataSource): number {
   return timeouts.get(driver) ?? DEFAULT_TIMEOUT_MS;
 }
-
-/** Waits at most `ms` for `work`, which continues regardless. Returns whether it resolved in time. */
-export function resolvesWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(resolve, ms, false);
-    work.then(
-      () => {
-        clearTimeout(timer);
-        resolve(true);
-      },
-      (error: unknown) => {
-        clearTimeout(timer);
-        reject(error);
-      },
-    );
-  });
-}

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
-import { databaseTimeoutMs, resolvesWithin } from './database-timeout.js';
+import { resolvesWithin } from '../../support/runtime/wait.js';
+import { databaseTimeoutMs } from './database-timeout.js';
 
 const POLL_INTERVAL_MS = 5;
 

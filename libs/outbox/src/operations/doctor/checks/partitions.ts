@@ -1,4 +1,5 @@
-import { DAY_MS, startOfDay } from '../../partitions/event-day.js';
+import { DAY_MS } from '../../../core/support/runtime/clock.js';
+import { startOfDay } from '../../partitions/event-day.js';
 import { coversDay } from '../../partitions/log-layout.js';
 import { type Check, ok, warning } from '../finding.js';
 
