@@ -1,7 +1,6 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
-import type { ResolvedOptions } from '../core/config/resolved-options.js';
-import { resolveOptions } from '../core/config/resolved-options.js';
+import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
 import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/resolve-inbox-options.js';
 import { outboxComponent } from '../core/schema/outbox-component.js';

@@ -1,3 +1,4 @@
+import 'reflect-metadata';
 import type { Type } from '@nestjs/common';
 import {
   aggregateIdProperty,
@@ -8,7 +9,6 @@ import {
 import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
 import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import 'reflect-metadata';
 
 const LISTENER = 'handleOutboxEvent';
 

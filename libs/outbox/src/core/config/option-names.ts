@@ -1,6 +1,5 @@
 import type { ConfigurableModuleAsyncOptions } from '@nestjs/common';
-import type { OptionNames } from '../support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import type {
   DestinationOptions,
   DestinationSettings,

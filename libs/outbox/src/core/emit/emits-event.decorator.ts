@@ -6,8 +6,7 @@ import { type EventClass, requireEventDefinition } from '../event/event-definiti
 import type { EventFields } from '../event/outbox-event.decorator.js';
 import { InvalidEventError } from '../support/errors/event-errors.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { OptionNames } from '../support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './emit-options.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 

@@ -1,5 +1,5 @@
-import { InvalidEventError } from '../support/errors/event-errors.js';
 import 'reflect-metadata';
+import { InvalidEventError } from '../support/errors/event-errors.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { copyJson } from './json-object.js';
 

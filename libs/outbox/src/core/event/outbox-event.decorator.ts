@@ -1,6 +1,5 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { OptionNames } from '../support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import {
   type EventClass,
   type OnDead,

@@ -1,5 +1,4 @@
-import type { ReceivedEvent } from '../../core/event/envelope.js';
-import { newEventId } from '../../core/event/envelope.js';
+import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/event-queue.js';
 import { fromStoredEvent } from '../../core/inbox/stored-event.js';
 import { InboxConflictError, InboxRefusedError } from '../../core/support/errors/inbox-errors.js';

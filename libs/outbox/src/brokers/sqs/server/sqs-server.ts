@@ -5,8 +5,7 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
 import { withDeadline } from '../../../core/support/runtime/wait.js';
 import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';

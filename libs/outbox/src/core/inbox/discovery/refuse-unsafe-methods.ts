@@ -1,7 +1,3 @@
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import { findConsumer } from '../nest/consumer.decorator.js';
-import { inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
-import { type HandlerMethod } from './handler-method.js';
 import 'reflect-metadata';
 import {
   REDIRECT_METADATA,
@@ -10,7 +6,11 @@ import {
   SSE_METADATA,
 } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
 import type { GuardedHandler } from '../guarded-handler.js';
+import { findConsumer } from '../nest/consumer.decorator.js';
+import { inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
+import type { HandlerMethod } from './handler-method.js';
 
 /**
  * Fails startup for methods that the inbox cannot protect: those with inbox decorators but without InboxGuard, and

@@ -1,4 +1,3 @@
-import { requireStalePolicy } from '../stale-events.js';
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
@@ -9,6 +8,7 @@ import { type OptionNames, warnAboutUnknownOptions } from '../../support/errors/
 import { wholeNumber } from '../../support/runtime/whole-number.js';
 import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
+import { requireStalePolicy } from '../stale-events.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
 

@@ -1,6 +1,8 @@
+import 'reflect-metadata';
 import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from '@nestjs/common';
 import { PIPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
+import { isObservable } from 'rxjs';
 import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
 import { guardsOf, type HandlerMethod } from '../discovery/handler-method.js';
 import type { InboundMessage } from '../inbound-message.js';
@@ -9,8 +11,6 @@ import { GlobalEnhancerWatch } from './global-enhancer-watch.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
 import { hasOtherInterceptors, valuesOf } from './inbox.interceptor.js';
 import { parameterEntriesOf, readerOf } from './parameter.decorators.js';
-import 'reflect-metadata';
-import { isObservable } from 'rxjs';
 
 /** `RpcParamtype` of `@nestjs/microservices`, which is optional. */
 const PAYLOAD = 3;

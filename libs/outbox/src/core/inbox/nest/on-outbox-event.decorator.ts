@@ -1,3 +1,12 @@
+import 'reflect-metadata';
+import { applyDecorators, UseGuards } from '@nestjs/common';
+import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import type { EventClass } from '../../event/event-definition.js';
+import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
+import { InboxGuard } from './inbox.guard.js';
+import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 import {
   addEventClasses,
   ContextParameter,
@@ -6,16 +15,6 @@ import {
   inboxParametersOf,
   parameterEntriesOf,
 } from './parameter.decorators.js';
-import 'reflect-metadata';
-import { applyDecorators, UseGuards } from '@nestjs/common';
-import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import type { EventClass } from '../../event/event-definition.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import type { OptionNames } from '../../support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
-import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
-import { InboxGuard } from './inbox.guard.js';
-import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 
 /**
  * Earlier versions passed every option on to `@Inbox`, so two of its options work without being declared.

@@ -3,8 +3,7 @@ import { describeError } from '../../support/errors/describe-error.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors/inbox-errors.js';
 import { DestinationUnavailableError, RetryLaterError } from '../../support/errors/retry-control.js';
 import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import type { OptionNames } from '../../support/errors/unknown-options.js';
-import { warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import {
   type OutgoingEvent,
