@@ -156,17 +156,15 @@ export type {
 export { DestinationService } from './operations/destinations/destination.service.js';
 export type { DestinationState } from './operations/destinations/destination-store.js';
 export type { FailingEndpoint } from './operations/destinations/failing-endpoint.js';
-export { BacklogService } from './operations/health/backlog.service.js';
-export type { DestinationBacklog } from './operations/health/backlog-store.js';
-export { type OutboxHealth, OutboxHealthService } from './operations/health/health.service.js';
+export { BacklogService, type DestinationBacklog } from './operations/health/backlog.service.js';
 export type {
   DestinationCondition,
   DestinationHealth,
   HealthStatus,
   HealthThresholds,
-} from './operations/health/health-verdict.js';
-export { InboxBacklogService } from './operations/health/inbox-backlog.service.js';
-export type { ConsumerBacklog } from './operations/health/inbox-backlog-store.js';
+} from './operations/health/destination-health.js';
+export { type OutboxHealth, OutboxHealthService } from './operations/health/health.service.js';
+export { type ConsumerBacklog, InboxBacklogService } from './operations/health/inbox-backlog.service.js';
 export { type InboxHealth, InboxHealthService } from './operations/health/inbox-health.service.js';
 export { ParkedMessageService, type RedriveResult } from './operations/parked-messages/parked-message.service.js';
 export { ParkedMessageContext } from './operations/parked-messages/redrive-message.js';

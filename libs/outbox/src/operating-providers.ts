@@ -8,7 +8,6 @@ import { ShutdownOrder } from './core/support/runtime/shutdown-order.js';
 import type { Signal } from './core/support/runtime/signal.js';
 import type { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
 import { OutboxGauges } from './operations/health/outbox-gauges.js';
-import { PostgresBacklogStore } from './operations/health/postgres-backlog-store.js';
 import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './operations/operations.js';
 import { PartitionService } from './operations/partitions/partition.service.js';
 import { RetentionService } from './operations/retention/retention.service.js';
@@ -43,7 +42,8 @@ export function operatingProviders(
         telemetry: OutboxTelemetry,
       ) =>
         new OutboxGauges(
-          new PostgresBacklogStore(new DataSourceClient(source), names),
+          new DataSourceClient(source),
+          names,
           new PostgresRelayControl(source, names),
           [...destinations.keys()],
           telemetry,

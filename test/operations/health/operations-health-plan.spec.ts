@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readVitalSignsSql } from '../../../libs/outbox/src/operations/health/read-vital-signs.sql.js';
+import { readVitalSignsSql } from '../../../libs/outbox/src/operations/health/health.sql.js';
 import { type OutboxQueue, startOutboxQueue, tableNames } from '../../support/outbox-queue.js';
 import { explain } from '../../support/query-plan.js';
 

@@ -6,8 +6,7 @@ import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-chan
 import { describeError } from '../core/support/errors/describe-error.js';
 import { Signal } from '../core/support/runtime/signal.js';
 import { DatabaseInspection } from '../operations/doctor/inspection/database-inspection.js';
-import { PostgresBacklogStore } from '../operations/health/postgres-backlog-store.js';
-import type { VitalSignsStore } from '../operations/health/vital-signs-store.js';
+import { readVitalSigns, type VitalSigns } from '../operations/health/vital-signs.js';
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
 import { TableRecovery } from '../operations/recovery/table-recovery.js';
 import { outboxTables } from '../operations/recovery/table-set.js';
@@ -17,7 +16,7 @@ import { RestoredEvents } from '../wal/reader/queue-unread.js';
 export interface OutboxServices extends OutboxOperations {
   readonly database: DatabaseInspection;
   /** For `status`, whose thresholds may exceed the bounds of the health service. */
-  readonly vitalSigns: VitalSignsStore;
+  vitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]>;
   readonly recovery: TableRecovery;
   readonly restoredEvents: RestoredEvents;
   /** Resolves when the dispatchers have been told of what they have to do, or could not be. */
@@ -37,7 +36,7 @@ export function outboxServices(
   return {
     ...createOutboxOperations({ dataSource, names, destinations: [...(options?.destinations.keys() ?? [])], emitted }),
     database: new DatabaseInspection(dataSource),
-    vitalSigns: new PostgresBacklogStore(client, names),
+    vitalSigns: (destinations) => readVitalSigns(client, names, destinations),
     recovery: new TableRecovery(dataSource, outboxTables(names)),
     restoredEvents: new RestoredEvents(client, names),
     async settle() {

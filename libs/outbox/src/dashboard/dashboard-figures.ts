@@ -1,6 +1,6 @@
 import type { DestinationState } from '../operations/destinations/destination-store.js';
-import type { DestinationBacklog } from '../operations/health/backlog-store.js';
-import type { DestinationHealth } from '../operations/health/health-verdict.js';
+import type { DestinationBacklog } from '../operations/health/backlog.service.js';
+import type { DestinationHealth } from '../operations/health/destination-health.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 import { type DestinationStatus, statusOf } from './destination-status.js';

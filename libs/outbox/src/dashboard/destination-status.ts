@@ -1,4 +1,4 @@
-import type { DestinationHealth } from '../operations/health/health-verdict.js';
+import type { DestinationHealth } from '../operations/health/destination-health.js';
 
 /** A pause comes first because it explains the others. */
 const LABELS = ['paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;

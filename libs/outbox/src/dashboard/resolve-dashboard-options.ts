@@ -2,7 +2,7 @@ import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
 import { DAY_MS } from '../core/support/runtime/clock.js';
 import { wholeNumber } from '../core/support/runtime/whole-number.js';
-import { DEFAULT_THRESHOLDS } from '../operations/health/health-verdict.js';
+import { DEFAULT_THRESHOLDS } from '../operations/health/destination-health.js';
 import {
   DASHBOARD_OPTION_NAMES,
   type OutboxDashboardOptions,

@@ -16,7 +16,6 @@ import { PostgresDestinationStore } from './destinations/postgres-destination-st
 import { BetweenErasuresClient } from './erasure/erasure-lock.js';
 import { BacklogService } from './health/backlog.service.js';
 import { OutboxHealthService } from './health/health.service.js';
-import { PostgresBacklogStore } from './health/postgres-backlog-store.js';
 import { PartitionService } from './partitions/partition.service.js';
 import { PostgresLogConversion } from './partitions/postgres-log-conversion.js';
 import { PostgresPartitionStore } from './partitions/postgres-partition-store.js';
@@ -71,14 +70,14 @@ export function createOutboxOperations(
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
-  const backlog = new PostgresBacklogStore(client, names);
+
   const relay = new PostgresRelayControl(dataSource, names);
   // A concurrent build waits for every open transaction, and blocks no writer meanwhile.
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
   const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
-    backlog: new BacklogService(backlog),
+    backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
     destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
@@ -87,7 +86,7 @@ export function createOutboxOperations(
       new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
       emitted,
     ),
-    health: new OutboxHealthService(backlog, destinations, relay, async () =>
+    health: new OutboxHealthService(client, names, destinations, relay, async () =>
       obstaclesOf(await recovery.read(), { dispatches }),
     ),
     operations: new OperationLogService(new PostgresOperationStore(client, names)),

@@ -1,13 +1,13 @@
 import type { DestinationState } from '../../operations/destinations/destination-store.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
-import type { DestinationBacklog } from '../../operations/health/backlog-store.js';
+import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
 import {
+  type AssessedHealth,
+  assessDestination,
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
-  judgeDestination,
-  type Verdict,
   worstOf,
-} from '../../operations/health/health-verdict.js';
+} from '../../operations/health/destination-health.js';
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import type { Answer } from '../answer.js';
@@ -21,7 +21,7 @@ interface StatusOptions {
   readonly stalledAfter?: number;
 }
 
-interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<Verdict, 'oldestMs'> {
+interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<AssessedHealth, 'oldestMs'> {
   /** `ok`, or what is wrong, or `paused`. */
   readonly state: readonly string[];
   readonly failures: number;
@@ -62,8 +62,8 @@ async function status({ session, options }: Call<StatusOptions>): Promise<Answer
   const queues = await backlog.read();
   const states = await destinations.list();
   const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
-  const rows = (await vitalSigns.readVitalSigns(names))
-    .map((signs) => rowOf(judgeDestination(signs, thresholds, queues, obstacles), queues, states))
+  const rows = (await vitalSigns(names))
+    .map((signs) => rowOf(assessDestination(signs, thresholds, queues, obstacles), queues, states))
     .sort((one, other) => (one.destination < other.destination ? -1 : 1));
   const reading = readingOf(await relay.status());
   const isWrong =
@@ -97,14 +97,14 @@ function relayInWords({ status, reasons, reader, unreadBytes = 0, retainedBytes 
 }
 
 function rowOf(
-  { oldestMs, ...verdict }: Verdict,
+  { oldestMs, ...health }: AssessedHealth,
   queues: readonly DestinationBacklog[],
   states: readonly DestinationState[],
 ): DestinationStatus {
-  const queue = queues.find(({ destination }) => destination === verdict.destination);
-  const state = states.find(({ destination }) => destination === verdict.destination);
+  const queue = queues.find(({ destination }) => destination === health.destination);
+  const state = states.find(({ destination }) => destination === health.destination);
   return {
-    ...verdict,
+    ...health,
     pending: queue?.pending ?? 0,
     processing: queue?.processing ?? 0,
     expiredLeases: queue?.expiredLeases ?? 0,
@@ -114,7 +114,7 @@ function rowOf(
     delivered: state?.delivered ?? 0,
     progressedAt: state?.progressedAt,
     pause: state?.pause,
-    state: stateOf(verdict.conditions),
+    state: stateOf(health.conditions),
   };
 }
 

@@ -1,9 +1,38 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/runtime/clock.js';
-import type { BacklogStore, DestinationBacklog } from './backlog-store.js';
+import { queryRows } from '../query-rows.js';
+import { readBacklogSql } from './health.sql.js';
 
-interface Reading {
+/** The queue of one destination at one moment. */
+export interface DestinationBacklog {
+  readonly destination: string;
+  /** Waiting for a first attempt or a retry. */
+  readonly pending: number;
+  /** Of `pending`: tried before, even if the attempt was refunded, and not postponed. Absent if there are none. */
+  readonly retrying?: number;
+  /** Under a valid lease. */
+  readonly processing: number;
+  /** Leases that expired without an outcome, because a dispatcher crashed or `leaseMs` is too short. */
+  readonly expiredLeases: number;
+  readonly dead: number;
+  /** Age in ms of the oldest event that is neither delivered nor dead; undefined if there is none. */
+  readonly oldestUndeliveredMs: number | undefined;
+  /** Undelivered events by number of attempts. */
+  readonly attempts: ReadonlyMap<number, number>;
+}
+
+/** The queue at one moment. */
+export interface Backlog {
+  /** Those for which something waits or is dead. */
+  readonly destinations: readonly DestinationBacklog[];
+  /** Whether events come into it by the WAL. */
+  readonly isReadFromWal: boolean;
+}
+
+interface CachedRead {
   readonly startedAt: number;
-  readonly answer: Promise<readonly DestinationBacklog[]>;
+  readonly result: Promise<readonly DestinationBacklog[]>;
 }
 
 /**
@@ -11,9 +40,12 @@ interface Reading {
  * docs/operations/monitoring.md.
  */
 export class BacklogService {
-  private last: Reading | undefined;
+  private last: CachedRead | undefined;
 
-  constructor(private readonly store: BacklogStore) {}
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
 
   /**
    * Returns a consistent snapshot with one entry for each destination that has undelivered events or dead letters. It
@@ -24,20 +56,43 @@ export class BacklogService {
   read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationBacklog[]> {
     const { maxAgeMs = 0 } = options;
     const { last } = this;
-    if (last !== undefined && monotonicMs() - last.startedAt < maxAgeMs) return last.answer;
+    if (last !== undefined && monotonicMs() - last.startedAt < maxAgeMs) return last.result;
     return this.readNow();
   }
 
   private readNow(): Promise<readonly DestinationBacklog[]> {
-    const reading: Reading = {
+    const reading: CachedRead = {
       startedAt: monotonicMs(),
-      answer: this.store.read().then(({ destinations }) => destinations),
+      result: readBacklog(this.client, this.names).then(({ destinations }) => destinations),
     };
     this.last = reading;
-    reading.answer.catch(() => {
+    reading.result.catch(() => {
       // Whoever asked is told; the next one asks anew.
       if (this.last === reading) this.last = undefined;
     });
-    return reading.answer;
+    return reading.result;
   }
+}
+
+interface BacklogRow extends Omit<DestinationBacklog, 'attempts'>, Pick<Backlog, 'isReadFromWal'> {
+  readonly retrying: number;
+  /** A JSON object. */
+  readonly attempts: string;
+}
+
+/** Uses one statement, so that the counts are consistent. */
+export async function readBacklog(client: SqlClient, names: OutboxNames): Promise<Backlog> {
+  const rows = await queryRows<BacklogRow>(client, readBacklogSql(names));
+  // An empty queue yields one row without a destination.
+  const destinations = rows.filter((row) => row.destination !== undefined).map(toBacklog);
+  return { destinations, isReadFromWal: rows[0]?.isReadFromWal === true };
+}
+
+function toBacklog({ isReadFromWal: _isReadFromWal, retrying, attempts, ...counts }: BacklogRow): DestinationBacklog {
+  const totals = Object.entries<number>(JSON.parse(attempts));
+  return {
+    ...counts,
+    ...(retrying > 0 && { retrying }),
+    attempts: new Map(totals.map(([tries, total]) => [Number(tries), total])),
+  };
 }

@@ -1,19 +1,21 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
-import type { DestinationBacklog } from './backlog-store.js';
+import type { DestinationBacklog } from './backlog.service.js';
 import {
+  assessDestination,
   DEFAULT_THRESHOLDS,
   type DestinationHealth,
   type HealthStatus,
   type HealthThresholds,
-  judgeDestination,
   worstOf,
-} from './health-verdict.js';
-import type { VitalSignsStore } from './vital-signs-store.js';
+} from './destination-health.js';
+import { readVitalSigns } from './vital-signs.js';
 
 /** The health of the outbox and each of its destinations. */
 export interface OutboxHealth {
@@ -37,12 +39,13 @@ export class OutboxHealthService {
   });
 
   constructor(
-    private readonly store: VitalSignsStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
     /** Names from the configuration of this application. */
     private readonly configured: readonly string[],
     /** Asked only when events come by the WAL. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
-    private readonly findObstacles: () => Promise<readonly Obstacle[]> = async () => [],
+    private readonly findObstacles: () => Promise<readonly Obstacle[]>,
   ) {}
 
   /**
@@ -56,9 +59,10 @@ export class OutboxHealthService {
       stalledAfterMs: wholeNumber('stalledAfterMs', thresholds.stalledAfterMs, stalledAfterMs, 1000, DAY_MS),
       laggingAfterMs: wholeNumber('laggingAfterMs', thresholds.laggingAfterMs, laggingAfterMs, 1000, 7 * DAY_MS),
     };
-    const signs = await this.store.readVitalSigns([...this.configured, ...backlog.map((one) => one.destination)]);
+    const known = [...this.configured, ...backlog.map((one) => one.destination)];
+    const signs = await readVitalSigns(this.client, this.names, known);
     const obstacles = await this.findObstacles();
-    const destinations = signs.map((one) => judgeDestination(one, limits, backlog, obstacles));
+    const destinations = signs.map((one) => assessDestination(one, limits, backlog, obstacles));
     const relay = signs.some(({ isReadFromWal }) => isReadFromWal) ? relayHealthOf(await this.relay.read()) : undefined;
     return {
       status: worstOf([...destinations, ...obstacles, ...(relay === undefined ? [] : [relay])]),

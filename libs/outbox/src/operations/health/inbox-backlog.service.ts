@@ -1,8 +1,21 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import type { ConsumerBacklog, InboxBacklogStore } from './inbox-backlog-store.js';
+import { readInboxBacklogOnSqliteSql, readInboxBacklogSql } from './health.sql.js';
 
 const FIVE_MINUTES_MS = 300_000;
+
+/** Counts of one consumer's processed, failing and parked messages. */
+export interface ConsumerBacklog {
+  readonly consumer: string;
+  /** Events processed within the requested window. */
+  readonly processed: number;
+  /** Messages that failed or were deferred, and are neither processed nor parked yet. */
+  readonly failing: number;
+  /** Messages parked for an operator. */
+  readonly parked: number;
+}
 
 /** Reports the throughput, failures and parked messages of each consumer. */
 export class InboxBacklogService {
@@ -16,4 +29,29 @@ export class InboxBacklogService {
   async read(options: { readonly windowMs?: number } = {}): Promise<readonly ConsumerBacklog[]> {
     return this.store.read(wholeNumber('windowMs', options.windowMs, FIVE_MINUTES_MS, 1, DAY_MS));
   }
+}
+
+/** Contract: answers from one statement, so that the figures fit together. */
+export interface InboxBacklogStore {
+  read(windowMs: number): Promise<readonly ConsumerBacklog[]>;
+}
+
+export function postgresInboxBacklog(client: SqlClient, names: InboxNames): InboxBacklogStore {
+  return { read: (windowMs) => readFigures(client, readInboxBacklogSql(names), windowMs) };
+}
+
+export function sqliteInboxBacklog(client: SqlClient, names: InboxNames): InboxBacklogStore {
+  return {
+    read: (windowMs) => readFigures(client, readInboxBacklogOnSqliteSql(names), `-${windowMs / 1000} seconds`),
+  };
+}
+
+async function readFigures(client: SqlClient, sql: string, window: unknown): Promise<readonly ConsumerBacklog[]> {
+  const { rows } = await client.query(sql, [window]);
+  return rows.map((row) => ({
+    consumer: String(row.consumer_name),
+    processed: Number(row.processed),
+    failing: Number(row.failing),
+    parked: Number(row.parked),
+  }));
 }

@@ -1,17 +1,20 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../../core/telemetry/outbox-telemetry.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
-import type { Backlog, BacklogStore } from './backlog-store.js';
+import { type Backlog, readBacklog } from './backlog.service.js';
 
 /** Lets the application's metrics show the backlog for as long as it runs. It is read when somebody collects, not before. */
 export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
-  private endings: readonly (() => void)[] = [];
+  private unsubscribers: readonly (() => void)[] = [];
   /** One collection asks for both at once, and the queue is counted once. */
   private reading: Promise<Backlog> | undefined;
 
   constructor(
-    private readonly backlog: BacklogStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
     /** Asked only when events come by the WAL. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly destinations: readonly string[],
@@ -19,22 +22,22 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.endings = [
+    this.unsubscribers = [
       this.telemetry.observeBacklog(() => this.readBacklog()),
       this.telemetry.observeRelay(() => this.readRelay()),
     ];
   }
 
   onModuleDestroy(): void {
-    for (const end of this.endings) end();
-    this.endings = [];
+    for (const unsubscribe of this.unsubscribers) unsubscribe();
+    this.unsubscribers = [];
   }
 
   /** A destination without a backlog has figures, too: a curve that ends says nothing. */
   private async readBacklog(): Promise<readonly BacklogFigures[]> {
     const { destinations: backlogs } = await this.read();
     const busy = new Set(backlogs.map(({ destination }) => destination));
-    return [...backlogs, ...this.destinations.filter((name) => !busy.has(name)).map(nothingWaits)];
+    return [...backlogs, ...this.destinations.filter((name) => !busy.has(name)).map(emptyBacklog)];
   }
 
   private async readRelay(): Promise<RelayFigures | undefined> {
@@ -45,14 +48,14 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   private read(): Promise<Backlog> {
-    this.reading ??= this.backlog.read().finally(() => {
+    this.reading ??= readBacklog(this.client, this.names).finally(() => {
       this.reading = undefined;
     });
     return this.reading;
   }
 }
 
-function nothingWaits(destination: string): BacklogFigures {
+function emptyBacklog(destination: string): BacklogFigures {
   return {
     destination,
     oldestUndeliveredMs: undefined,

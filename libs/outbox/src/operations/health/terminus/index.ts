@@ -1,2 +1,1 @@
-export { InboxHealthIndicator } from './inbox-health.indicator.js';
-export { OutboxHealthIndicator } from './outbox-health.indicator.js';
+export { InboxHealthIndicator, OutboxHealthIndicator } from './health-indicators.js';

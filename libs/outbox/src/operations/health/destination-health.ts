@@ -1,7 +1,10 @@
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
-import type { DestinationBacklog } from './backlog-store.js';
-import { endpointsReason, inWords, stoppedReason, UNCONFIGURED_REASON, undecidedReason } from './health-reasons.js';
-import { FAILING_AFTER, type VitalSigns } from './vital-signs-store.js';
+import type { DestinationBacklog } from './backlog.service.js';
+import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
+import type { VitalSigns } from './vital-signs.js';
+
+const UNCONFIGURED_REASON =
+  'events are scheduled for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or cancel them';
 
 /** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
@@ -62,17 +65,17 @@ const PROGRESS_DELAY_MS = 2000;
 /** At default settings, the fifth attempt comes three minutes after the first. */
 const KEEPS_FAILING_AFTER = 5;
 
-export interface Verdict extends DestinationHealth {
+export interface AssessedHealth extends DestinationHealth {
   readonly conditions: readonly DestinationCondition[];
 }
 
 /** The verdict behind the health check, the dashboard and `outbox status`. Exact counts replace the sampled ones. */
-export function judgeDestination(
+export function assessDestination(
   signs: VitalSigns,
   { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
   backlog: readonly DestinationBacklog[],
   obstacles: readonly Obstacle[] = [],
-): Verdict {
+): AssessedHealth {
   const { destination, isPaused, mostAttempts } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
@@ -146,8 +149,32 @@ export function explainHealth({ reasons, lastError }: Pick<DestinationHealth, 'r
   return [...reasons, ...(isNew ? [`last error: ${lastError}`] : [])].join('; ');
 }
 
-export function worstOf(judged: readonly { readonly status: HealthStatus }[]): HealthStatus {
-  const has = (status: HealthStatus): boolean => judged.some((one) => one.status === status);
+export function worstOf(parts: readonly { readonly status: HealthStatus }[]): HealthStatus {
+  const has = (status: HealthStatus): boolean => parts.some((one) => one.status === status);
   if (has('down')) return 'down';
   return has('degraded') ? 'degraded' : 'up';
+}
+
+function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
+  const cause = `nothing accepted for ${inWords(failingMs)}, which can be an outage or bad events`;
+  return `${cause}; they wait without spending attempts, up to maxOutageMs: ${error}`;
+}
+
+/** An open circuit breaker explains the delay without a missing dispatcher. */
+function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
+  const idle = `nothing delivered for ${inWords(idleMs)}`;
+  if (failures > 0) return `${idle} although other events are due`;
+  return `${idle} although events are due: check that a dispatcher is running`;
+}
+
+function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): string {
+  const atLeast = count >= MOST_ENDPOINTS_COUNTED ? 'at least ' : '';
+  const subject = count === 1 ? '1 endpoint or host is' : `${atLeast}${count} endpoints or hosts are`;
+  const others = count > names.length ? ` and ${count - names.length} more` : '';
+  return `${subject} failing: ${names.join(', ')}${others}`;
+}
+
+function inWords(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 }

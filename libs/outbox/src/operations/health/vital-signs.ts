@@ -1,7 +1,8 @@
-/** Fewer failures in a row than this are normal. */
-export const FAILING_AFTER = 3;
-/** Failing endpoints and hosts are counted up to here. */
-export const MOST_ENDPOINTS_COUNTED = 1000;
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { queryRows } from '../query-rows.js';
+import { readOverdueSql, readVitalSignsSql } from './health.sql.js';
 
 /** Whether a destination lives, from a look that costs the same however long its queue is. */
 export interface VitalSigns {
@@ -48,8 +49,38 @@ export interface VitalSigns {
   readonly dead: number;
 }
 
-/** Contract: answers at once, also beside a million waiting events. */
-export interface VitalSignsStore {
-  /** Of these destinations, and of those that dispatchers have served. */
-  readVitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]>;
+interface VitalSignsRow extends Omit<VitalSigns, 'failingEndpoints' | 'hasScheduledOrphans'> {
+  readonly isUnconfigured: boolean;
+  readonly endpointCount: number;
+  /** A JSON array. */
+  readonly endpointNames: string;
+}
+
+/** Samples the given destinations, and those that dispatchers have served. */
+export async function readVitalSigns(
+  client: SqlClient,
+  names: OutboxNames,
+  destinations: readonly string[],
+): Promise<readonly VitalSigns[]> {
+  const overdue = await readOverdue(client, names);
+  const rows = await queryRows<VitalSignsRow>(client, readVitalSignsSql(names), [[...destinations, ...overdue.keys()]]);
+  const scheduled = rows.some((row) => row.isUnconfigured) ? await scheduledDestinations(client, names) : [];
+  return rows.map(({ isUnconfigured, endpointCount, endpointNames, ...signs }) => ({
+    ...signs,
+    failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
+    hasScheduledOrphans: isUnconfigured && scheduled.includes(signs.destination),
+    dueMs: longerOf(signs.dueMs, overdue.get(signs.destination)),
+  }));
+}
+
+/** How long scheduled events have been due, in ms by destination. A role that schedules none may have no grant on their table. */
+async function readOverdue(client: SqlClient, names: OutboxNames): Promise<ReadonlyMap<string, number>> {
+  const { isGranted, isUsed } = await readAccess(client, names);
+  if (!isGranted || !isUsed) return new Map();
+  const { rows } = await client.query(readOverdueSql(names), []);
+  return new Map(rows.map((row) => [String(row.destination), Number(row.due_ms)]));
+}
+
+function longerOf(oneMs: number | undefined, otherMs: number | undefined): number | undefined {
+  return oneMs === undefined ? otherMs : Math.max(oneMs, otherMs ?? 0);
 }

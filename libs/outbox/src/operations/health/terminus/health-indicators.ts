@@ -1,0 +1,109 @@
+import { Inject, Injectable, Optional } from '@nestjs/common';
+import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
+import * as terminus from '@nestjs/terminus';
+import { describeError } from '../../../core/support/errors/describe-error.js';
+import { explainHealth, type HealthThresholds } from '../destination-health.js';
+import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { InboxHealthService } from '../inbox-health.service.js';
+
+/** Terminus 10 does not export `HealthIndicatorService`, and later versions need not export `HealthCheckError`. */
+const exported: Partial<Pick<typeof terminus, 'HealthIndicatorService'>> & {
+  readonly HealthCheckError?: new (message: string, causes: unknown) => Error;
+} = { ...terminus };
+
+/** The injection token of Terminus's service. Under Terminus 10 nothing provides it. */
+export const INDICATOR_SERVICE = exported.HealthIndicatorService ?? Symbol('HealthIndicatorService');
+
+type Report<Key extends string> = (details: Record<string, unknown>) => terminus.HealthIndicatorResult<Key>;
+
+interface IndicatorSession<Key extends string> {
+  readonly up: Report<Key>;
+  readonly down: Report<Key>;
+  readonly degraded?: Report<Key>;
+}
+
+/** Reports a status in the way that the installed version of Terminus expects. */
+export function indicatorSession<Key extends string>(
+  service: terminus.HealthIndicatorService | undefined,
+  key: Key,
+): IndicatorSession<Key> {
+  if (service !== undefined) return service.check(key);
+  const result = (status: 'up' | 'down', details: object) =>
+    ({ [key]: { ...details, status } }) as terminus.HealthIndicatorResult<Key>; // A computed key widens to string.
+  return {
+    up: (details) => result('up', details),
+    down: (details) => {
+      if (exported.HealthCheckError === undefined) return result('down', details);
+      // Terminus 10 recognizes a failed check by this error.
+      throw new exported.HealthCheckError(`${key} is down`, result('down', details));
+    },
+  };
+}
+
+/** The reasons for an unhealthy status, keyed by destination name, `the relay` or `the database`. */
+interface Details {
+  readonly [destination: string]: string;
+}
+
+/**
+ * Health indicator for `@nestjs/terminus`. It is `down` if due events are not being delivered, the WAL relay has no
+ * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, failing
+ * endpoints, or a failing, undecided or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up`
+ * with the same details.
+ */
+@Injectable()
+export class OutboxHealthIndicator {
+  constructor(
+    private readonly health: OutboxHealthService,
+    @Optional() @Inject(INDICATOR_SERVICE) private readonly indicators?: HealthIndicatorService,
+  ) {}
+
+  /** @throws ConfigurationError for thresholds out of bounds. Terminus 10 also receives `down` as a `HealthCheckError`. */
+  async isHealthy<const Key extends string>(
+    key: Key,
+    thresholds: HealthThresholds = {},
+  ): Promise<HealthIndicatorResult<Key>> {
+    const indicator = indicatorSession(this.indicators, key);
+    let health: OutboxHealth;
+    try {
+      health = await this.health.check(thresholds);
+    } catch (error) {
+      return indicator.down({ message: describeError(error) });
+    }
+    const details = detailsOf(health);
+    if (health.status === 'down') return indicator.down(details);
+    if (health.status === 'degraded' && indicator.degraded) return indicator.degraded(details);
+    return indicator.up(details);
+  }
+}
+
+function detailsOf({ destinations, relay, database }: OutboxHealth): Details {
+  const unwell = destinations.filter(({ status }) => status !== 'up');
+  return {
+    ...Object.fromEntries(unwell.map((health) => [health.destination, explainHealth(health)])),
+    ...(database !== undefined && { 'the database': database }),
+    ...(relay?.status === 'down' && { 'the relay': relay.reasons.join('; ') }),
+  };
+}
+
+/**
+ * Health indicator for `@nestjs/terminus` that reports the consumers of this process. Before Terminus 12.1, `degraded` is
+ * reported as `up` with the same details.
+ */
+@Injectable()
+export class InboxHealthIndicator {
+  constructor(
+    private readonly health: InboxHealthService,
+    @Optional() @Inject(INDICATOR_SERVICE) private readonly indicators?: HealthIndicatorService,
+  ) {}
+
+  /** Returns the result of `InboxHealthService.check()` under the given key. */
+  isHealthy<const Key extends string>(key: Key): HealthIndicatorResult<Key> {
+    const { status, reasons, ignored } = this.health.check();
+    const indicator = indicatorSession(this.indicators, key);
+    if (status === 'up') return indicator.up({ ignored });
+    const details = { reasons, ignored };
+    if (status === 'down') return indicator.down(details);
+    return indicator.degraded ? indicator.degraded(details) : indicator.up(details);
+  }
+}
