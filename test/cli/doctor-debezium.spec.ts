@@ -3,7 +3,7 @@ import type pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { diagnose } from '../../libs/outbox/src/operations/doctor/examine.js';
-import { examinedAt } from '../../libs/outbox/src/operations/doctor/examined-at.js';
+import { examinedAt } from '../../libs/outbox/src/operations/doctor/examined.js';
 import type { Finding } from '../../libs/outbox/src/operations/doctor/finding.js';
 import { serverVersion, type TestDatabase } from '../support/database.js';
 import { connectWalSender, dropSlots, type LogicalServer, startLogicalServer } from '../support/logical-server.js';

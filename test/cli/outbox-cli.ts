@@ -60,7 +60,7 @@ export async function outboxHere(
     out: (written) => {
       out += written;
     },
-    say: (said) => {
+    log: (said) => {
       err += `${said}\n`;
     },
     showProgress: () => undefined,

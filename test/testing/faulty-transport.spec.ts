@@ -2,7 +2,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { FaultyTransport } from 'nestjs-transactional-outbox/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Transport } from '../../libs/outbox/src/core/transport/transport.js';
-import { sampleEvent, sampleSteps } from '../../libs/outbox/src/testing/transport-contract/sample-events.js';
+import { sampleEvent, sampleSteps } from '../../libs/outbox/src/testing/transport-contract/assertions.js';
 
 const idsOf = (memory: MemoryTransport): string[] => memory.received.map(({ envelope }) => envelope.id);
 const idOf = (event: { envelope: { id: string } }): string => event.envelope.id;

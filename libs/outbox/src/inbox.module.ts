@@ -58,16 +58,15 @@ import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
 import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
 import { inboxDatabaseOf } from './operations/choose-inbox-database.js';
-import { checkInboxAtStart } from './operations/doctor/check-at-start.js';
-import { examinedAt } from './operations/doctor/examined-at.js';
-import { examinedInbox } from './operations/doctor/examined-inbox.js';
-import { inboxErasure } from './operations/erasure/inbox-erasure.js';
+import { checkInboxAtStart } from './operations/doctor/examine.js';
+import { examinedAt, examinedInbox } from './operations/doctor/examined.js';
+import { inboxErasure } from './operations/erasure/message-erasure.js';
 import { InboxBacklogService } from './operations/health/inbox-backlog.service.js';
 import { InboxHealthService } from './operations/health/inbox-health.service.js';
 import { ParkedMessageService } from './operations/parked-messages/parked-message.service.js';
-import { repairAtStart } from './operations/recovery/repair-at-start.js';
+import { repairAtStart } from './operations/recovery/obstacles.js';
 import { InboxRetentionService } from './operations/retention/inbox-retention.service.js';
-import { InboxRetentionLoop } from './operations/retention/inbox-retention-loop.js';
+import { inboxRetentionLoop, RetentionLoop } from './operations/retention/retention-loop.js';
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('InboxModule:options');
@@ -165,8 +164,8 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       ({ database, options }) => new InboxRetentionService(database.retention, options.dedupeWindowMs),
     ),
     provide(
-      InboxRetentionLoop,
-      ({ options, order }, service: InboxRetentionService) => new InboxRetentionLoop(service, options.retention, order),
+      RetentionLoop,
+      ({ options, order }, service: InboxRetentionService) => inboxRetentionLoop(service, options.retention, order),
       [retention],
     ),
     provide(outboxToken(InboxBacklogService, dataSource), ({ database }) => new InboxBacklogService(database.backlog)),

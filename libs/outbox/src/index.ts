@@ -66,8 +66,12 @@ export type { BackgroundOptions, OnOutboxEventOptions } from './core/inbox/nest/
 export { OnOutboxEvent } from './core/inbox/nest/on-outbox-event.decorator.js';
 export { InboxAttempt, InboxEnvelope, InboxEvent, InboxTransaction } from './core/inbox/nest/parameter.decorators.js';
 export { InProcessContext } from './core/listeners/listener.js';
-export type { ErasureRequest } from './core/manual-changes/erasure-request.js';
-export type { ErasedEvents, ErasedMessages, InboxErasureResult } from './core/manual-changes/event-erasure.js';
+export type {
+  ErasedEvents,
+  ErasedMessages,
+  ErasureRequest,
+  InboxErasureResult,
+} from './core/manual-changes/event-erasure.js';
 export type { ManualChange } from './core/manual-changes/manual-change.js';
 export {
   type InboxMigrationOptions,
@@ -142,10 +146,12 @@ export { nestClientSource } from './formats/sources/nest-client-source.js';
 export { standardWebhooksSource } from './formats/sources/standard-webhooks-source.js';
 export { enableInboxRoutes } from './http/routes/enable-inbox-routes.js';
 export { InboxModule, type InboxOptionsFactory, InjectInbox } from './inbox.module.js';
-export { OperationLogService } from './operations/audit/operation-log.service.js';
-export type { Operation } from './operations/audit/operation-store.js';
-export { BlockedKeyService } from './operations/dead-letters/blocked-key.service.js';
-export type { BlockedKey, BlockedKeyFilter } from './operations/dead-letters/blocked-key-store.js';
+export { type Operation, OperationLogService } from './operations/audit/operation-log.service.js';
+export {
+  type BlockedKey,
+  type BlockedKeyFilter,
+  BlockedKeyService,
+} from './operations/dead-letters/blocked-key.service.js';
 export { DeadLetterService, type RedriveOptions } from './operations/dead-letters/dead-letter.service.js';
 export type {
   AttemptRecord,
@@ -153,9 +159,11 @@ export type {
   DeadLetterDetails,
   DeadLetterFilter,
 } from './operations/dead-letters/dead-letter-store.js';
-export { DestinationService } from './operations/destinations/destination.service.js';
-export type { DestinationState } from './operations/destinations/destination-store.js';
-export type { FailingEndpoint } from './operations/destinations/failing-endpoint.js';
+export {
+  DestinationService,
+  type DestinationState,
+  type FailingEndpoint,
+} from './operations/destinations/destination.service.js';
 export { BacklogService, type DestinationBacklog } from './operations/health/backlog.service.js';
 export type {
   DestinationCondition,
@@ -177,21 +185,25 @@ export {
   type PartitionOptions,
   PartitionService,
 } from './operations/partitions/partition.service.js';
-export type { PartitionContents } from './operations/partitions/partition-store.js';
-export { type ReplayOptions, ReplayService } from './operations/replay/replay.service.js';
-export type { ReplayFilter, ReplayPreview } from './operations/replay/replay-store.js';
+export type { PartitionContents } from './operations/partitions/postgres-partition-store.js';
+export {
+  type ReplayFilter,
+  type ReplayOptions,
+  type ReplayPreview,
+  ReplayService,
+} from './operations/replay/replay.service.js';
 export {
   type InboxPrunedRows,
   type InboxPruneOptions,
   InboxRetentionService,
 } from './operations/retention/inbox-retention.service.js';
 export {
+  type PrunedRows,
   type RetentionOptions,
   type RetentionPolicy,
   type RetentionReport,
   RetentionService,
 } from './operations/retention/retention.service.js';
-export type { PrunedRows } from './operations/retention/retention-store.js';
 export { EventLogService } from './operations/search/event-log.service.js';
 export type {
   ConsumerOutcome,

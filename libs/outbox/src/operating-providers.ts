@@ -11,7 +11,7 @@ import { OutboxGauges } from './operations/health/outbox-gauges.js';
 import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './operations/operations.js';
 import { PartitionService } from './operations/partitions/partition.service.js';
 import { RetentionService } from './operations/retention/retention.service.js';
-import { RetentionLoop } from './operations/retention/retention-loop.js';
+import { outboxRetentionLoop, RetentionLoop } from './operations/retention/retention-loop.js';
 import { PostgresRelayControl } from './wal/control/postgres-relay-control.js';
 
 const OPERATIONS = Symbol('OutboxModule:operations');
@@ -89,7 +89,7 @@ export function operatingProviders(
         retention: RetentionService,
         { retention: policy, dispatcher }: ResolvedOptions,
         shutdown: ShutdownOrder,
-      ) => new RetentionLoop(retention, dispatcher.enabled ? policy : undefined, shutdown),
+      ) => outboxRetentionLoop(retention, dispatcher.enabled ? policy : undefined, shutdown),
       inject: [outboxToken(RetentionService, dataSource), OPTIONS, ShutdownOrder],
     },
   ];

@@ -8,8 +8,8 @@ import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tabl
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/scheduled/scheduled.sql.js';
-import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/checks/orphans.js';
-import { examinedAt } from '../../../libs/outbox/src/operations/doctor/examined-at.js';
+import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/delivery-checks.js';
+import { examinedAt } from '../../../libs/outbox/src/operations/doctor/examined.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { explain } from '../../support/query-plan.js';
 import { ItemSold, Mail, sell, useApplications } from '../listeners/listener-app.js';
@@ -56,7 +56,7 @@ it('events that are scheduled for a renamed listener are reported at startup, an
   expect((await outboxHere(['doctor', '--url', urlOf(app)])).out).toContain('events are queued or scheduled for mail');
   // The CLI has the options, but cannot discover the listeners.
   const examined = examinedAt(app.get(DataSource), { names, options: resolveOptions(automatic()) });
-  expect(await orphansCheck.look(examined)).toMatchObject({
+  expect(await orphansCheck.inspect(examined)).toMatchObject({
     status: 'warning',
     found: expect.stringContaining('mail'),
   });

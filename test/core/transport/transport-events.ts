@@ -1,7 +1,7 @@
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import type { PublishOutcome } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../../libs/outbox/src/core/transport/transport.js';
-import { sampleEvent } from '../../../libs/outbox/src/testing/transport-contract/sample-events.js';
+import { sampleEvent } from '../../../libs/outbox/src/testing/transport-contract/assertions.js';
 
 /** An unordered `order.placed` of its own order, unless told otherwise. */
 export function outgoingEvent(envelope: Partial<EventEnvelope> = {}, attempt = 1): OutgoingEvent {

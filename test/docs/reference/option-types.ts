@@ -11,7 +11,7 @@ import { resolveSqsOptions } from '../../../libs/outbox/src/brokers/sqs/sqs-tran
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/resolve-inbox-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/core/transaction/connection/database-timeout.js';
-import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/resolve-dashboard-options.js';
+import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/dashboard-options.js';
 import { resolveHttpOptions } from '../../../libs/outbox/src/http/transport/http-transport-options.js';
 import { MemoryTransport } from '../../../libs/outbox/src/testing/memory/index.js';
 

@@ -102,7 +102,7 @@ describe('partitioning the event log', { timeout: 60_000 }, () => {
 
   it('maintain() drops the bound constraint of an interrupted run, which would reject events a week later', async () => {
     await emit();
-    expect(await conversion().promise(Date.now() + 7 * DAY_MS, 1000)).toEqual({ isOurs: true, result: 'promised' });
+    expect(await conversion().addBound(Date.now() + 7 * DAY_MS, 1000)).toEqual({ isOurs: true, result: 'promised' });
     expect(await query(CONSTRAINTS)).toEqual([{ conname: 'outbox_partition_bound' }]);
     expect(await partitions.maintain()).toMatchObject({ isPartitioned: false, yielded: false });
     expect(await query(CONSTRAINTS)).toEqual([]);
@@ -111,9 +111,9 @@ describe('partitioning the event log', { timeout: 60_000 }, () => {
   it('does not swap the tables if the bound constraint is unvalidated or belongs to another attempt', async () => {
     await emit();
     const until = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 7 * DAY_MS;
-    await conversion().promise(until, 1000);
+    await conversion().addBound(until, 1000);
     expect(await conversion().swap(until, 1000)).toEqual({ isOurs: true, result: 'not prepared' });
-    await conversion().prove(1000);
+    await conversion().validateBound(1000);
     expect(await conversion().swap(until + DAY_MS, 1000)).toEqual({ isOurs: true, result: 'not prepared' });
     expect(await conversion().swap(until, 1000)).toEqual({ isOurs: true, result: 'partitioned' });
   });

@@ -3,9 +3,11 @@ import { RetentionService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { mustPartitionStaySql } from '../../../libs/outbox/src/operations/partitions/drop-partition.sql.js';
-import { pruneEventsSql } from '../../../libs/outbox/src/operations/retention/prune.sql.js';
-import { pruneProcessedEventsSql } from '../../../libs/outbox/src/operations/retention/prune-processed-events.sql.js';
+import { mustPartitionStaySql } from '../../../libs/outbox/src/operations/partitions/partitions.sql.js';
+import {
+  pruneEventsSql,
+  pruneProcessedEventsSql,
+} from '../../../libs/outbox/src/operations/retention/retention.sql.js';
 import { emitConstantly } from '../../support/constant-emits.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';

@@ -3,8 +3,8 @@ import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
-import { ERASE_OPERATIONS, eraseOperationsSql } from '../../../libs/outbox/src/operations/erasure/erase-traces.sql.js';
-import { searchEventsSql } from '../../../libs/outbox/src/operations/search/search-events.sql.js';
+import { ERASE_OPERATIONS, eraseOperationsSql } from '../../../libs/outbox/src/operations/erasure/erase-events.sql.js';
+import { SEARCH_EVENTS, searchEventsSql } from '../../../libs/outbox/src/operations/search/search-events.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { explain } from '../../support/query-plan.js';
@@ -143,16 +143,16 @@ describe('a canceled event', () => {
       analyze outbox_delivery_operation`);
     const names = outboxNames('public', resolveTables());
     const statement = searchEventsSql(names, 'canceled');
-    const searches: Record<string, Record<number, string>> = {
+    const searches: Record<string, Record<string, string>> = {
       newest: {},
-      eventId: { 1: id },
-      aggregateId: { 3: 'A' },
-      correlationId: { 8: id, 9: id },
-      causationId: { 10: id },
+      eventId: { eventId: id },
+      aggregateId: { aggregateId: 'A' },
+      correlationId: { correlationId: id },
+      causationId: { causationId: id },
     };
     for (const [name, given] of Object.entries(searches)) {
-      const parameters: Record<number, string> = { ...given, 15: '6' };
-      const values = Array.from({ length: 18 }, (_, index) => parameters[index + 1]);
+      const page = { afterTime: null, afterId: null, from: null, parkedIds: null, limit: 6 };
+      const values = SEARCH_EVENTS.values(given, { ...page, rootEventId: given.correlationId });
       expect.soft((await explain(app.database.url, statement, values)).buffers, name).toBeLessThan(100);
     }
     const erased = { aggregateType: 'order', aggregateId: 'A', eventIds: [], deliveryIds: [], endpoints: [] };

@@ -1,7 +1,7 @@
 import { hostname, userInfo } from 'node:os';
 import type { ManualChange } from '../core/manual-changes/manual-change.js';
-import type { Answer } from './answer.js';
 import { Failure, UsageError } from './cli-error.js';
+import type { CommandResult } from './command.js';
 import type { Terminal } from './terminal.js';
 
 export interface ChangeOptions {
@@ -17,7 +17,7 @@ export interface RecordedChangeOptions extends ChangeOptions {
 /** What a command is about to do. */
 export interface Plan {
   /** A sentence: `Redrive 3 dead letters.` */
-  readonly says: string;
+  readonly summary: string;
   /** What people look at before they decide. */
   readonly details?: string;
   /** For machines, and what a dry run answers. */
@@ -29,32 +29,32 @@ export interface Plan {
  *
  * @throws UsageError when there is nobody to ask; Failure when the answer is no. Nothing was done then.
  */
-export async function approved(
+export async function runConfirmed(
   plan: Plan,
   { yes, dryRun }: ChangeOptions,
   terminal: Terminal,
-  perform: () => Promise<Answer>,
-): Promise<Answer> {
+  perform: () => Promise<CommandResult>,
+): Promise<CommandResult> {
   const details = plan.details === undefined ? '' : `${plan.details}\n\n`;
-  if (dryRun) return { data: { dryRun: true, ...plan.data }, text: `${details}Dry run: ${plan.says}` };
+  if (dryRun) return { data: { dryRun: true, ...plan.data }, text: `${details}Dry run: ${plan.summary}` };
   if (yes) return perform();
-  if (details !== '') terminal.say(details.trimEnd());
+  if (details !== '') terminal.log(details.trimEnd());
   if (!terminal.isInteractive) {
-    throw new UsageError(`${plan.says} Pass --yes to confirm without a terminal. Nothing was changed.`);
+    throw new UsageError(`${plan.summary} Pass --yes to confirm without a terminal. Nothing was changed.`);
   }
-  if (!(await terminal.ask(`${plan.says} Continue?`))) throw new Failure('Nothing was changed.');
+  if (!(await terminal.ask(`${plan.summary} Continue?`))) throw new Failure('Nothing was changed.');
   return perform();
 }
 
 /** @throws UsageError without a reason. A dry run needs none. */
-export function changeBy({ by, reason, dryRun }: RecordedChangeOptions): ManualChange {
+export function manualChangeOf({ by, reason, dryRun }: RecordedChangeOptions): ManualChange {
   if (!reason?.trim() && !dryRun) {
     throw new UsageError('--reason is missing: the audit log requires it. Nothing was changed.');
   }
-  return { by: by ?? whoIsHere(), reason: reason ?? 'dry run' };
+  return { by: by ?? defaultOperator(), reason: reason ?? 'dry run' };
 }
 
-function whoIsHere(): string {
+function defaultOperator(): string {
   return `${userNameOrId()}@${hostname()}`.slice(0, 200);
 }
 

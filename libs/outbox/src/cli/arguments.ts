@@ -1,8 +1,8 @@
-import { InvalidArgumentError } from 'commander';
-import { parseCount } from '../operations/input/parse-count.js';
-import { parseDuration } from '../operations/input/parse-duration.js';
-import { parseTime } from '../operations/input/parse-time.js';
-import { InvalidInput } from '../operations/input/typed-text.js';
+import { type Command, InvalidArgumentError } from 'commander';
+import { CONDITIONS } from '../core/manual-changes/filters.js';
+import { parseDuration, parseTime } from '../operations/input/parse-time.js';
+import { InvalidInput, parseCount } from '../operations/input/typed-text.js';
+import { UsageError } from './cli-error.js';
 
 export function wholeNumber(min: number, max: number): (text: string) => number {
   return optionParser((text) => parseCount(text, min, max));
@@ -31,4 +31,38 @@ function optionParser<Value>(parse: (text: string) => Value): (text: string) => 
       throw error instanceof InvalidInput ? new InvalidArgumentError(`It ${error.message}`) : error;
     }
   };
+}
+
+/** For a command that changes something which is written down. */
+export function withRecordedChange(command: Command): Command {
+  return withChange(command)
+    .option('--reason <text>', 'reason for the audit log')
+    .option('--by <name>', 'operator for the audit log (default: user@host)');
+}
+
+export function withChange(command: Command): Command {
+  for (const key of Object.keys(CONDITIONS)) rejectSecondValue(command, key.replaceAll(/[A-Z]/g, '-$&').toLowerCase());
+  return command.option('--yes', 'skip the confirmation').option('--dry-run', 'preview the change');
+}
+
+/** The parser would keep only the last value, and the change would ignore the others. */
+function rejectSecondValue(command: Command, flag: string): void {
+  const values = new Set<string>();
+  command.on(`option:${flag}`, (value: string) => {
+    values.add(value);
+    if (values.size === 1) return;
+    throw new UsageError(`--${flag} accepts one value. Run the command once for each. Nothing was changed.`);
+  });
+}
+
+export function withLimit(command: Command): Command {
+  return command.option('--limit <count>', 'maximum number of results', wholeNumber(1, 10_000), 100);
+}
+
+export function withRate(command: Command): Command {
+  return command.option('--per-second <count>', 'maximum events per second', wholeNumber(1, 10_000));
+}
+
+export function withAll(command: Command): Command {
+  return command.option('--all', 'select everything that exists now');
 }

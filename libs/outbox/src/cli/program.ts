@@ -1,24 +1,25 @@
-import { Command } from 'commander';
+import { inspect } from 'node:util';
+import { Command, CommanderError } from 'commander';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { OutboxError } from '../core/support/errors/outbox-error.js';
+import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { addRelay } from '../wal/cli/relay.js';
-import type { Shelf } from './command.js';
+import { CliError } from './cli-error.js';
+import type { CommandContext } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
+import { addEndpoints, addPauseAndResume } from './commands/destinations.js';
 import { addDoctor } from './commands/doctor.js';
-import { addEndpoints } from './commands/endpoints.js';
 import { addErase } from './commands/erase.js';
 import { addEvents } from './commands/events.js';
 import { addFailures } from './commands/failures.js';
 import { addInbox } from './commands/inbox.js';
 import { addInit } from './commands/init.js';
 import { addKeys } from './commands/keys.js';
-import { addMigrate } from './commands/migrate.js';
+import { addRepair, addRetention } from './commands/maintenance.js';
 import { addOperations } from './commands/operations.js';
-import { addPauseAndResume } from './commands/pause.js';
-import { addRepair } from './commands/repair.js';
 import { addReplay } from './commands/replay.js';
-import { addRetention } from './commands/retention.js';
-import { addSql } from './commands/sql.js';
+import { addMigrate, addSql } from './commands/schema.js';
 import { addStatus } from './commands/status.js';
-import { describeTrace, explain } from './explain.js';
 import type { Terminal } from './terminal.js';
 
 const EXIT_CODES = `
@@ -26,33 +27,33 @@ Exit codes: 0 success, 1 failure or a problem found, 2 invalid arguments or conf
 
 /** @returns the exit code. Never rejects. */
 export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
-  let isWrong = false;
+  let hasProblem = false;
   const program = new Command('outbox')
     .description('inspect and manage an outbox and its inbox')
     .exitOverride()
-    .configureOutput({ writeOut: terminal.out, writeErr: (text) => terminal.say(text.trimEnd()) })
+    .configureOutput({ writeOut: terminal.out, writeErr: (text) => terminal.log(text.trimEnd()) })
     .showHelpAfterError('Use --help for usage.')
     .addHelpText('after', EXIT_CODES);
-  const shelf: Shelf = {
+  const cli: CommandContext = {
     program,
     terminal,
-    onWrong: () => {
-      isWrong = true;
+    onProblem: () => {
+      hasProblem = true;
     },
   };
-  for (const add of COMMANDS) add(shelf);
+  for (const add of COMMANDS) add(cli);
   try {
     await program.parseAsync(args, { from: 'user' });
-    return isWrong ? 1 : 0;
+    return hasProblem ? 1 : 0;
   } catch (error) {
-    const { sentence, exitCode } = explain(error);
-    if (sentence !== undefined) terminal.say(`outbox: ${sentence}`);
-    if (sentence !== undefined && args.includes('--verbose')) terminal.say(describeTrace(error));
+    const { message, exitCode } = explain(error);
+    if (message !== undefined) terminal.log(`outbox: ${message}`);
+    if (message !== undefined && args.includes('--verbose')) terminal.log(inspect(error));
     return exitCode;
   }
 }
 
-const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
+const COMMANDS: readonly ((cli: CommandContext) => void)[] = [
   addInit,
   addStatus,
   addDoctor,
@@ -72,3 +73,23 @@ const COMMANDS: readonly ((shelf: Shelf) => void)[] = [
   addMigrate,
   addSql,
 ];
+
+export interface Explanation {
+  /** Undefined when it has been said. */
+  readonly message: string | undefined;
+  readonly exitCode: 0 | 1 | 2;
+}
+
+/** Whatever ended a command, in one sentence. */
+export function explain(error: unknown): Explanation {
+  // The parser has said what is wrong, or has shown the help that was asked for.
+  if (error instanceof CommanderError) return { message: undefined, exitCode: error.exitCode === 0 ? 0 : 2 };
+  if (error instanceof CliError) return { message: error.message, exitCode: error.exitCode };
+  if (error instanceof ConfigurationError) return { message: error.message, exitCode: 2 };
+  if (error instanceof OutboxError) return { message: `${error.message}${causeOf(error)}`, exitCode: 1 };
+  return { message: `command failed: ${describeError(error)}. Use --verbose for a stack trace.`, exitCode: 1 };
+}
+
+function causeOf({ cause }: OutboxError): string {
+  return cause === undefined ? '' : ` (${describeError(cause)})`;
+}

@@ -1,11 +1,39 @@
+import type { Command } from 'commander';
+import { CONDITIONS, ConditionKey } from '../core/manual-changes/filters.js';
+import { dedupeWarning } from '../operations/dedupe-warning.js';
+import { parseCause, parseIds } from '../operations/input/typed-text.js';
+import { durationMs, moment, withAll, withRecordedChange } from './arguments.js';
 import { UsageError } from './cli-error.js';
-import type { OutboxServices } from './services.js';
-import type { Session } from './session.js';
+import type { Invocation } from './command.js';
+import type { OutboxServices, Session } from './session.js';
 
-/** What was given of a filter; empty when nothing was. */
-export function givenOf<Filter extends object>(filter: Filter): Partial<Filter> {
-  const given = Object.entries(filter).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(given) as Partial<Filter>; // some of its own entries
+/** Adds the flags of these conditions. */
+export function withFilter(command: Command, keys: readonly ConditionKey[]): Command {
+  for (const [key, { type, flag }] of Object.entries(CONDITIONS)) {
+    if (flag === undefined || !keys.some((wanted) => wanted === key)) continue;
+    if (type === 'time') command.option(...flag, moment);
+    else if (key === 'cause') command.option(...flag, parseCause);
+    else command.option(...flag);
+  }
+  return command;
+}
+
+/** Adds the flags of an audited change that applies to a filter or to `--all`. */
+export function withSelection(command: Command, keys: readonly ConditionKey[]): Command {
+  return withAll(withRecordedChange(withFilter(command, keys)));
+}
+
+/** The conditions that were given, from the flags and the ids among the arguments. */
+export function filterOf<Options extends object, Key extends ConditionKey>(
+  keys: readonly Key[],
+  options: Options,
+  ids: readonly string[] = [],
+): Pick<Options, Key & keyof Options> {
+  const entries = keys.map((key) => {
+    if (key !== 'ids' && key !== 'eventIds') return [key, Reflect.get(options, key)];
+    return [key, ids.length === 0 ? undefined : parseIds(ids, key === 'ids' ? 'row' : 'event')];
+  });
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
 /**
@@ -39,4 +67,25 @@ export async function requireKnownDestination(
   if (known.has(destination)) return;
   const names = [...known].sort().join(', ') || 'none yet';
   throw new UsageError(`${JSON.stringify(destination)} is not a destination. Known destinations: ${names}.`);
+}
+
+export interface DedupeWindowOptions {
+  readonly dedupeWindow?: number;
+}
+
+export function withDedupeWindow(command: Command): Command {
+  return command.option(
+    '--dedupe-window <duration>',
+    'warn about older events (default: that of the configured inbox, or 30d)',
+    durationMs,
+  );
+}
+
+/** Writes to standard error, so that the warning also appears with --yes and --json. */
+export function warnAboutAge(
+  { session, options, terminal }: Pick<Invocation<DedupeWindowOptions>, 'session' | 'options' | 'terminal'>,
+  times: readonly (Date | undefined)[],
+): void {
+  const warning = dedupeWarning(times, options.dedupeWindow ?? session.config?.inbox?.dedupeWindowMs);
+  if (warning !== undefined) terminal.log(warning);
 }

@@ -1,21 +1,28 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
+import { DataSourceClient } from '../core/database/data-source-client.js';
 import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
+import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/resolve-inbox-options.js';
 import { outboxComponent } from '../core/schema/outbox-component.js';
 import type { SchemaComponent } from '../core/schema/schema-component.js';
 import { readVersion } from '../core/schema/schema-guard.js';
+import { describeError } from '../core/support/errors/describe-error.js';
+import { Signal } from '../core/support/runtime/signal.js';
 import { type InboxDatabase, inboxDatabaseOf } from '../operations/choose-inbox-database.js';
-import { schemaVerdict } from '../operations/doctor/checks/schema-verdict.js';
-import { DatabaseInspection } from '../operations/doctor/inspection/database-inspection.js';
+import { DatabaseInspection } from '../operations/doctor/database-inspection.js';
+import { checkSchemaVersion } from '../operations/doctor/schema-checks.js';
+import { readVitalSigns, type VitalSigns } from '../operations/health/vital-signs.js';
+import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
+import { TableRecovery } from '../operations/recovery/table-recovery.js';
+import { outboxTables } from '../operations/recovery/table-set.js';
+import { RestoredEvents } from '../wal/reader/queue-unread.js';
 import { Failure, UsageError } from './cli-error.js';
-import { connect } from './configuration/connect.js';
+import { connect, withUrl } from './configuration/connect.js';
 import { databaseIn, readEnvFile } from './configuration/env-file.js';
 import { connectionOptionsOf, loadConfig } from './configuration/load-config.js';
 import type { OutboxConfig } from './configuration/outbox-config.js';
-import { withUrl } from './configuration/with-url.js';
-import { type OutboxServices, outboxServices } from './services.js';
 import type { Terminal } from './terminal.js';
 
 export interface ConnectionOptions {
@@ -105,7 +112,7 @@ export class Session {
     const names = this.outboxNames;
     const dataSource = await this.postgres();
     await requireTables(dataSource, outboxComponent(names));
-    this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.say(text));
+    this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.log(text));
     return this.services;
   }
 
@@ -153,7 +160,7 @@ export class Session {
   }
 
   async end(): Promise<void> {
-    await this.services?.settle();
+    await this.services?.wakeDispatchers();
     await this.opened?.destroy();
   }
 
@@ -167,6 +174,55 @@ export class Session {
 }
 
 async function requireTables(dataSource: DataSource, component: SchemaComponent): Promise<void> {
-  const { status, found, advice } = schemaVerdict(component, await readVersion(dataSource, component));
+  const { status, found, advice } = checkSchemaVersion(component, await readVersion(dataSource, component));
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
+}
+
+/** Without a configuration, the tables decide. If there are none, reading the outbox reports that. */
+export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
+  const { outbox, inbox } = session.config ?? {};
+  if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
+  const dataSource = await session.dataSource();
+  const hasInbox = (await readVersion(dataSource, (await session.inboxDatabase()).component)).version > 0;
+  if (!hasInbox || outbox !== undefined) return { hasOutbox: true, hasInbox };
+  const hasOutbox =
+    dataSource.options.type === 'postgres' &&
+    (await readVersion(dataSource, outboxComponent(session.outboxNames))).version > 0;
+  return { hasOutbox, hasInbox };
+}
+
+/** The services of an outbox without its application. */
+export interface OutboxServices extends OutboxOperations {
+  readonly database: DatabaseInspection;
+  /** For `status`, whose thresholds may exceed the bounds of the health service. */
+  vitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]>;
+  readonly recovery: TableRecovery;
+  readonly restoredEvents: RestoredEvents;
+  /** Resolves when the dispatchers have been told of what they have to do, or could not be. */
+  wakeDispatchers(): Promise<void>;
+}
+
+export function outboxServices(
+  dataSource: DataSource,
+  names: OutboxNames,
+  options: ResolvedOptions | undefined,
+  log: (text: string) => void,
+): OutboxServices {
+  const client = new DataSourceClient(dataSource);
+  const announced = new Set<string>();
+  const emitted = new Signal<string>((error) => log(describeError(error)));
+  emitted.subscribe((destination) => announced.add(destination));
+  return {
+    ...createOutboxOperations({ dataSource, names, destinations: [...(options?.destinations.keys() ?? [])], emitted }),
+    database: new DatabaseInspection(dataSource),
+    vitalSigns: (destinations) => readVitalSigns(client, names, destinations),
+    recovery: new TableRecovery(dataSource, outboxTables(names)),
+    restoredEvents: new RestoredEvents(client, names),
+    async wakeDispatchers() {
+      if (announced.size === 0) return;
+      await notifyDestinations(client, wakeUpChannel(names), [...announced]).catch((error: unknown) =>
+        log(`The dispatchers were not woken (${describeError(error)}); they find the events at their next poll.`),
+      );
+    },
+  };
 }

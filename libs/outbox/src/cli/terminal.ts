@@ -12,7 +12,7 @@ export interface Terminal {
   /** Aborted by Ctrl-C. */
   readonly signal: AbortSignal;
   out(text: string): void;
-  say(text: string): void;
+  log(text: string): void;
   /** Writes over the last one; an empty text ends it. */
   showProgress(text: string): void;
   /** True for yes. */
@@ -30,7 +30,7 @@ export function processTerminal(): Terminal {
     showsProgress: process.stderr.isTTY === true,
     signal: stop.signal,
     out: (text) => void process.stdout.write(text),
-    say: (text) => void process.stderr.write(`${text}\n`),
+    log: (text) => void process.stderr.write(`${text}\n`),
     showProgress: (text) => {
       if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
       else if (text !== '') process.stderr.write(`${text}\n`);
@@ -44,12 +44,25 @@ async function askOn(question: string, signal: AbortSignal): Promise<boolean> {
   const lines = createInterface({ input: process.stdin, output: process.stderr });
   const ended = once(lines, 'close').then(() => 'no');
   try {
-    const answer = await Promise.race([lines.question(`${question} [y/N] `, { signal }), ended]);
-    return /^y(es)?$/i.test(answer.trim());
+    const reply = await Promise.race([lines.question(`${question} [y/N] `, { signal }), ended]);
+    return /^y(es)?$/i.test(reply.trim());
   } catch (error) {
     if (error instanceof Error && error.name === 'AbortError') return false;
     throw error;
   } finally {
     lines.close();
   }
+}
+
+export interface ProgressOptions {
+  readonly progress?: boolean;
+}
+
+/** Says how far long work has come, where somebody watches or asked for it. `end` leaves the line clean. */
+export function progressReporter(
+  terminal: Terminal,
+  { progress }: ProgressOptions,
+): { readonly show: (text: string) => void; readonly end: () => void } {
+  if (!terminal.showsProgress && !progress) return { show: () => undefined, end: () => undefined };
+  return { show: (text) => terminal.showProgress(text), end: () => terminal.showProgress('') };
 }

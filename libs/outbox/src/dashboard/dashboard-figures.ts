@@ -1,9 +1,11 @@
-import type { DestinationState } from '../operations/destinations/destination-store.js';
+import type { DestinationState } from '../operations/destinations/destination.service.js';
 import type { DestinationBacklog } from '../operations/health/backlog.service.js';
 import type { DestinationHealth } from '../operations/health/destination-health.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
-import { type DestinationStatus, statusOf } from './destination-status.js';
+
+/** A pause comes first because it explains the others. */
+const LABELS = ['paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;
 
 /** What one card of the page shows. */
 export interface DestinationFigures {
@@ -53,8 +55,8 @@ export class DashboardFigures {
     const { destinations: checked, database } = await health.check(this.limits, backlogs);
     const names = new Set([...states, ...backlogs, ...checked].map(({ destination }) => destination));
     const figures = [...names].sort().map((name) => {
-      const isIt = (one: { readonly destination: string }): boolean => one.destination === name;
-      return this.figuresOf(name, checked.find(isIt), states.find(isIt), backlogs.find(isIt));
+      const hasName = (one: { readonly destination: string }): boolean => one.destination === name;
+      return this.figuresOf(name, checked.find(hasName), states.find(hasName), backlogs.find(hasName));
     });
     return { destinations: figures, database };
   }
@@ -86,4 +88,52 @@ export class DashboardFigures {
       pause: state?.pause,
     };
   }
+}
+
+export type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
+
+/** The label of a destination's card. */
+export function statusOf(health: DestinationHealth | undefined): DestinationStatus {
+  if (health === undefined || health.status === 'up') return 'healthy';
+  return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';
+}
+
+/** The totals of the overview. One that cannot be read is undefined. */
+export interface DashboardCounts {
+  /** 10,000 stands for that many or more. */
+  readonly scheduled: number | undefined;
+  readonly retrying: number;
+  readonly dead: number;
+  /** Without an InboxModule, those of the inboxes in the outbox's database, up to 10,000. */
+  readonly parked: number | undefined;
+}
+
+/** Reads neither the event log nor the processed events. */
+export async function readCounts(
+  services: Pick<DashboardServices, 'events' | 'inbox'>,
+  destinations: readonly DestinationFigures[],
+): Promise<DashboardCounts> {
+  // The inbox may have a database of its own, whose failure must not hide the outbox. The page shows the count as unknown.
+  const [scheduled, parked] = await Promise.all(
+    [services.events.countScheduled(), countParked(services)].map((count) => count.catch(() => undefined)),
+  );
+  return {
+    scheduled,
+    retrying: sum(destinations.map(({ retrying }) => retrying)),
+    dead: sum(destinations.map(({ dead }) => dead)),
+    parked,
+  };
+}
+
+async function countParked({
+  events,
+  inbox,
+}: Pick<DashboardServices, 'events' | 'inbox'>): Promise<number | undefined> {
+  if (inbox === undefined) return events.countParked();
+  const consumers = await inbox.backlog.read({ windowMs: 1 });
+  return sum(consumers.map(({ parked }) => parked));
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
 }

@@ -10,7 +10,7 @@ import type { DashboardFigures, DestinationFigures } from './dashboard-figures.j
 const IDLE_AFTER_MS = 12_000;
 const KEPT_MS = 3_600_000;
 /** The curves may show what an open page has counted a moment before. */
-const AS_GOOD_AS_NEW_MS = 1000;
+const MAX_CACHE_AGE_MS = 1000;
 
 /** One look at all destinations. */
 export interface Sample {
@@ -50,16 +50,16 @@ export class DashboardHistory implements OnApplicationShutdown {
 
   private async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted && wallClockMs() - this.requestedAtMs < IDLE_AFTER_MS) {
-      await this.look();
+      await this.takeSample();
       await waitFor(this.sampleEveryMs, signal);
     }
     this.counted.clear();
     this.running = undefined;
   }
 
-  private async look(): Promise<void> {
+  private async takeSample(): Promise<void> {
     try {
-      this.keep(wallClockMs(), await this.figures.read({ maxAgeMs: AS_GOOD_AS_NEW_MS }));
+      this.keep(wallClockMs(), await this.figures.read({ maxAgeMs: MAX_CACHE_AGE_MS }));
       this.isFailing = false;
     } catch (error) {
       if (!this.isFailing)

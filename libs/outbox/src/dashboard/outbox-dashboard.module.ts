@@ -7,16 +7,18 @@ import { ParkedMessageService } from '../operations/parked-messages/parked-messa
 import { InboxRetentionService } from '../operations/retention/inbox-retention.service.js';
 import { DashboardFigures } from './dashboard-figures.js';
 import { DashboardHistory } from './dashboard-history.js';
-import type { OutboxDashboardOptions, ResolvedDashboardOptions } from './dashboard-options.js';
+import {
+  type OutboxDashboardOptions,
+  type ResolvedDashboardOptions,
+  resolveDashboardOptions,
+} from './dashboard-options.js';
 import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.js';
 import { controllersAt } from './http/controllers.js';
-import { DashboardEntrance } from './http/dashboard-entrance.js';
-import { Operator } from './http/operator.js';
+import { Operator } from './http/fields.js';
+import { PrepareRequestGuard, SameOriginGuard } from './http/guards.js';
 import { Replies } from './http/replies.js';
-import { SameOriginGuard } from './http/same-origin.guard.js';
 import { PageFiles } from './page-files.js';
 import { ReplayRun } from './replay-run.js';
-import { resolveDashboardOptions } from './resolve-dashboard-options.js';
 
 /**
  * Serves the operations dashboard from the application, on Express or Fastify. It requires an OutboxModule, and shows
@@ -53,11 +55,11 @@ export class OutboxDashboardModule {
           inject: [SERVICES],
         },
         {
-          provide: DashboardEntrance,
+          provide: PrepareRequestGuard,
           useFactory: (config: ApplicationConfig, replies: Replies) => {
-            const entrance = new DashboardEntrance(controllers, replies, options.login);
-            config.getGlobalGuards().unshift(entrance);
-            return entrance;
+            const guard = new PrepareRequestGuard(controllers, replies, options.login);
+            config.getGlobalGuards().unshift(guard);
+            return guard;
           },
           inject: [ApplicationConfig, Replies],
         },

@@ -2,8 +2,7 @@ import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
 import type { ManualChange } from '../core/manual-changes/manual-change.js';
 import { describeError } from '../core/support/errors/describe-error.js';
 import { runDetached } from '../core/support/runtime/detached.js';
-import type { ReplayService } from '../operations/replay/replay.service.js';
-import type { ReplayFilter } from '../operations/replay/replay-store.js';
+import type { ReplayFilter, ReplayService } from '../operations/replay/replay.service.js';
 
 /** A replay that somebody started from the page. */
 export interface ReplayProgress {
@@ -44,8 +43,8 @@ export class ReplayRun implements OnApplicationShutdown {
     this.stopping = new AbortController();
     const { signal } = this.stopping;
     let progress: ReplayProgress = { ...change, queued: 0, total: 0, state: 'running', error: undefined };
-    const note = (news: Partial<ReplayProgress>): void => {
-      progress = { ...progress, ...news };
+    const update = (changes: Partial<ReplayProgress>): void => {
+      progress = { ...progress, ...changes };
       // One that selected nothing was none.
       if (progress.total > 0) this.progress = progress;
     };
@@ -54,15 +53,15 @@ export class ReplayRun implements OnApplicationShutdown {
       onFirst = resolve;
     });
     const onProgress = (queued: number, total: number): void => {
-      note({ queued, total });
+      update({ queued, total });
       onFirst();
     };
     const replay = runDetached(() => this.replays.replay(filter, change, { ...limits, signal, onProgress })).then(
-      (queued) => note({ queued, state: signal.aborted ? 'stopped' : 'done' }),
+      (queued) => update({ queued, state: signal.aborted ? 'stopped' : 'done' }),
       (error: unknown) => {
         // Before the first part it is the answer to the request.
         if (progress.queued === 0) throw error;
-        note({ state: 'failed', error: describeError(error) });
+        update({ state: 'failed', error: describeError(error) });
       },
     );
     this.running = replay.finally(() => {

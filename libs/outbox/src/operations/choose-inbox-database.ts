@@ -23,7 +23,7 @@ import {
   type ProcessedEventRetention,
   postgresProcessedEventRetention,
   sqliteProcessedEventRetention,
-} from './retention/processed-event-retention.js';
+} from './retention/inbox-retention.service.js';
 
 /** The inbox on the database of one DataSource. */
 export interface InboxDatabase {

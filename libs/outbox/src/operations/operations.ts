@@ -6,13 +6,10 @@ import type { Signal } from '../core/support/runtime/signal.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
 import { OperationLogService } from './audit/operation-log.service.js';
-import { PostgresOperationStore } from './audit/operation-store.js';
 import { BlockedKeyService } from './dead-letters/blocked-key.service.js';
 import { DeadLetterService } from './dead-letters/dead-letter.service.js';
-import { PostgresBlockedKeyStore } from './dead-letters/postgres-blocked-key-store.js';
-import { PostgresDeadLetterStore } from './dead-letters/postgres-dead-letter-store.js';
+import { PostgresDeadLetterStore } from './dead-letters/dead-letter-store.js';
 import { DestinationService } from './destinations/destination.service.js';
-import { PostgresDestinationStore } from './destinations/postgres-destination-store.js';
 import { BetweenErasuresClient } from './erasure/erasure-lock.js';
 import { BacklogService } from './health/backlog.service.js';
 import { OutboxHealthService } from './health/health.service.js';
@@ -22,12 +19,9 @@ import { PostgresPartitionStore } from './partitions/postgres-partition-store.js
 import { obstaclesOf } from './recovery/obstacles.js';
 import { TableRecovery } from './recovery/table-recovery.js';
 import { outboxTables } from './recovery/table-set.js';
-import { PostgresReplayStore } from './replay/postgres-replay-store.js';
 import { ReplayService } from './replay/replay.service.js';
-import { PostgresRetentionStore } from './retention/postgres-retention-store.js';
 import { RetentionService } from './retention/retention.service.js';
 import { EventLogService } from './search/event-log.service.js';
-import { PostgresSearchStore } from './search/postgres-search-store.js';
 import { SearchIndex } from './search/search-index.js';
 
 /** The operator services. The module derives its providers from this map, and the dashboard its injections. */
@@ -78,25 +72,23 @@ export function createOutboxOperations(
   const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
     backlog: new BacklogService(client, names),
-    blockedKeys: new BlockedKeyService(new PostgresBlockedKeyStore(client, names), emitted),
+    blockedKeys: new BlockedKeyService(client, names, emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
-    destinations: new DestinationService(new PostgresDestinationStore(client, names), destinations, emitted),
+    destinations: new DestinationService(client, names, destinations, emitted),
     events: new EventLogService(
-      new PostgresSearchStore(dataSource, names),
+      dataSource,
+      names,
       new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
       emitted,
     ),
     health: new OutboxHealthService(client, names, destinations, relay, async () =>
       obstaclesOf(await recovery.read(), { dispatches }),
     ),
-    operations: new OperationLogService(new PostgresOperationStore(client, names)),
+    operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
-    replays: new ReplayService(
-      new PostgresReplayStore(client, names, new BetweenErasuresClient(dataSource, names)),
-      emitted,
-    ),
-    retention: new RetentionService(new PostgresRetentionStore(client, names, retentionTurns), partitions),
+    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted),
+    retention: new RetentionService(client, names, retentionTurns, partitions),
   };
 }
 

@@ -4,8 +4,8 @@ import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
 import { waitFor } from '../core/support/runtime/wait.js';
-import type { UnfinishedDelivery } from './store/postgres-test-store.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
+import type { UnfinishedDelivery } from './test-store.js';
 
 /** Between two rounds of which the first could not do anything, in ms: a dispatcher leaves an unreachable destination alone. */
 const ROUND_WAIT_MS = 20;

@@ -1,9 +1,11 @@
 import { AssertionError } from 'node:assert';
+import type { EntityManager } from 'typeorm';
+import type { OutboxTableOptions } from '../core/config/module-options.js';
+import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
+import { outboxNames } from '../core/database/table-names.js';
 import { type EventClass, requireEventDefinition } from '../core/event/event-definition.js';
-import { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
-import { matchesPayload, type PayloadMatch } from './payload-match.js';
-import type { EmittedEvent } from './store/postgres-test-store.js';
-import type { RecordingOutbox } from './unit/recording-outbox.js';
+import { type EmittedEvent, PostgresTestStore } from './test-store.js';
+import { RecordingOutbox } from './unit/recording-outbox.js';
 
 /** Longest text of a payload in a message, in characters. */
 const SHOWN_CHARACTERS = 300;
@@ -78,4 +80,60 @@ function listed(events: readonly EmittedEvent[]): string {
 
 function shorten(text: string): string {
   return text.length <= SHOWN_CHARACTERS ? text : `${text.slice(0, SHOWN_CHARACTERS)}…`;
+}
+
+/** The location of the event log, as configured in OutboxModule. */
+export interface LogPlace {
+  /** Schema of the tables; default `public`. */
+  readonly schema?: string;
+  readonly tables?: OutboxTableOptions;
+}
+
+/** The connection that reads the event log. An EntityManager or QueryRunner also sees its uncommitted events. */
+export type LogReader = Pick<EntityManager, 'query'>;
+
+/**
+ * Returns the events that are visible to `reader`, oldest first. Use `rollBackAfter` or `clearOutbox` to isolate tests.
+ * Events that are still scheduled are included, and have `deliverAt`.
+ *
+ * @param eventClass only events of this type.
+ * @throws ConfigurationError when the class has no `@OutboxEvent`.
+ */
+export async function emittedEvents(
+  reader: LogReader | RecordingOutbox,
+  eventClass?: EventClass,
+  place: LogPlace = {},
+): Promise<readonly EmittedEvent[]> {
+  const type = eventClass === undefined ? undefined : requireEventDefinition(eventClass).type;
+  if (reader instanceof RecordingOutbox)
+    return reader.events.filter((event) => type === undefined || event.type === type);
+  const client = {
+    query: async (text: string, values: readonly unknown[]) => ({ rows: await reader.query(text, [...values]) }),
+  };
+  const names = outboxNames(resolveSchema(place.schema), resolveTables(place.tables));
+  return new PostgresTestStore(client, names).emitted(type);
+}
+
+/**
+ * The expected properties of a payload, as JSON values (a Date is a string). Objects may have extra properties, arrays
+ * must match item by item, and `undefined` requires a property to be absent.
+ */
+export type PayloadMatch<T extends object> = { readonly [Property in keyof T]?: unknown };
+
+/** Whether `actual`, a JSON value, has at least what `expected` says. */
+export function matchesPayload(actual: unknown, expected: unknown): boolean {
+  const wanted = asJson(expected);
+  if (typeof wanted !== 'object' || wanted === null) return Object.is(actual, wanted);
+  if (typeof actual !== 'object' || actual === null || Array.isArray(actual) !== Array.isArray(wanted)) return false;
+  if (Array.isArray(wanted) && Array.isArray(actual) && wanted.length !== actual.length) return false;
+  const properties = actual as Readonly<Record<string, unknown>>;
+  return Object.entries(wanted).every(([name, value]) =>
+    matchesPayload(Object.hasOwn(properties, name) ? properties[name] : undefined, value),
+  );
+}
+
+/** As JSON.stringify takes a value. */
+function asJson(value: unknown): unknown {
+  const hasJson = typeof value === 'object' && value !== null && 'toJSON' in value;
+  return hasJson && typeof value.toJSON === 'function' ? value.toJSON() : value;
 }

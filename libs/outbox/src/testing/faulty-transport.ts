@@ -22,7 +22,7 @@ export interface Hang {
 }
 
 type Fault =
-  | { readonly kind: 'answer'; readonly outcome: FaultOutcome }
+  | { readonly kind: 'outcome'; readonly outcome: FaultOutcome }
   | { readonly kind: 'lose' }
   | { readonly kind: 'throw'; readonly error: unknown }
   | { readonly kind: 'hang'; readonly arrive: () => void; readonly released: Promise<void> };
@@ -56,7 +56,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
 
   /** Returns this outcome for the next `count` events without publishing them. */
   answerNext(count: number, outcome: FaultOutcome): void {
-    this.#add(count, { kind: 'answer', outcome });
+    this.#add(count, { kind: 'outcome', outcome });
   }
 
   /** Publishes the next `count` events but returns `retry`, which causes duplicates. */
@@ -93,13 +93,13 @@ export class FaultyTransport<T extends Transport> implements Transport {
     }
     const plan = this.#plan(batch);
     const passing = batch.filter((_, index) => plan[index] === undefined || plan[index] === LOST);
-    const answers = passing.length === 0 ? [] : await this.inner.publish(passing, signal);
-    const answered = new Map(passing.map((event, index) => [event, answers[index]]));
+    const outcomes = passing.length === 0 ? [] : await this.inner.publish(passing, signal);
+    const outcomeByEvent = new Map(passing.map((event, index) => [event, outcomes[index]]));
     return batch.map((event, index) => {
       const planned = plan[index];
-      const answer = answered.get(event);
+      const actual = outcomeByEvent.get(event);
       // Only what the destination took has an acknowledgement to lose; what a transport left out is for the dispatcher to see.
-      if (planned === undefined || (planned === LOST && answer?.kind !== 'delivered')) return answer as PublishOutcome;
+      if (planned === undefined || (planned === LOST && actual?.kind !== 'delivered')) return actual as PublishOutcome;
       return planned;
     });
   }
@@ -134,7 +134,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
         envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
       if (key !== undefined && failedKeys.has(key)) return held;
       const fault = this.#faults[0];
-      if (fault?.kind !== 'answer' && fault?.kind !== 'lose') return undefined;
+      if (fault?.kind !== 'outcome' && fault?.kind !== 'lose') return undefined;
       this.#faults.shift();
       if (key !== undefined) failedKeys.add(key);
       return fault.kind === 'lose' ? LOST : fault.outcome;

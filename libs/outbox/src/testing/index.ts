@@ -1,14 +1,16 @@
-export { advanceSchedule } from './advance-schedule.js';
-export { clearOutbox } from './clear-outbox.js';
 export { type Drained, type DrainOptions, drain } from './drain.js';
-export { emittedEvents, type LogPlace, type LogReader } from './emitted-events.js';
-export { type ExpectEmittedOptions, expectEmitted, expectNothingEmitted } from './expect-emitted.js';
+export {
+  type ExpectEmittedOptions,
+  emittedEvents,
+  expectEmitted,
+  expectNothingEmitted,
+  type LogPlace,
+  type LogReader,
+  type PayloadMatch,
+} from './expect-emitted.js';
 export { type FaultOutcome, FaultyTransport, type Hang } from './faulty-transport.js';
-export { makeRetriesDue } from './make-retries-due.js';
-export type { PayloadMatch } from './payload-match.js';
-export { rollBackAfter } from './roll-back-after.js';
-export type { EmittedEvent, UnfinishedDelivery } from './store/postgres-test-store.js';
-export type { OutboxChoice } from './test-outbox.js';
+export { advanceSchedule, clearOutbox, makeRetriesDue, type OutboxChoice, rollBackAfter } from './test-outbox.js';
+export type { EmittedEvent, UnfinishedDelivery } from './test-store.js';
 export { OutboxTestingModule, type OutboxTestingOptions } from './unit/outbox-testing.module.js';
 export { RecordingOutbox, type RecordingOutboxOptions } from './unit/recording-outbox.js';
 export { TestListeners } from './unit/test-listeners.js';

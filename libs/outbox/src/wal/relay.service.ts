@@ -1,6 +1,5 @@
 import type { Relay } from '../core/config/module-options.js';
-import { checkChange } from '../core/manual-changes/check-change.js';
-import type { ManualChange } from '../core/manual-changes/manual-change.js';
+import { checkChange, type ManualChange } from '../core/manual-changes/manual-change.js';
 import { RelayNotChangedError } from '../core/support/errors/runtime-errors.js';
 import { monotonicMs, wallClockMs } from '../core/support/runtime/clock.js';
 import type { Signal } from '../core/support/runtime/signal.js';

@@ -18,7 +18,7 @@ import { insertOrderedEventsSql } from '../../../../libs/outbox/src/core/emit/st
 import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
 import { orderingKey } from '../../../../libs/outbox/src/core/event/ordering-key.js';
 import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/schema-sql.js';
-import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/postgres-dead-letter-store.js';
+import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/dead-letter-store.js';
 import {
   DESTINATION,
   type DeliveryState,

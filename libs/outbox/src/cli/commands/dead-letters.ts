@@ -1,71 +1,57 @@
-import type { Command } from 'commander';
-import type { DeadLetterFilter } from '../../operations/dead-letters/dead-letter-store.js';
-import { parseId, parseIds } from '../../operations/input/parse-ids.js';
-import type { Answer } from '../answer.js';
-import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
-import { wholeNumber } from '../arguments.js';
+import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
+import type {
+  DeadLetter,
+  DeadLetterDetails,
+  DeadLetterFilter,
+} from '../../operations/dead-letters/dead-letter-store.js';
+import { parseId } from '../../operations/input/typed-text.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
+import { wholeNumber, withLimit, withRate } from '../arguments.js';
 import { Failure } from '../cli-error.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, keyValueList, pluralize, printable, table, unlessEmpty } from '../print/format.js';
 import {
-  addCommand,
-  type Call,
-  type Shelf,
-  withAggregate,
-  withAll,
-  withEndpoint,
-  withLimit,
-  withRate,
-  withRecordedChange,
-  withTimes,
-} from '../command.js';
-import { type DedupeWindowOptions, warnAboutAge, withDedupeWindow } from '../dedupe-window.js';
-import { counted } from '../print/counted.js';
-import { givenOf, requireKnownDestination, requireSelection } from '../selection.js';
-import type { OutboxServices } from '../services.js';
-import { deadLetterDetails, deadLetterTable } from './dead-letter-words.js';
-import { withCause } from './failures.js';
+  type DedupeWindowOptions,
+  filterOf,
+  requireKnownDestination,
+  requireSelection,
+  warnAboutAge,
+  withDedupeWindow,
+  withFilter,
+  withSelection,
+} from '../selection.js';
+import type { OutboxServices } from '../session.js';
 
 interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
   readonly all?: boolean;
 }
 
-export function addDeadLetters(shelf: Shelf): void {
-  const group = shelf.program.command('dead-letters').description('manage events that could not be delivered');
-  withLimit(withFilter(addCommand(shelf, group, 'list', 'list them, oldest first', list)));
-  addCommand(shelf, group, 'show <id>', 'show one with its attempts', show).option(
+export function addDeadLetters(cli: CommandContext): void {
+  const group = cli.program.command('dead-letters').description('manage events that could not be delivered');
+  withLimit(withFilter(addCommand(cli, group, 'list', 'list them, oldest first', list), DEAD_LETTER_FILTER));
+  addCommand(cli, group, 'show <id>', 'show one with its attempts', show).option(
     '--payload',
     'include the headers and payload, which may be confidential',
   );
-  withDedupeWindow(
-    withRate(
-      withAll(
-        withRecordedChange(
-          withFilter(addCommand(shelf, group, 'redrive [ids...]', 'queue them for delivery again', redrive)),
-        ),
-      ),
-    ),
-  ).option('--limit <count>', 'maximum number, oldest first', wholeNumber(1, 2_147_483_647));
-  withAll(
-    withRecordedChange(withFilter(addCommand(shelf, group, 'discard [ids...]', 'discard them permanently', discard))),
-  );
+  const redriveCommand = addCommand(cli, group, 'redrive [ids...]', 'queue them for delivery again', redrive);
+  withDedupeWindow(withRate(withSelection(redriveCommand, DEAD_LETTER_FILTER)));
+  redriveCommand.option('--limit <count>', 'maximum number, oldest first', wholeNumber(1, 2_147_483_647));
+  withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), DEAD_LETTER_FILTER);
 }
 
-function withFilter(command: Command): Command {
-  return withTimes(withCause(withEndpoint(withAggregate(command))), 'created').option(
-    '--type <type>',
-    'filter by event type',
-  );
-}
-
-async function list({ session, options }: Call<FilterOptions & { readonly limit: number }>): Promise<Answer> {
+async function list({
+  session,
+  options,
+}: Invocation<FilterOptions & { readonly limit: number }>): Promise<CommandResult> {
   const services = await session.outbox();
-  const filter = filterOf(options, []);
+  const filter = filterOf(DEAD_LETTER_FILTER, options);
   await requireKnownDestination(filter.destination, session, services);
   const letters = await services.deadLetters.list(filter, { limit: options.limit });
   const total = letters.length < options.limit ? letters.length : await services.deadLetters.count(filter);
   return { data: { total, deadLetters: letters }, text: deadLetterTable(letters, total) };
 }
 
-async function show({ session, options, args }: Call<{ readonly payload?: boolean }>): Promise<Answer> {
+async function show({ session, options, args }: Invocation<{ readonly payload?: boolean }>): Promise<CommandResult> {
   const { deadLetters } = await session.outbox();
   const id = parseId(args[0] ?? '', 'row');
   const found = await deadLetters.show(id);
@@ -79,40 +65,40 @@ type Change = DedupeWindowOptions &
   FilterOptions &
   RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
 
-async function redrive(call: Call<Change>): Promise<Answer> {
+async function redrive(call: Invocation<Change>): Promise<CommandResult> {
   const { options, terminal } = call;
-  const change = changeBy(options);
-  const { filter, confirmedIds, deadLetters } = await selected(call);
+  const change = manualChangeOf(options);
+  const { filter, confirmedIds, deadLetters } = await selectForChange(call);
   warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
   const { limit, perSecond } = options;
   const chosen = Math.min(confirmedIds.length, limit ?? Number.POSITIVE_INFINITY);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
-  const plan = { says: `Redrive ${counted(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
-  return approved(plan, options, terminal, async () => {
+  const plan = { summary: `Redrive ${pluralize(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
+  return runConfirmed(plan, options, terminal, async () => {
     const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, confirmedIds });
-    return { data: { redriven }, text: `${counted(redriven, 'dead letter')} redriven.` };
+    return { data: { redriven }, text: `${pluralize(redriven, 'dead letter')} redriven.` };
   });
 }
 
-async function discard(call: Call<Change>): Promise<Answer> {
+async function discard(call: Invocation<Change>): Promise<CommandResult> {
   const { options, terminal } = call;
-  const change = changeBy(options);
-  const { filter, confirmedIds, deadLetters } = await selected(call);
+  const change = manualChangeOf(options);
+  const { filter, confirmedIds, deadLetters } = await selectForChange(call);
   const count = confirmedIds.length;
-  const says = `Discard ${counted(count, 'dead letter')}: they will never be delivered.`;
-  return approved({ says, data: { selected: count } }, options, terminal, async () => {
+  const summary = `Discard ${pluralize(count, 'dead letter')}: they will never be delivered.`;
+  return runConfirmed({ summary, data: { selected: count } }, options, terminal, async () => {
     const discarded = await deadLetters.discard(filter, change, { confirmedIds });
-    return { data: { discarded }, text: `${counted(discarded, 'dead letter')} discarded.` };
+    return { data: { discarded }, text: `${pluralize(discarded, 'dead letter')} discarded.` };
   });
 }
 
 /** @throws UsageError when that would be everything; Failure when it is nothing. */
-async function selected({ session, options, args }: Call<Change>): Promise<{
+async function selectForChange({ session, options, args }: Invocation<Change>): Promise<{
   readonly filter: DeadLetterFilter;
   readonly confirmedIds: readonly string[];
   readonly deadLetters: OutboxServices['deadLetters'];
 }> {
-  const given = filterOf(options, args);
+  const given = filterOf(DEAD_LETTER_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
   await requireKnownDestination(given.destination, session, services);
@@ -123,17 +109,58 @@ async function selected({ session, options, args }: Call<Change>): Promise<{
   return { filter, confirmedIds, deadLetters: services.deadLetters };
 }
 
-function filterOf(options: FilterOptions, ids: readonly string[]): DeadLetterFilter {
-  const { destination, type, aggregateType, aggregateId, createdBefore, createdAfter } = options;
-  return givenOf({
-    destination,
-    type,
-    aggregateType,
-    aggregateId,
-    createdBefore,
-    createdAfter,
-    endpoint: options.endpoint,
-    cause: options.cause,
-    ids: ids.length === 0 ? undefined : parseIds(ids, 'row'),
-  }) as DeadLetterFilter; // nothing in it is undefined
+export function deadLetterTable(letters: readonly DeadLetter[], total: number): string {
+  if (letters.length === 0) return 'No dead letters.';
+  const shown = table(letters, [
+    ['id', ({ id }) => id],
+    ['destination', ({ destination }) => destination],
+    ...unlessEmpty(letters, ['endpoint', ({ endpoint }) => endpoint]),
+    ['type', ({ type }) => type],
+    ['aggregate', (letter) => aggregateOf(letter)],
+    ['attempts', ({ attempts }) => attempts],
+    ['queued', ({ createdAt }) => formatTime(createdAt)],
+    ['blocks', ({ blocksKey }) => (blocksKey ? 'yes' : '-')],
+    ['error', ({ error }) => error],
+  ]);
+  const count =
+    letters.length < total
+      ? `${letters.length} of ${pluralize(total, 'dead letter')}`
+      : pluralize(total, 'dead letter');
+  return `${shown}\n\n${count}`;
+}
+
+type Details = Omit<DeadLetterDetails, 'headers' | 'payload'> & Partial<Pick<DeadLetterDetails, 'headers' | 'payload'>>;
+
+export function deadLetterDetails(letter: Details): string {
+  const { headers, payload, history } = letter;
+  const shown = keyValueList([
+    ['id', letter.id],
+    ['destination', letter.destination],
+    ['endpoint', letter.endpoint],
+    ['event', letter.eventId],
+    ['type', letter.type],
+    ['aggregate', aggregateOf(letter)],
+    ['sequence', letter.sequence === undefined ? undefined : String(letter.sequence)],
+    ['emitted', formatTime(letter.emittedAt)],
+    ['attempts', letter.attempts],
+    ['blocks', letter.blocksKey ? `its aggregate; ${pluralize(letter.followers, 'event')} behind it` : 'nothing'],
+    ['error', letter.error],
+    ['headers', headers && JSON.stringify(headers)],
+    ['payload', payload],
+  ]);
+  const lines = history.map(({ at, attempt, error, redrivenBy }) =>
+    printable(
+      redrivenBy === undefined
+        ? `${formatTime(at)}  attempt ${attempt}: ${error}`
+        : `${formatTime(at)}  redriven by ${redrivenBy}`,
+    ),
+  );
+  return lines.length === 0 ? shown : `${shown}\n\nhistory\n${lines.map((line) => `  ${line}`).join('\n')}`;
+}
+
+function aggregateOf({
+  aggregateType,
+  aggregateId,
+}: Pick<DeadLetter, 'aggregateType' | 'aggregateId'>): string | undefined {
+  return aggregateId === undefined ? undefined : `${aggregateType} ${aggregateId}`;
 }

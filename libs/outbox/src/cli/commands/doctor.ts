@@ -2,24 +2,19 @@ import { Option } from 'commander';
 import { applicationPoolSize } from '../../core/database/data-source-client.js';
 import { resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { examineInboxTables } from '../../operations/doctor/check-at-start.js';
-import { diagnose } from '../../operations/doctor/examine.js';
-import { type DebeziumPlace, examinedAt } from '../../operations/doctor/examined-at.js';
-import { examinedInbox } from '../../operations/doctor/examined-inbox.js';
+import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
+import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';
-import type { Answer } from '../answer.js';
 import { UsageError } from '../cli-error.js';
-import { addCommand, type Call, type Shelf } from '../command.js';
-import { counted } from '../print/counted.js';
-import { visible } from '../print/table.js';
-import type { Session } from '../session.js';
-import { sidesOf } from '../sides.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { pluralize, printable } from '../print/format.js';
+import { findComponents, type Session } from '../session.js';
 
 const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const;
 
-export function addDoctor(shelf: Shelf): void {
+export function addDoctor(cli: CommandContext): void {
   const isImplied = { debezium: true };
-  addCommand(shelf, shelf.program, 'doctor', 'check the configuration against the live database', work)
+  addCommand(cli, cli.program, 'doctor', 'check the configuration against the live database', runDoctor)
     .option('--debezium', 'also check that Debezium can read the event log')
     .addOption(
       new Option('--debezium-slot <name>', 'slot.name of the connector').default('debezium').implies(isImplied),
@@ -43,24 +38,24 @@ interface DoctorOptions {
   readonly debeziumRole?: string;
 }
 
-async function work({ session, options }: Call<DoctorOptions>): Promise<Answer> {
+async function runDoctor({ session, options }: Invocation<DoctorOptions>): Promise<CommandResult> {
   const debezium = options.debezium
     ? { slot: options.debeziumSlot, publication: options.debeziumPublication, role: options.debeziumRole }
     : undefined;
   const findings = [...(await findingsOf(session, debezium))];
-  const isWrong = findings.some(({ status }) => status === 'problem');
-  return { data: { isWrong, findings }, text: inWords(findings), isWrong };
+  const hasProblem = findings.some(({ status }) => status === 'problem');
+  return { data: { isWrong: hasProblem, findings }, text: formatFindings(findings), hasProblem };
 }
 
 /** A configuration that contradicts itself is a finding too; the checks go on with what the database says alone. */
-async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<readonly Finding[]> {
-  const wrong: Finding[] = [];
-  const unlessWrong = <T>(read: () => T): T | undefined => {
+async function findingsOf(session: Session, debezium?: DebeziumSettings): Promise<readonly Finding[]> {
+  const configurationProblems: Finding[] = [];
+  const resolveOrReport = <T>(read: () => T): T | undefined => {
     try {
       return read();
     } catch (error) {
       if (!(error instanceof ConfigurationError)) throw error;
-      wrong.push({
+      configurationProblems.push({
         check: 'configuration',
         status: 'problem',
         found: error.message,
@@ -69,8 +64,8 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
       return undefined;
     }
   };
-  const options = unlessWrong(() => session.outboxOptions);
-  const inboxOptions = unlessWrong(() => session.inboxOptions);
+  const options = resolveOrReport(() => session.outboxOptions);
+  const inboxOptions = resolveOrReport(() => session.inboxOptions);
   const { outbox, inbox } = session.config ?? {};
   const hasOutbox = outbox !== undefined || inbox === undefined;
   if (debezium !== undefined && !hasOutbox) {
@@ -93,21 +88,25 @@ async function findingsOf(session: Session, debezium?: DebeziumPlace): Promise<r
     ...examined,
     applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
   });
-  return [...wrong, ...checked, ...(inbox === undefined ? await unconfiguredInboxFindings(session) : [])];
+  return [
+    ...configurationProblems,
+    ...checked,
+    ...(inbox === undefined ? await unconfiguredInboxFindings(session) : []),
+  ];
 }
 
 async function unconfiguredInboxFindings(session: Session): Promise<readonly Finding[]> {
-  if (!(await sidesOf(session)).hasInbox) return [];
+  if (!(await findComponents(session)).hasInbox) return [];
   const inbox = examinedInbox(await session.inboxDatabase(), resolveInboxOptions(session.chosenSchema));
   return examineInboxTables(examinedAt(await session.postgres(), undefined, inbox));
 }
 
-function inWords(findings: readonly Finding[]): string {
+function formatFindings(findings: readonly Finding[]): string {
   const width = Math.max(...findings.map(({ check }) => check.length));
   const lines = findings.flatMap(({ check, status, found, advice }) => [
-    `${MARKS[status]}  ${check.padEnd(width)}  ${visible(found)}`,
+    `${MARKS[status]}  ${check.padEnd(width)}  ${printable(found)}`,
     ...(advice === undefined ? [] : [`${' '.repeat(width + 11)}→ ${advice}`]),
   ]);
   const count = (wanted: Finding['status']): number => findings.filter(({ status }) => status === wanted).length;
-  return `${lines.join('\n')}\n\n${counted(count('problem'), 'problem')}, ${counted(count('warning'), 'warning')}, ${count('ok')} ok`;
+  return `${lines.join('\n')}\n\n${pluralize(count('problem'), 'problem')}, ${pluralize(count('warning'), 'warning')}, ${count('ok')} ok`;
 }

@@ -1,65 +1,43 @@
-import type { Command } from 'commander';
-import { parseId } from '../../operations/input/parse-ids.js';
+import { EVENT_FILTER, PENDING_FILTER } from '../../core/manual-changes/filters.js';
+import { parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND, PENDING_STATES } from '../../operations/search/event-log.service.js';
-import { EVENT_STATES, type EventFilter, type RetryFilter } from '../../operations/search/event-views.js';
-import type { Answer } from '../answer.js';
-import { approved, type ChangeOptions, changeBy, type RecordedChangeOptions } from '../approve.js';
-import { durationMs } from '../arguments.js';
-import { Failure, UsageError } from '../cli-error.js';
 import {
-  addCommand,
-  type Call,
-  type Shelf,
-  withAggregate,
-  withChange,
-  withEndpoint,
-  withLimit,
-  withRecordedChange,
-  withTimes,
-} from '../command.js';
-import { counted } from '../print/counted.js';
-import { visible } from '../print/table.js';
-import { when } from '../print/when.js';
-import { requireKnownDestination } from '../selection.js';
-import { discardEvents } from './discard-events.js';
-import { eventPageText, timelineText } from './event-words.js';
-import { withCause } from './failures.js';
+  EVENT_STATES,
+  type EventFilter,
+  type PendingFilter,
+  type RetryFilter,
+} from '../../operations/search/event-views.js';
+import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
+import { durationMs, withChange, withLimit, withRecordedChange } from '../arguments.js';
+import { Failure, UsageError } from '../cli-error.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, pluralize, printable } from '../print/format.js';
+import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
+import { eventPageText, timelineText } from './format-events.js';
 
-export function addEvents(shelf: Shelf): void {
-  const group = shelf.program.command('events').description('search events and show what happened to them');
-  withLimit(withEventFilter(addCommand(shelf, group, 'list', 'search, newest first', list)))
+export function addEvents(cli: CommandContext): void {
+  const group = cli.program.command('events').description('search events and show what happened to them');
+  withLimit(withFilter(addCommand(cli, group, 'list', 'search, newest first', list), EVENT_FILTER))
     .option('--state <state>', EVENT_STATES.join(', '))
     .option('--after <cursor>', 'continue after the previous page')
     .option('--time-budget <duration>', 'how long to search the event log (default: 5s)', durationMs);
-  addCommand(shelf, group, 'show <id>', 'show the timeline of an event', show).option(
+  addCommand(cli, group, 'show <id>', 'show the timeline of an event', show).option(
     '--payload',
     'include the payload and headers, which may be confidential',
   );
-  withCause(
-    withEndpoint(
-      withRecordedChange(addCommand(shelf, group, 'retry [id]', 'end the backoff of retrying events', retry)),
-    ),
-  ).option('--destination <name>', 'filter by destination');
-  withRecordedChange(
-    withEventFilter(addCommand(shelf, group, 'discard [ids...]', 'discard pending events', discardEvents)),
-  ).option('--state <state>', PENDING_STATES.join(', '));
-  withRecordedChange(addCommand(shelf, group, 'cancel <id>', 'cancel a scheduled event', cancel));
-  withChange(addCommand(shelf, group, 'index', 'build the search index concurrently', index));
+  const retryCommand = withRecordedChange(
+    addCommand(cli, group, 'retry [id]', 'end the backoff of retrying events', retry),
+  );
+  withFilter(withFilter(retryCommand, ['endpoint', 'cause']), ['destination']);
+  const discardCommand = addCommand(cli, group, 'discard [ids...]', 'discard pending events', discardEvents);
+  withRecordedChange(withFilter(discardCommand, PENDING_FILTER)).option('--state <state>', PENDING_STATES.join(', '));
+  withRecordedChange(addCommand(cli, group, 'cancel <id>', 'cancel a scheduled event', cancel));
+  withChange(addCommand(cli, group, 'index', 'build the search index concurrently', index));
 }
 
-function withEventFilter(command: Command): Command {
-  return withCause(withTimes(withEndpoint(withAggregate(command)), 'emitted'))
-    .option('--type <type>', 'filter by event type')
-    .option('--correlation-id <id>', 'filter by correlation id')
-    .option('--causation-id <id>', 'caused by this event');
-}
+type ListOptions = EventFilter & { readonly limit: number; readonly after?: string; readonly timeBudget?: number };
 
-async function list({
-  session,
-  options,
-}: Call<
-  EventFilter & { readonly limit: number; readonly after?: string; readonly timeBudget?: number }
->): Promise<Answer> {
+async function list({ session, options }: Invocation<ListOptions>): Promise<CommandResult> {
   const services = await session.outbox();
   const page = await services.events.search(options, { ...options, timeBudgetMs: options.timeBudget });
   // The log may name a destination that has been removed since.
@@ -67,7 +45,7 @@ async function list({
   return { data: page, text: eventPageText(page) };
 }
 
-async function show({ session, options, args }: Call<{ readonly payload?: boolean }>): Promise<Answer> {
+async function show({ session, options, args }: Invocation<{ readonly payload?: boolean }>): Promise<CommandResult> {
   const { events } = await session.outbox();
   const id = parseId(args[0] ?? '', 'event');
   const timeline = await events.timeline(id);
@@ -76,8 +54,13 @@ async function show({ session, options, args }: Call<{ readonly payload?: boolea
   return { data, text: timelineText(data) };
 }
 
-async function retry({ session, options, args, terminal }: Call<RetryFilter & RecordedChangeOptions>): Promise<Answer> {
-  const change = changeBy(options);
+async function retry({
+  session,
+  options,
+  args,
+  terminal,
+}: Invocation<RetryFilter & RecordedChangeOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
   const eventId = args[0] === undefined ? undefined : parseId(args[0], 'event');
   const { destination, endpoint, cause } = options;
   if ((eventId ?? destination ?? endpoint ?? cause) === undefined)
@@ -90,38 +73,89 @@ async function retry({ session, options, args, terminal }: Call<RetryFilter & Re
     throw new Failure(
       'no retrying event matches. `outbox events show <id>` shows the state of an event, and `outbox failures` prints the commands that redrive dead letters.',
     );
-  return approved(
-    { says: `Retry ${counted(selected, 'event')} now.`, data: { selected } },
+  return runConfirmed(
+    { summary: `Retry ${pluralize(selected, 'event')} now.`, data: { selected } },
     options,
     terminal,
     async () => {
       const retried = await services.events.retryNow(filter, change);
-      return { data: { retried }, text: `${counted(retried, 'event')} due now.` };
+      return { data: { retried }, text: `${pluralize(retried, 'event')} due now.` };
     },
   );
 }
 
-async function cancel({ session, options, args, terminal }: Call<RecordedChangeOptions>): Promise<Answer> {
-  const change = changeBy(options);
+async function cancel({ session, options, args, terminal }: Invocation<RecordedChangeOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
   const { events } = await session.outbox();
   const id = parseId(args[0] ?? '', 'event');
   const [event] = (await events.search({ eventId: id, state: 'scheduled' })).events;
   const notScheduled = `event ${id} is not scheduled. Nothing was changed.`;
   if (event === undefined) throw new Failure(notScheduled);
-  const says = visible(
-    `Cancel ${event.type} of ${event.aggregateType} ${event.aggregateId}, due ${when(event.dueAt)}.`,
+  const summary = printable(
+    `Cancel ${event.type} of ${event.aggregateType} ${event.aggregateId}, due ${formatTime(event.dueAt)}.`,
   );
-  return approved({ says, data: { selected: 1 } }, options, terminal, async () => {
+  return runConfirmed({ summary, data: { selected: 1 } }, options, terminal, async () => {
     if (!(await events.cancel(id, change))) throw new Failure(notScheduled);
     return { data: { canceled: 1 }, text: 'Event canceled.' };
   });
 }
 
-async function index({ session, options, terminal }: Call<ChangeOptions>): Promise<Answer> {
+async function index({ session, options, terminal }: Invocation<ChangeOptions>): Promise<CommandResult> {
   const { events } = await session.outbox();
-  const says = 'Build the search index. This reads the whole event log while emits continue.';
-  return approved({ says, data: {} }, options, terminal, async () => {
+  const summary = 'Build the search index. This reads the whole event log while emits continue.';
+  return runConfirmed({ summary, data: {} }, options, terminal, async () => {
     const isCreated = await events.createIndex();
     return { data: { isCreated }, text: isCreated ? 'Search index built.' : 'The search index already exists.' };
   });
+}
+
+type DiscardOptions = Omit<PendingFilter, 'eventIds'> & RecordedChangeOptions;
+
+const IN_FLIGHT_ADVICE = 'Run the command again after the attempt, or pause the destination first.';
+
+/** `outbox events discard`. It discards only the events that were counted for the prompt. */
+export async function discardEvents({
+  session,
+  options,
+  args,
+  terminal,
+}: Invocation<DiscardOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
+  const filter = filterOf(PENDING_FILTER, options, args);
+  if (Object.keys(filter).length === 0) {
+    throw new UsageError('no filter given. Pass event ids or at least one filter. Nothing was changed.');
+  }
+  const services = await session.outbox();
+  await requireKnownDestination(filter.destination, session, services);
+  const { ids: confirmedIds, inFlight, unlabeled } = await services.events.findPending(filter);
+  const discardable = confirmedIds.length;
+  if (discardable === 0 && inFlight > 0) {
+    throw new Failure(`every matching event is in flight. ${IN_FLIGHT_ADVICE} Nothing was changed.`);
+  }
+  if (discardable === 0) {
+    throw new Failure(
+      'no pending event matches. For dead letters, use `outbox dead-letters discard`. Nothing was changed.',
+    );
+  }
+  const skips = inFlight === 0 ? '' : ` This skips ${pluralize(inFlight, 'event')} in flight.`;
+  const summary = `Discard ${pluralize(discardable, 'pending event')}: they will never be delivered.${skips}${unlabeledText(unlabeled)}`;
+  return runConfirmed(
+    { summary, data: { selected: discardable, inFlight, unlabeled } },
+    options,
+    terminal,
+    async () => {
+      const result = await services.events.discardPending(filter, change, { confirmedIds });
+      const skipped =
+        result.inFlight === 0 ? '' : ` Skipped ${pluralize(result.inFlight, 'event')} in flight. ${IN_FLIGHT_ADVICE}`;
+      return {
+        data: result,
+        text: `${pluralize(result.discarded, 'pending event')} discarded.${skipped}${unlabeledText(result.unlabeled)}`,
+      };
+    },
+  );
+}
+
+function unlabeledText(count: number | undefined): string {
+  if (count === undefined) return '';
+  return ` This leaves ${pluralize(count, 'event')} without an endpoint label, which may still be sent there. Select those by aggregate.`;
 }

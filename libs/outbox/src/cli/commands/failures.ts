@@ -1,13 +1,11 @@
-import type { Command } from 'commander';
 import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js';
-import { parseCause } from '../../operations/input/parse-cause.js';
 import type { FailureGroup } from '../../operations/search/event-views.js';
-import type { Answer } from '../answer.js';
-import { addCommand, type Call, type Shelf, withEndpoint, withLimit } from '../command.js';
-import { visible } from '../print/table.js';
-import { when } from '../print/when.js';
-import { sidesOf } from '../sides.js';
-import { receiverText } from './event-words.js';
+import { withLimit } from '../arguments.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, printable } from '../print/format.js';
+import { withFilter } from '../selection.js';
+import { findComponents } from '../session.js';
+import { receiverText } from './format-events.js';
 
 const COMMANDS = {
   retrying: 'events retry --destination',
@@ -15,21 +13,17 @@ const COMMANDS = {
   parked: 'inbox redrive --consumer',
 } as const;
 
-export function addFailures(shelf: Shelf): void {
+export function addFailures(cli: CommandContext): void {
   const description = 'group retrying events, dead letters and parked messages by cause';
-  withEndpoint(withLimit(addCommand(shelf, shelf.program, 'failures', description, work)));
+  withFilter(withLimit(addCommand(cli, cli.program, 'failures', description, listFailures)), ['endpoint']);
 }
 
-export function withCause(command: Command): Command {
-  return command.option('--cause <id>', 'with this cause, as listed by "outbox failures"', parseCause);
-}
-
-async function work({
+async function listFailures({
   session,
   options,
-}: Call<{ readonly limit: number; readonly endpoint?: string }>): Promise<Answer> {
+}: Invocation<{ readonly limit: number; readonly endpoint?: string }>): Promise<CommandResult> {
   const { limit, endpoint } = options;
-  const { hasOutbox, hasInbox } = await sidesOf(session);
+  const { hasOutbox, hasInbox } = await findComponents(session);
   const found = [
     ...(hasOutbox ? await (await session.outbox()).events.failures({ endpoint, limit: limit + 1 }) : []),
     ...(hasInbox && endpoint === undefined ? await (await session.inbox()).failed.groups() : []),
@@ -45,11 +39,11 @@ function groupText(group: FailureGroup | ParkedGroup): string {
   const endpoint = group.state === 'parked' ? undefined : group.endpoint;
   const endpointFlag = endpoint === undefined ? '' : ` --endpoint ${shellWord(endpoint)}`;
   return [
-    `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${when(group.oldest)}`,
+    `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.pattern || 'No error was kept.'}`,
     `  outbox ${COMMANDS[group.state]} ${shellWord(name)}${endpointFlag} --cause ${group.cause}`,
   ]
-    .map(visible)
+    .map(printable)
     .join('\n');
 }
 

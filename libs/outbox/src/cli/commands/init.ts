@@ -1,14 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Answer } from '../answer.js';
-import { approved, type ChangeOptions } from '../approve.js';
-import { addLocalCommand, type Shelf, withChange } from '../command.js';
+import { type ChangeOptions, runConfirmed } from '../approve.js';
+import { withChange } from '../arguments.js';
+import { addLocalCommand, type CommandContext, type CommandResult } from '../command.js';
 import { type FileChange, planChanges } from '../init/plan-changes.js';
 import { readProject } from '../init/project.js';
 import { RETENTION } from '../init/set-up-modules.js';
-import { stepsInWords } from '../init/steps.js';
-import { counted } from '../print/counted.js';
+import { formatSteps } from '../init/steps.js';
 import { diff } from '../print/diff.js';
+import { pluralize } from '../print/format.js';
 import type { Terminal } from '../terminal.js';
 
 interface InitOptions extends ChangeOptions {
@@ -17,37 +17,42 @@ interface InitOptions extends ChangeOptions {
   readonly retention?: boolean;
 }
 
-export function addInit(shelf: Shelf): void {
-  withChange(addLocalCommand<InitOptions>(shelf, shelf.program, 'init', 'add an outbox to a NestJS application', work))
+export function addInit(cli: CommandContext): void {
+  withChange(
+    addLocalCommand<InitOptions>(cli, cli.program, 'init', 'add an outbox to a NestJS application', initialize),
+  )
     .option('--module <file>', 'file of the root module', 'src/app.module.ts')
     .option('--example', 'add an example event, controller and listener')
     .option('--retention', 'delete delivered events and inbox records after 30 days');
 }
 
-async function work({ module, example, retention, ...options }: InitOptions, terminal: Terminal): Promise<Answer> {
+async function initialize(
+  { module, example, retention, ...options }: InitOptions,
+  terminal: Terminal,
+): Promise<CommandResult> {
   const project = readProject(terminal.workingDirectory);
-  const wishes = { modulePath: module, example: example === true, retention: retention === true };
-  const { files, steps, migratedBy, keepsEventsForever } = planChanges(project, wishes);
+  const choices = { modulePath: module, example: example === true, retention: retention === true };
+  const { files, steps, migratedBy, keepsEventsForever } = planChanges(project, choices);
   const data = { files: files.map(({ path }) => path), ...(steps.length > 0 && { steps }) };
-  const remaining = steps.length === 0 ? [] : [`Finish the setup manually:\n\n${stepsInWords(steps)}`];
-  const isWrong = steps.some(({ isRequired }) => isRequired);
+  const remaining = steps.length === 0 ? [] : [`Finish the setup manually:\n\n${formatSteps(steps)}`];
+  const hasProblem = steps.some(({ isRequired }) => isRequired);
   if (files.length === 0) {
     const outcome = steps.length === 0 ? 'Already set up. Nothing was changed.' : 'Nothing was changed.';
-    return { data, text: [outcome, ...remaining].join('\n\n'), isWrong };
+    return { data, text: [outcome, ...remaining].join('\n\n'), hasProblem };
   }
   const diffs = files.map(({ path, before, after }) => diff(path, before, after));
   const plan = {
-    says: `Write ${counted(files.length, 'file')}: ${data.files.join(', ')}.`,
+    summary: `Write ${pluralize(files.length, 'file')}: ${data.files.join(', ')}.`,
     details: [...diffs, ...remaining, ...(keepsEventsForever ? [RETENTION_FLAG] : [])].join('\n\n'),
     data,
   };
-  return approved(plan, options, terminal, async () => {
+  return runConfirmed(plan, options, terminal, async () => {
     for (const file of files) write(project.directory, file);
     const paragraphs = [`Written: ${data.files.join(', ')}.`, ...remaining];
     if (keepsEventsForever) paragraphs.push(RETENTION_OPTIONS);
     if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy]);
     if (example) paragraphs.push(TRY);
-    return { data, text: paragraphs.join('\n\n'), isWrong };
+    return { data, text: paragraphs.join('\n\n'), hasProblem };
   });
 }
 

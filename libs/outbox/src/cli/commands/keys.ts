@@ -1,81 +1,66 @@
-import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key-store.js';
-import type { Answer } from '../answer.js';
-import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
+import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
+import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
+import { withLimit } from '../arguments.js';
 import { Failure } from '../cli-error.js';
-import {
-  addCommand,
-  type Call,
-  type Shelf,
-  withAggregate,
-  withAll,
-  withLimit,
-  withRecordedChange,
-} from '../command.js';
-import { counted } from '../print/counted.js';
-import { table } from '../print/table.js';
-import { when } from '../print/when.js';
-import { givenOf, requireKnownDestination, requireSelection } from '../selection.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, pluralize, table } from '../print/format.js';
+import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 
 /** As many as the service shows at once. */
-const MOST = 10_000;
+const MAX_SELECTED = 10_000;
 
-export function addKeys(shelf: Shelf): void {
-  const group = shelf.program.command('keys').description('manage aggregates that are blocked by a failed event');
-  withLimit(withAggregate(addCommand(shelf, group, 'blocked', 'list them, oldest first', blocked)));
-  withAll(
-    withRecordedChange(
-      withAggregate(
-        addCommand(shelf, group, 'release', 'skip blocking dead letters and deliver later events', release),
-      ),
-    ),
-  );
+export function addKeys(cli: CommandContext): void {
+  const group = cli.program.command('keys').description('manage aggregates that are blocked by a failed event');
+  withLimit(withFilter(addCommand(cli, group, 'blocked', 'list them, oldest first', blocked), BLOCKED_KEY_FILTER));
+  const description = 'skip blocking dead letters and deliver later events';
+  withSelection(addCommand(cli, group, 'release', description, release), BLOCKED_KEY_FILTER);
 }
 
-async function blocked({ session, options }: Call<BlockedKeyFilter & { readonly limit: number }>): Promise<Answer> {
+async function blocked({
+  session,
+  options,
+}: Invocation<BlockedKeyFilter & { readonly limit: number }>): Promise<CommandResult> {
   const services = await session.outbox();
   await requireKnownDestination(options.destination, session, services);
-  const keys = await services.blockedKeys.list(filterOf(options), { limit: options.limit });
-  return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No blocked aggregates.' : inWords(keys) };
+  const keys = await services.blockedKeys.list(filterOf(BLOCKED_KEY_FILTER, options), { limit: options.limit });
+  return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No blocked aggregates.' : blockedKeyTable(keys) };
 }
 
 async function release({
   session,
   options,
   terminal,
-}: Call<BlockedKeyFilter & RecordedChangeOptions & { readonly all?: boolean }>): Promise<Answer> {
-  const change = changeBy(options);
-  const filter = filterOf(options);
+}: Invocation<BlockedKeyFilter & RecordedChangeOptions & { readonly all?: boolean }>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
+  const filter = filterOf(BLOCKED_KEY_FILTER, options);
   requireSelection(filter, options.all);
   const services = await session.outbox();
   await requireKnownDestination(filter.destination, session, services);
-  const keys = await services.blockedKeys.list(filter, { limit: MOST });
+  const keys = await services.blockedKeys.list(filter, { limit: MAX_SELECTED });
   const dead = keys.filter(({ heldBy }) => heldBy.state === 'dead');
   if (dead.length === 0) throw new Failure('no aggregate blocked by a dead letter matches. Nothing was changed.');
   const followers = dead.reduce((sum, key) => sum + key.followers, 0);
-  const atLeast = keys.length === MOST ? 'at least ' : '';
-  const says = `Release ${atLeast}${counted(dead.length, 'aggregate')}: ${counted(followers, 'event')} will be delivered ahead of earlier dead letters.`;
+  const atLeast = keys.length === MAX_SELECTED ? 'at least ' : '';
+  const summary = `Release ${atLeast}${pluralize(dead.length, 'aggregate')}: ${pluralize(followers, 'event')} will be delivered ahead of earlier dead letters.`;
   const filters = options.all
     ? [...new Set(dead.map(({ destination }) => destination))].map((destination) => ({ destination }))
     : [filter];
-  const confirmedIds = keys.length === MOST ? undefined : dead.map(({ heldBy }) => heldBy.id);
-  return approved({ says, data: { selected: dead.length, followers } }, options, terminal, async () => {
+  const confirmedIds = keys.length === MAX_SELECTED ? undefined : dead.map(({ heldBy }) => heldBy.id);
+  return runConfirmed({ summary, data: { selected: dead.length, followers } }, options, terminal, async () => {
     let released = 0;
     for (const each of filters) released += await services.blockedKeys.release(each, change, { confirmedIds });
-    return { data: { released }, text: `${counted(released, 'aggregate')} released.` };
+    return { data: { released }, text: `${pluralize(released, 'aggregate')} released.` };
   });
 }
 
-function filterOf({ destination, aggregateType, aggregateId }: BlockedKeyFilter): BlockedKeyFilter {
-  return givenOf({ destination, aggregateType, aggregateId }) as BlockedKeyFilter; // nothing in it is undefined
-}
-
-function inWords(keys: readonly BlockedKey[]): string {
+function blockedKeyTable(keys: readonly BlockedKey[]): string {
   return table(keys, [
     ['destination', ({ destination }) => destination],
     ['aggregate', ({ aggregateType, aggregateId }) => `${aggregateType ?? '?'} ${aggregateId ?? '?'}`],
     ['waiting', ({ followers }) => followers],
     ['blocked by', ({ heldBy }) => `${heldBy.id} ${heldBy.type ?? ''}`],
-    ['state', ({ heldBy }) => (heldBy.state === 'dead' ? 'dead' : `next attempt ${when(heldBy.availableAt)}`)],
+    ['state', ({ heldBy }) => (heldBy.state === 'dead' ? 'dead' : `next attempt ${formatTime(heldBy.availableAt)}`)],
     ['error', ({ heldBy }) => heldBy.error],
   ]);
 }

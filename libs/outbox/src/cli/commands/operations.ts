@@ -1,24 +1,27 @@
-import { mergeOperations } from '../../operations/audit/merge-operations.js';
-import type { Answer } from '../answer.js';
-import { addCommand, type Call, type Shelf, withLimit } from '../command.js';
-import { table } from '../print/table.js';
-import { when } from '../print/when.js';
-import { sidesOf } from '../sides.js';
+import { mergeOperations } from '../../operations/audit/operation-log.service.js';
+import { withLimit } from '../arguments.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, table } from '../print/format.js';
+import { findComponents } from '../session.js';
 
-export function addOperations(shelf: Shelf): void {
-  withLimit(addCommand(shelf, shelf.program, 'operations', 'show the audit log, newest first', work));
+export function addOperations(cli: CommandContext): void {
+  withLimit(addCommand(cli, cli.program, 'operations', 'show the audit log, newest first', listOperations));
 }
 
-async function work({ session, options, terminal }: Call<{ readonly limit: number }>): Promise<Answer> {
-  const { hasOutbox, hasInbox } = await sidesOf(session);
+async function listOperations({
+  session,
+  options,
+  terminal,
+}: Invocation<{ readonly limit: number }>): Promise<CommandResult> {
+  const { hasOutbox, hasInbox } = await findComponents(session);
   const logs = [
     hasOutbox ? await (await session.outbox()).operations.list(options) : [],
-    hasInbox ? await (await session.inboxDatabase()).audit.list(options.limit, (text) => terminal.say(text)) : [],
+    hasInbox ? await (await session.inboxDatabase()).audit.list(options.limit, (text) => terminal.log(text)) : [],
   ];
   const operations = mergeOperations(logs, options.limit);
   const shown = table(operations, [
     ['id', ({ id }) => id],
-    ['at', ({ at }) => when(at)],
+    ['at', ({ at }) => formatTime(at)],
     ['by', ({ by }) => by],
     ['action', ({ action }) => action],
     ['affected', ({ affected }) => affected],

@@ -1,25 +1,21 @@
-import { parseIds } from '../../operations/input/parse-ids.js';
-import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay-store.js';
-import type { Answer } from '../answer.js';
-import { approved, changeBy, type RecordedChangeOptions } from '../approve.js';
-import { wholeNumber } from '../arguments.js';
+import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
+import { wholeNumber, withRate } from '../arguments.js';
 import { Failure } from '../cli-error.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, pluralize, table } from '../print/format.js';
 import {
-  addCommand,
-  type Call,
-  type Shelf,
-  withAggregate,
-  withAll,
-  withRate,
-  withRecordedChange,
-  withTimes,
-} from '../command.js';
-import { type DedupeWindowOptions, warnAboutAge, withDedupeWindow } from '../dedupe-window.js';
-import { counted } from '../print/counted.js';
-import { table } from '../print/table.js';
-import { when } from '../print/when.js';
-import { type ProgressOptions, progressOn } from '../progress.js';
-import { givenOf, requireKnownDestination, requireSelection } from '../selection.js';
+  type DedupeWindowOptions,
+  filterOf,
+  requireKnownDestination,
+  requireSelection,
+  warnAboutAge,
+  withDedupeWindow,
+  withFilter,
+  withSelection,
+} from '../selection.js';
+import { type ProgressOptions, progressReporter } from '../terminal.js';
 
 interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, DedupeWindowOptions {
   readonly all?: boolean;
@@ -27,19 +23,19 @@ interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, Prog
   readonly atMost?: number;
 }
 
-export function addReplay(shelf: Shelf): void {
-  const command = addCommand(shelf, shelf.program, 'replay [event-ids...]', 'send delivered events again', replay);
-  withRate(withAll(withRecordedChange(withTimes(withAggregate(withDedupeWindow(command)), 'emitted'))))
-    .option('--type <type>', 'filter by event type')
+export function addReplay(cli: CommandContext): void {
+  const command = addCommand(cli, cli.program, 'replay [event-ids...]', 'send delivered events again', replay);
+  withRate(withSelection(withDedupeWindow(command), [...BLOCKED_KEY_FILTER, 'emittedBefore', 'emittedAfter']));
+  withFilter(command, ['type'])
     .option('--include-discarded', 'also send discarded dead letters')
     .option('--at-most <count>', 'fail if more events match (default: 100000)', wholeNumber(1, 1_000_000))
     .option('--progress', 'show progress');
 }
 
-async function replay({ session, options, args, terminal }: Call<ReplayCommandOptions>): Promise<Answer> {
-  const change = changeBy(options);
+async function replay({ session, options, args, terminal }: Invocation<ReplayCommandOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
   const { perSecond, atMost } = options;
-  const given = filterOf(options, args);
+  const given = filterOf(REPLAY_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
   await requireKnownDestination(given.destination, session, services);
@@ -52,11 +48,12 @@ async function replay({ session, options, args, terminal }: Call<ReplayCommandOp
     { session, options, terminal },
     preview.map(({ oldest }) => oldest),
   );
-  const says = `Send ${counted(total, 'event')} again.`;
-  return approved({ says, details: inWords(preview), data: { preview } }, options, terminal, async () => {
-    const progress = progressOn(terminal, options);
+  const summary = `Send ${pluralize(total, 'event')} again.`;
+  return runConfirmed({ summary, details: previewTable(preview), data: { preview } }, options, terminal, async () => {
+    const progress = progressReporter(terminal, options);
     const queued = await services.replays.replay(filter, change, {
-      ...givenOf({ perSecond, atMost }),
+      perSecond,
+      atMost,
       signal: terminal.signal,
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });
@@ -65,29 +62,16 @@ async function replay({ session, options, args, terminal }: Call<ReplayCommandOp
     return {
       data: { queued, isStopped },
       text: `${queued} queued${isStopped ? ', then stopped' : ''}.`,
-      isWrong: isStopped,
+      hasProblem: isStopped,
     };
   });
 }
 
-function filterOf(options: ReplayCommandOptions, eventIds: readonly string[]): ReplayFilter {
-  const { destination, type, aggregateType, aggregateId, emittedBefore, emittedAfter } = options;
-  return givenOf({
-    destination,
-    type,
-    aggregateType,
-    aggregateId,
-    emittedBefore,
-    emittedAfter,
-    eventIds: eventIds.length === 0 ? undefined : parseIds(eventIds, 'event'),
-  }) as ReplayFilter; // nothing in it is undefined
-}
-
-function inWords(preview: readonly ReplayPreview[]): string {
+function previewTable(preview: readonly ReplayPreview[]): string {
   return table(preview, [
     ['destination', ({ destination }) => destination],
     ['events', ({ count }) => count],
-    ['oldest', ({ oldest }) => when(oldest)],
-    ['newest', ({ newest }) => when(newest)],
+    ['oldest', ({ oldest }) => formatTime(oldest)],
+    ['newest', ({ newest }) => formatTime(newest)],
   ]);
 }

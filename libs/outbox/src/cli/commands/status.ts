@@ -1,4 +1,4 @@
-import type { DestinationState } from '../../operations/destinations/destination-store.js';
+import type { DestinationState } from '../../operations/destinations/destination.service.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
 import {
@@ -10,11 +10,9 @@ import {
 } from '../../operations/health/destination-health.js';
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
-import type { Answer } from '../answer.js';
 import { durationMs } from '../arguments.js';
-import { addCommand, type Call, type Shelf } from '../command.js';
-import { table, visible } from '../print/table.js';
-import { when } from '../print/when.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { formatTime, printable, table } from '../print/format.js';
 
 interface StatusOptions {
   readonly maxAge?: number;
@@ -41,8 +39,8 @@ const STATES: readonly (readonly [DestinationCondition, string])[] = [
 ];
 const REPORTED_WHILE_PAUSED: readonly DestinationCondition[] = ['paused', 'dead letters', 'expired leases'];
 
-export function addStatus(shelf: Shelf): void {
-  addCommand(shelf, shelf.program, 'status', 'show the health and backlog of each destination', status)
+export function addStatus(cli: CommandContext): void {
+  addCommand(cli, cli.program, 'status', 'show the health and backlog of each destination', status)
     .option('--max-age <duration>', 'report older undelivered events as lagging (default: 5m)', durationMs)
     .option(
       '--stalled-after <duration>',
@@ -51,49 +49,50 @@ export function addStatus(shelf: Shelf): void {
     );
 }
 
-async function status({ session, options }: Call<StatusOptions>): Promise<Answer> {
+async function status({ session, options }: Invocation<StatusOptions>): Promise<CommandResult> {
   const { backlog, destinations, recovery, relay, vitalSigns } = await session.outbox();
   const thresholds = {
     laggingAfterMs: options.maxAge ?? DEFAULT_THRESHOLDS.laggingAfterMs,
     stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
   };
   const obstacles = obstaclesOf(await recovery.read());
-  if (worstOf(obstacles) === 'down') return obstructed(obstacles.map(describeObstacle).join(' '));
+  if (worstOf(obstacles) === 'down') return databaseProblem(obstacles.map(describeObstacle).join(' '));
   const queues = await backlog.read();
   const states = await destinations.list();
   const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
   const rows = (await vitalSigns(names))
     .map((signs) => rowOf(assessDestination(signs, thresholds, queues, obstacles), queues, states))
     .sort((one, other) => (one.destination < other.destination ? -1 : 1));
-  const reading = readingOf(await relay.status());
-  const isWrong =
-    reading?.status === 'down' || rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused'));
+  const relayHealth = activeRelayHealth(await relay.status());
+  const hasProblem =
+    relayHealth?.status === 'down' ||
+    rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused'));
   return {
     data: {
-      isWrong,
-      status: worstOf(reading ? [...rows, reading] : rows),
+      isWrong: hasProblem,
+      status: worstOf(relayHealth ? [...rows, relayHealth] : rows),
       destinations: rows,
-      ...(reading && { relay: reading }),
+      ...(relayHealth && { relay: relayHealth }),
     },
-    text: reading === undefined ? inWords(rows) : `${inWords(rows)}\n\n${relayInWords(reading)}`,
-    isWrong,
+    text: relayHealth === undefined ? formatStatus(rows) : `${formatStatus(rows)}\n\n${formatRelay(relayHealth)}`,
+    hasProblem,
   };
 }
 
 /** The counts of tables that are hidden or missing would mislead. */
-function obstructed(database: string): Answer {
+function databaseProblem(database: string): CommandResult {
   const data = { isWrong: true, status: 'down', destinations: [], database };
-  return { data, text: `Events cannot be delivered: ${database}`, isWrong: true };
+  return { data, text: `Events cannot be delivered: ${database}`, hasProblem: true };
 }
 
 /** Undefined while events are polled, and nothing is left that holds WAL back. */
-function readingOf(state: RelayState): RelayHealth | undefined {
+function activeRelayHealth(state: RelayState): RelayHealth | undefined {
   return state.relay === 'poll' && state.slot === undefined ? undefined : relayHealthOf(state);
 }
 
-function relayInWords({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }: RelayHealth): string {
-  const who = status === 'up' ? `${reader} reads the WAL` : `The WAL relay is down: ${reasons.join('; ')}`;
-  return `${who} (unread: ${bytesInWords(unreadBytes)}, retained: ${bytesInWords(retainedBytes)})`;
+function formatRelay({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }: RelayHealth): string {
+  const summary = status === 'up' ? `${reader} reads the WAL` : `The WAL relay is down: ${reasons.join('; ')}`;
+  return `${summary} (unread: ${bytesInWords(unreadBytes)}, retained: ${bytesInWords(retainedBytes)})`;
 }
 
 function rowOf(
@@ -126,7 +125,7 @@ function stateOf(conditions: readonly DestinationCondition[]): readonly string[]
   return states.length > 0 ? states : reported;
 }
 
-function inWords(rows: readonly DestinationStatus[]): string {
+function formatStatus(rows: readonly DestinationStatus[]): string {
   if (rows.length === 0) return 'No destinations yet: no dispatcher has run and the queue is empty.';
   const worstFirst = ['down', 'degraded', 'up'].flatMap((status) => rows.filter((row) => row.status === status));
   const shown = table(worstFirst, [
@@ -141,10 +140,10 @@ function inWords(rows: readonly DestinationStatus[]): string {
     ['expired leases', ({ expiredLeases }) => expiredLeases],
     ['dead', ({ dead }) => dead],
     ['delivered', ({ delivered }) => delivered],
-    ['last delivery', ({ progressedAt }) => when(progressedAt) ?? '-'],
+    ['last delivery', ({ progressedAt }) => formatTime(progressedAt) ?? '-'],
   ]);
   const remarks = [...new Set(rows.flatMap(remarksOn))];
-  return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(visible).join('\n')}`;
+  return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(printable).join('\n')}`;
 }
 
 /** What the table has no room for. */
@@ -154,7 +153,8 @@ function remarksOn({ destination, pause, conditions, reasons, lastError }: Desti
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
   const database = reasons[conditions.indexOf('database')];
   const remarks: string[] = database === undefined ? [] : [database];
-  if (pause) remarks.push(`${destination} has been paused since ${when(pause.at)} by ${pause.by}: ${pause.reason}`);
+  if (pause)
+    remarks.push(`${destination} has been paused since ${formatTime(pause.at)} by ${pause.by}: ${pause.reason}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
   if (unconfigured) remarks.push(`${destination}: ${unconfigured}`);
   if (endpoints) remarks.push(`${destination}: ${endpoints}. Run "outbox endpoints" to list them.`);

@@ -1,11 +1,14 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { createRequire } from 'node:module';
+import { dirname, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { DataSourceOptions } from 'typeorm';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
 import { UsageError } from '../cli-error.js';
+import { loadTypeScript } from '../init/project.js';
 import { readEnvFile } from './env-file.js';
-import { importFile, importFileAgain } from './import-file.js';
 import type { OutboxConfig } from './outbox-config.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
@@ -97,4 +100,39 @@ function checked(given: unknown, path: string): OutboxConfig {
   if (typeof config.dataSource !== 'object' || config.dataSource === null) throw wrong('has no "dataSource"');
   if (config.app !== undefined && typeof config.app !== 'function') throw wrong('has an "app" that is not a function');
   return config;
+}
+
+type Exports = Readonly<Record<string, unknown>>;
+
+/** Imports JavaScript, or TypeScript with decorators and the path aliases of its `tsconfig.json`. */
+export async function importFile(path: string, query = ''): Promise<Exports> {
+  if (!/\.[cm]?ts$/.test(path)) return import(pathToFileURL(path).href + query);
+  const { createJiti } = await import('jiti');
+  const options = { fsCache: false, interopDefault: false, tsconfigPaths: true };
+  const plain = createJiti(path, options);
+  return createJiti(path, {
+    ...options,
+    transform: (file) => ({
+      code: plain.transform({ ...file, source: file.ts ? compileDecorators(file.source, dirname(path)) : file.source }),
+    }),
+  }).import(path);
+}
+
+/** jiti's compiler rejects common entity fields such as `@Column() age!: number`, so the project's compiler goes first. */
+function compileDecorators(source: string, directory: string): string {
+  if (!/(^|\s)@\w+\(/.test(source)) return source;
+  const { transpile, ModuleKind, ScriptTarget } = loadTypeScript(directory);
+  return transpile(source, {
+    module: ModuleKind.ESNext,
+    target: ScriptTarget.ES2021,
+    experimentalDecorators: true,
+    emitDecoratorMetadata: true,
+  });
+}
+
+/** Evaluates the file again, with the CommonJS and TypeScript modules of the project. Node cannot reload other ES modules. */
+export function importFileAgain(path: string): Promise<Exports> {
+  const { cache } = createRequire(path);
+  for (const name of Object.keys(cache)) if (!name.includes('node_modules')) delete cache[name];
+  return importFile(path, `?${randomUUID()}`);
 }

@@ -1,8 +1,7 @@
 import type ts from 'typescript';
-import { CannotEdit } from './cannot-edit.js';
-import { descendants } from './descendants.js';
-import type { SourceText } from './source-text.js';
+import { descendants, type SourceText } from './source-text.js';
 import type { Sources } from './sources.js';
+import { CannotEdit } from './steps.js';
 
 /** Options of a DataSource, as they stand in a source file. */
 export interface DataSourceLiteral {

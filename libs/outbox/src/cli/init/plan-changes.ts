@@ -1,15 +1,13 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Addition } from './addition.js';
-import { CannotEdit } from './cannot-edit.js';
+import type { Addition } from './additions.js';
 import { EXAMPLE_FOLDER, exampleFiles } from './example.js';
-import { loadTypeScript } from './load-typescript.js';
-import type { Project } from './project.js';
+import { loadTypeScript, type Project } from './project.js';
 import { setUpBootstrap } from './set-up-bootstrap.js';
 import { type MigrationSetup, setUpMigrations } from './set-up-migrations.js';
 import { importerOf, setUpModules } from './set-up-modules.js';
 import { readSources } from './sources.js';
-import type { Step } from './steps.js';
+import { CannotEdit, type Step } from './steps.js';
 
 /** One file that is written. */
 export interface FileChange {
@@ -29,7 +27,7 @@ export interface PlannedChanges {
   readonly keepsEventsForever: boolean;
 }
 
-interface Wishes {
+interface InitChoices {
   readonly modulePath: string;
   readonly example: boolean;
   readonly retention: boolean;
@@ -40,7 +38,7 @@ interface Wishes {
  *
  * @throws UsageError or CannotEdit when it cannot be told where it belongs.
  */
-export function planChanges(project: Project, { modulePath, example, retention }: Wishes): PlannedChanges {
+export function planChanges(project: Project, { modulePath, example, retention }: InitChoices): PlannedChanges {
   const sources = readSources(loadTypeScript(project.directory), project, modulePath);
   const hasOutbox = importerOf(sources.all, 'OutboxModule') !== undefined;
   const folder = join(dirname(sources.rootModule.path), EXAMPLE_FOLDER);

@@ -1,12 +1,9 @@
 import { basename } from 'node:path';
 import type ts from 'typescript';
-import { type Addition, importFor, LIBRARY, withImports } from './addition.js';
-import { hasInboxRoutes, mentions } from './already-there.js';
-import { descendants } from './descendants.js';
-import type { Setup } from './setup.js';
-import type { SourceText } from './source-text.js';
-import type { Sources } from './sources.js';
-import type { Step } from './steps.js';
+import { type Addition, importFor, LIBRARY, withImports } from './additions.js';
+import { descendants, type SourceText } from './source-text.js';
+import { hasInboxRoutes, mentions, type Sources } from './sources.js';
+import type { Setup, Step } from './steps.js';
 
 /** The statement `const app = await NestFactory.create(…)`. */
 interface Creation {

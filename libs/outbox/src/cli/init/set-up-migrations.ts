@@ -1,10 +1,7 @@
-import { addToList } from './add-to-list.js';
-import { type Addition, importFor, LIBRARY, withImports } from './addition.js';
-import { callersOf } from './already-there.js';
+import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
 import { chooseDataSources, type DataSourceLiteral, findDataSources } from './data-source-options.js';
-import type { Setup } from './setup.js';
-import type { Sources } from './sources.js';
-import type { Step } from './steps.js';
+import { callersOf, type Sources } from './sources.js';
+import type { Setup, Step } from './steps.js';
 
 const FUNCTIONS = ['inboxMigrations', 'outboxMigrations'];
 

@@ -1,15 +1,15 @@
-import { addToList } from './add-to-list.js';
-import { type Addition, importFor, LIBRARY, withImports } from './addition.js';
-import { callersOf, hasInboxRoutes, mentions } from './already-there.js';
-import { type CurrentManagerOption, currentManagerOptions } from './current-manager.js';
+import type ts from 'typescript';
+import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
 import type { Project } from './project.js';
-import { findRootModule } from './root-module.js';
-import type { Setup } from './setup.js';
 import type { SourceText } from './source-text.js';
-import type { Sources } from './sources.js';
-import { indent, type Step } from './steps.js';
+import { callersOf, hasInboxRoutes, mentions, type Sources } from './sources.js';
+import { CannotEdit, indent, type Setup, type Step } from './steps.js';
 
 const MODULES = ['InboxModule', 'OutboxModule'] as const;
+
+const CLS = '@nestjs-cls/transactional';
+const CLS_ADAPTER = '@nestjs-cls/transactional-adapter-typeorm';
+
 type ModuleName = (typeof MODULES)[number];
 
 /** 30 days is the inbox's default deduplication window, so every event that can be replayed is still deduplicated. */
@@ -30,14 +30,14 @@ const BASE_OPTIONS: Readonly<Record<ModuleName, readonly Addition[]>> = {
   ],
 };
 
-interface ModuleWishes {
+interface ModuleChoices {
   readonly retention: boolean;
   /** The example's module, if it is new. */
   readonly example: Addition | undefined;
 }
 
 /** Imports the modules that are missing. The options of a module that is already imported are never edited. */
-export function setUpModules(project: Project, sources: Sources, { retention, example }: ModuleWishes): Setup {
+export function setUpModules(project: Project, sources: Sources, { retention, example }: ModuleChoices): Setup {
   const { rootModule, all } = sources;
   const managers = currentManagerOptions(project, all);
   const additions: Addition[] = [];
@@ -122,4 +122,91 @@ function plain(code: string): Addition {
 
 function optional(instruction: string, code: string): Step {
   return { instruction, code, isRequired: false };
+}
+
+/** `imports: [ … ]` of the root module; undefined when it has none yet. */
+export interface RootModule {
+  readonly options: ts.ObjectLiteralExpression;
+  readonly imports: ts.ArrayLiteralExpression | undefined;
+}
+
+/** @throws CannotEdit unless the file has one module with a literal of options. */
+export function findRootModule(source: SourceText): RootModule {
+  const { compiler, tree, path } = source;
+  const modules = tree.statements.filter(compiler.isClassDeclaration).flatMap((statement) => {
+    const decorator = moduleDecorator(source, statement);
+    return decorator === undefined ? [] : [{ name: statement.name?.text, decorator }];
+  });
+  const root = modules.length === 1 ? modules[0] : modules.find(({ name }) => name === 'AppModule');
+  if (root === undefined) {
+    throw new CannotEdit(
+      `${path} has ${modules.length === 0 ? 'no class' : 'several classes'} with @Module. Specify the file of the root module with --module.`,
+    );
+  }
+  const [options, ...more] = root.decorator.arguments;
+  if (options === undefined || more.length > 0 || !compiler.isObjectLiteralExpression(options)) {
+    throw new CannotEdit(`${path}: the @Module argument of ${root.name} is not an object literal.`);
+  }
+  return { options, imports: importsOf(source, options) };
+}
+
+function moduleDecorator({ compiler }: SourceText, statement: ts.ClassDeclaration): ts.CallExpression | undefined {
+  return compiler
+    .getDecorators(statement)
+    ?.map(({ expression }) => expression)
+    .filter(compiler.isCallExpression)
+    .find(({ expression }) => compiler.isIdentifier(expression) && expression.text === 'Module');
+}
+
+function importsOf(
+  { compiler, path }: SourceText,
+  options: ts.ObjectLiteralExpression,
+): ts.ArrayLiteralExpression | undefined {
+  if (options.properties.some(compiler.isSpreadAssignment)) {
+    throw new CannotEdit(`${path}: the @Module argument uses spread syntax ("...").`);
+  }
+  const property = options.properties.find(({ name }) => name?.getText() === 'imports');
+  if (property === undefined) return undefined;
+  if (compiler.isPropertyAssignment(property) && compiler.isArrayLiteralExpression(property.initializer)) {
+    return property.initializer;
+  }
+  throw new CannotEdit(`${path}: "imports" of @Module is not an array literal.`);
+}
+
+/** The `currentManager` option for a transaction library. */
+export interface CurrentManagerOption extends Addition {
+  readonly library: string;
+  /** What the user must check first. Undefined if the option can be written as it is. */
+  readonly condition?: string;
+}
+
+/** One option for each transaction library of the project. */
+export function currentManagerOptions(project: Project, sources: readonly SourceText[]): CurrentManagerOption[] {
+  const options: CurrentManagerOption[] = [];
+  if (project.dependencies.has('typeorm-transactional')) {
+    options.push({
+      library: 'typeorm-transactional',
+      code: 'currentManager: (dataSource) => dataSource.manager',
+      imports: [],
+    });
+  }
+  if (project.dependencies.has(CLS) && project.dependencies.has(CLS_ADAPTER)) options.push(nestjsClsOption(sources));
+  if (options.length < 2) return options;
+  return options.map((option) => ({ condition: `If your transactions come from ${option.library}`, ...option }));
+}
+
+/** `getInstance()` throws unless the plugin is registered without a connection name. */
+function nestjsClsOption(sources: readonly SourceText[]): CurrentManagerOption {
+  const option: CurrentManagerOption = {
+    library: CLS,
+    code: 'currentManager: () => TransactionHost.getInstance<TransactionalAdapterTypeOrm>().tx',
+    imports: [
+      ['TransactionHost', CLS],
+      ['TransactionalAdapterTypeOrm', CLS_ADAPTER],
+    ],
+  };
+  const registrations = sources.filter((source) => mentions([source], 'ClsPluginTransactional'));
+  if (registrations.length === 0) return { ...option, condition: 'If you register ClsPluginTransactional' };
+  if (!mentions(registrations, 'connectionName')) return option;
+  return { ...option, condition: "With the plugin's connectionName as the argument of getInstance()" };
 }

@@ -1,12 +1,9 @@
 import type ts from 'typescript';
-import { CannotEdit } from './cannot-edit.js';
-import { importEdit } from './import-edit.js';
-import type { TypeScript } from './load-typescript.js';
-import { type Edit, insertion, type ParsedFile } from './parsed-file.js';
-import { type Style, styleOf } from './style.js';
+import type { TypeScript } from './project.js';
+import { CannotEdit } from './steps.js';
 
 /** One source file and what is to become of it. What is not edited stays as it is, to the byte. */
-export class SourceText implements ParsedFile {
+export class SourceText {
   readonly tree: ts.SourceFile;
   readonly style: Style;
   /** Single-line lists that get one line per element, which indents the lists inside them. */
@@ -38,7 +35,7 @@ export class SourceText implements ParsedFile {
   }
 
   /** Names that the file needs from a module; those it has already are left alone. */
-  need(names: readonly string[], module: string): void {
+  addImport(names: readonly string[], module: string): void {
     this.imports.set(module, [...new Set([...(this.imports.get(module) ?? []), ...names])]);
   }
 
@@ -73,4 +70,91 @@ export class SourceText implements ParsedFile {
     const message = this.compiler.flattenDiagnosticMessageText(first.messageText, ' ');
     throw new CannotEdit(`${this.path} ${what}: ${message}`);
   }
+}
+
+/** Puts a text in the place of what stands there. */
+export interface Edit {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+export function insertion(at: number, text: string): Edit {
+  return { from: at, to: at, text };
+}
+
+/** How a file is written, so that what is added to it does not stand out. */
+export interface Style {
+  readonly indent: string;
+  /** Rewrites text with two spaces, single quotes, semicolons and line feeds. */
+  write(text: string): string;
+}
+
+export function styleOf(source: string): Style {
+  const indent = /^(\t+| +)\S/m.exec(source)?.[1] ?? '  ';
+  const [firstImport = ''] = /^import .*$/m.exec(source) ?? [];
+  const quote = firstImport.includes('"') ? '"' : "'";
+  const endsWithSemicolon = firstImport === '' || firstImport.trimEnd().endsWith(';');
+  const lineEnd = source.includes('\r\n') ? '\r\n' : '\n';
+  return {
+    indent,
+    write: (text) =>
+      (endsWithSemicolon ? text : text.replaceAll(/;$/gm, '')).replaceAll("'", quote).replaceAll(/\r?\n/g, lineEnd),
+  };
+}
+
+/**
+ * Imports these names, unless they are; into the import of the same module where there is one.
+ *
+ * @throws CannotEdit when the file has a name for something else.
+ */
+export function importEdit(file: SourceText, names: readonly string[], module: string): Edit | undefined {
+  const { compiler, tree, path } = file;
+  const imports = tree.statements.filter(compiler.isImportDeclaration);
+  const bindings = imports.flatMap((statement) => namedBindings(file, statement, module) ?? [])[0];
+  const imported = bindings?.elements.map(({ name }) => name.text) ?? [];
+  const missing = names.filter((name) => !imported.includes(name));
+  const taken = missing.find((name) => declaredNames(file).includes(name));
+  if (taken !== undefined)
+    throw new CannotEdit(`${path} uses the name ${taken} for something that is not from ${module}.`);
+  if (missing.length === 0) return undefined;
+  const last = bindings?.elements.at(-1);
+  if (last !== undefined) return insertion(last.end, `, ${missing.join(', ')}`);
+  const statement = `import { ${missing.join(', ')} } from '${module}';`;
+  const before = imports.at(-1);
+  if (before === undefined) return insertion(tree.statements[0]?.getStart() ?? 0, `${statement}\n`);
+  return insertion(before.end, `\n${statement}`);
+}
+
+/** `{ … }` of an import of values from this module. */
+function namedBindings(
+  { compiler }: SourceText,
+  { importClause, moduleSpecifier }: ts.ImportDeclaration,
+  module: string,
+): ts.NamedImports | undefined {
+  const bindings = importClause?.namedBindings;
+  const isOfModule = compiler.isStringLiteral(moduleSpecifier) && moduleSpecifier.text === module;
+  if (!isOfModule || bindings === undefined || importClause?.isTypeOnly) return undefined;
+  return compiler.isNamedImports(bindings) ? bindings : undefined;
+}
+
+/** Names that the file imports, or gives to classes, functions and constants. */
+function declaredNames({ compiler, tree }: SourceText): string[] {
+  return tree.statements.flatMap((statement) => {
+    if (compiler.isImportDeclaration(statement)) {
+      const { name, namedBindings: bindings } = statement.importClause ?? {};
+      const named = bindings && (compiler.isNamedImports(bindings) ? bindings.elements : [bindings]);
+      return [name, ...(named ?? []).map((each) => each.name)].flatMap((each) => each?.text ?? []);
+    }
+    if (compiler.isVariableStatement(statement)) {
+      return statement.declarationList.declarations.map(({ name }) => name.getText());
+    }
+    const hasName = compiler.isClassDeclaration(statement) || compiler.isFunctionDeclaration(statement);
+    return hasName ? (statement.name?.text ?? []) : [];
+  });
+}
+
+/** Every node below this one, parents first. */
+export function descendants(node: ts.Node): ts.Node[] {
+  return node.getChildren().flatMap((child) => [child, ...descendants(child)]);
 }

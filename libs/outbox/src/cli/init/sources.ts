@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { UsageError } from '../cli-error.js';
-import type { TypeScript } from './load-typescript.js';
-import type { Project } from './project.js';
-import { SourceText } from './source-text.js';
+import type { Project, TypeScript } from './project.js';
+import { descendants, SourceText } from './source-text.js';
 
 const LEFT_OUT = /(^|\/)(node_modules|dist)\/|\.(spec|test|e2e-spec|d)\.ts$/;
 /** Only files that match one of these are parsed. */
@@ -53,4 +52,34 @@ function commandLineFiles({ directory, scripts }: Project): string[] {
   const named = scripts.flatMap((script) => [...script.matchAll(DATA_SOURCE_ARGUMENT)].map(([, name = '']) => name));
   const names = [...readdirSync(directory), ...named].map((name) => relative(directory, resolve(directory, name)));
   return [...new Set(names)].filter((name) => /\.[cm]?[jt]s$/.test(name));
+}
+
+/** The files that call one of these functions, such as `OutboxModule.forRoot`. */
+export function callersOf(sources: readonly SourceText[], ...names: readonly string[]): SourceText[] {
+  return sources.filter(({ compiler, tree }) =>
+    descendants(tree).some((node) => compiler.isCallExpression(node) && names.includes(node.expression.getText())),
+  );
+}
+
+/** Whether the code of a file, as opposed to a comment, has one of these identifiers or strings. */
+export function mentions(sources: readonly SourceText[], ...words: readonly string[]): boolean {
+  return sources.some(({ compiler, tree }) =>
+    descendants(tree).some(
+      (node) => (compiler.isIdentifier(node) || compiler.isStringLiteralLike(node)) && words.includes(node.text),
+    ),
+  );
+}
+
+/** Whether a class has an HTTP route and a decorator of the inbox, on the same method or on itself. */
+export function hasInboxRoutes(sources: readonly SourceText[]): boolean {
+  return sources.some(({ compiler, tree }) =>
+    descendants(tree)
+      .filter(compiler.isMethodDeclaration)
+      .some((method) => {
+        const owners = compiler.isClassDeclaration(method.parent) ? [method, method.parent] : [method];
+        const decorators = owners.flatMap((owner) => compiler.getDecorators(owner) ?? []).map((one) => one.getText());
+        const has = (pattern: RegExp): boolean => decorators.some((text) => pattern.test(text));
+        return has(/^@(Post|Put|Patch|All)\(/) && has(/^@Inbox\(|\bInboxGuard\b/);
+      }),
+  );
 }

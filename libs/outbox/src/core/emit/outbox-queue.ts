@@ -3,7 +3,7 @@ import { newEventId } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
 import { orderingKey } from '../event/ordering-key.js';
 import { withMarks } from '../event/sensitive/mask.js';
-import type { CheckedErasure } from '../manual-changes/erasure-request.js';
+import type { CheckedErasure } from '../manual-changes/event-erasure.js';
 import type { OutboxService } from './outbox.service.js';
 
 /** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */

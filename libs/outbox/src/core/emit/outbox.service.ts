@@ -2,8 +2,14 @@ import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import type { EventHeaders } from '../event/envelope.js';
 import { findEventDefinition } from '../event/event-definition.js';
-import { type CheckedErasure, checkErasure, type ErasureRequest } from '../manual-changes/erasure-request.js';
-import type { ErasedEvents, EventErasure, EventOrigin } from '../manual-changes/event-erasure.js';
+import {
+  type CheckedErasure,
+  checkErasure,
+  type ErasedEvents,
+  type ErasureRequest,
+  type EventErasure,
+  type EventOrigin,
+} from '../manual-changes/event-erasure.js';
 import { InvalidEventError } from '../support/errors/event-errors.js';
 import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
 import { UnknownOptions } from '../support/errors/unknown-options.js';

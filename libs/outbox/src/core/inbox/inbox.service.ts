@@ -1,8 +1,12 @@
 import type { EntityManager } from 'typeorm';
 import { isCanceled, isInaccessible } from '../database/sql-state.js';
 import { toPayloadJson } from '../event/payload-json.js';
-import { checkErasure, type ErasureRequest } from '../manual-changes/erasure-request.js';
-import type { EraseFromInbox, InboxErasureResult } from '../manual-changes/event-erasure.js';
+import {
+  checkErasure,
+  type EraseFromInbox,
+  type ErasureRequest,
+  type InboxErasureResult,
+} from '../manual-changes/event-erasure.js';
 import { InboxConflictError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
 import { OutboxError } from '../support/errors/outbox-error.js';
 import { NonRetryableError } from '../support/errors/retry-control.js';

@@ -1,5 +1,6 @@
 import { parseTimestamp } from '../event/declared-dates.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { CONDITIONS, ConditionType } from './filters.js';
 
 export const ROW_ID = /^\d{1,19}$/;
 export const EVENT_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -20,15 +21,17 @@ const FLAG: ValueType = {
   read: (value) => (typeof value === 'boolean' ? value : undefined),
 };
 
-/** A name has the same type in every filter. Those that are not listed are text. */
-const TYPES: Readonly<Record<string, ValueType>> = {
-  ids: { description: 'an array of numeric ids', read: (value) => idsOf(value, ROW_ID) },
+const CONDITION_TYPES: Readonly<Record<ConditionType, ValueType>> = {
+  text: TEXT,
+  time: TIME,
+  rowIds: { description: 'an array of numeric ids', read: (value) => idsOf(value, ROW_ID) },
   eventIds: { description: 'an array of UUIDs', read: (value) => idsOf(value, EVENT_ID) },
   eventId: { description: 'a UUID', read: (value) => idsOf([value], EVENT_ID)?.[0] },
-  createdBefore: TIME,
-  createdAfter: TIME,
-  emittedBefore: TIME,
-  emittedAfter: TIME,
+};
+
+/** The conditions, and the options that are passed with them. A key that is not listed is text. */
+const TYPES: Readonly<Record<string, ValueType>> = {
+  ...Object.fromEntries(Object.entries(CONDITIONS).map(([key, { type }]) => [key, CONDITION_TYPES[type]])),
   limit: { description: 'a number', read: (value) => (typeof value === 'number' ? value : undefined) },
   includeDiscarded: FLAG,
   includeCaused: FLAG,
@@ -67,6 +70,21 @@ export function checkFilter<Filter extends object>(
     throw refusal('received an empty filter, which would select everything. Specify at least one condition');
   }
   return checked as Filter; // it has the given conditions, each of its type
+}
+
+/** @throws ConfigurationError for an id that no delivery can have. */
+export function checkDeliveryIds(ids: readonly string[] | undefined): void {
+  requireForm(ids, ROW_ID, 'not a delivery id; use the number shown in the list');
+}
+
+/** @throws ConfigurationError for an id that no event can have. */
+export function checkEventIds(ids: readonly string[] | undefined): void {
+  requireForm(ids, EVENT_ID, 'not an event id; use a UUID');
+}
+
+function requireForm(ids: readonly string[] | undefined, form: RegExp, problem: string): void {
+  const wrong = ids?.find((id) => !form.test(id));
+  if (wrong !== undefined) throw new ConfigurationError(`${JSON.stringify(wrong)} is ${problem}.`);
 }
 
 function textOf(value: unknown): string | undefined {

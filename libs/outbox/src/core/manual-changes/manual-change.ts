@@ -1,3 +1,8 @@
+import { ConfigurationError } from '../support/errors/startup-errors.js';
+
+const LONGEST_NAME = 200;
+const LONGEST_REASON = 1000;
+
 /** The operator and the reason for a change, which are recorded in the audit log. */
 export interface ManualChange {
   /** 1 to 200 characters. */
@@ -38,4 +43,17 @@ export function changedIn(rows: readonly { readonly [column: string]: unknown }[
     count: rows.reduce((sum, { count }) => sum + Number(count), 0),
     destinations: rows.map(({ destination }) => String(destination)),
   };
+}
+
+/** @throws ConfigurationError when nobody could tell later who changed something, and why. */
+export function checkChange(action: string, change: ManualChange): void {
+  checkText(action, 'by', 'who makes the change', change?.by, LONGEST_NAME);
+  checkText(action, 'reason', 'why the change is made', change?.reason, LONGEST_REASON);
+}
+
+function checkText(action: string, field: string, meaning: string, text: unknown, longest: number): void {
+  if (typeof text === 'string' && text.trim() !== '' && text.length <= longest && !text.includes('\u0000')) return;
+  throw new ConfigurationError(
+    `${action}() must record ${meaning}: "${field}" must be a string of 1 to ${longest} characters. Nothing was changed.`,
+  );
 }

@@ -1,9 +1,7 @@
 import { Body, ConflictException, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
-import { BLOCKED_KEY_FILTER } from '../../operations/health/conditions.js';
+import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { Fields } from './fields.js';
-import { blockedKeyFilter } from './filters.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 const LONGEST_LIST = 100;
@@ -18,7 +16,7 @@ export class BlockedKeyController {
 
   @Get()
   async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    const filter = blockedKeyFilter(Fields.of(query, BLOCKED_KEY_FILTER));
+    const filter = Fields.of(query, BLOCKED_KEY_FILTER).filter(BLOCKED_KEY_FILTER);
     const found = await this.services.blockedKeys.list(filter, { limit: LONGEST_LIST + 1 });
     this.replies.json(response, {
       blockedKeys: found.slice(0, LONGEST_LIST),

@@ -1,18 +1,16 @@
 import { hash } from 'node:crypto';
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import type { RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
 import type { DeadLetterDetails } from '../../operations/dead-letters/dead-letter-store.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
-import { DEAD_LETTER_FILTER } from '../../operations/health/conditions.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { Fields } from './fields.js';
-import { deadLetterFilter } from './filters.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 const PAGE_SIZE = 50;
 const LARGEST_PAGE = 200;
-const MOST = 1_000_000_000;
+const MAX_CHANGED = 1_000_000_000;
 
 /** What was given up. A list holds no payloads; one is sent when it is asked for by its id. */
 export class DeadLetterController {
@@ -27,7 +25,7 @@ export class DeadLetterController {
     const fields = Fields.of(query, [...DEAD_LETTER_FILTER, 'after', 'limit']);
     const limit = fields.wholeNumber('limit', 1, LARGEST_PAGE) ?? PAGE_SIZE;
     const page = { limit: limit + 1, after: fields.text('after', 20) };
-    const found = await this.services.deadLetters.list(deadLetterFilter(fields), page);
+    const found = await this.services.deadLetters.list(fields.filter(DEAD_LETTER_FILTER), page);
     const deadLetters = found.slice(0, limit);
     this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
   }
@@ -35,7 +33,7 @@ export class DeadLetterController {
   /** What a change with this filter would reach. A body, because a list of ids has no room in an address. */
   @Post('count')
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const filter = deadLetterFilter(Fields.ofFilter(body, DEAD_LETTER_FILTER));
+    const filter = Fields.ofFilter(body, DEAD_LETTER_FILTER).filter(DEAD_LETTER_FILTER);
     const { deadLetters, dedupeWindowMs } = this.services;
     const [ids, oldest] = await Promise.all([deadLetters.ids(filter), deadLetters.oldestEmittedAt(filter)]);
     this.replies.json(response, {
@@ -62,8 +60,8 @@ export class DeadLetterController {
     const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest', 'perSecond']);
     const change = this.operator.changeOf(request, fields);
     const options = { ...(await this.confirmed(fields)), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
-    const count = await this.services.deadLetters.redrive(deadLetterFilter(fields), change, options);
-    this.replies.json(response, { count: some(count) });
+    const count = await this.services.deadLetters.redrive(fields.filter(DEAD_LETTER_FILTER), change, options);
+    this.replies.json(response, { count: requireChanged(count) });
   }
 
   @Post('discard')
@@ -71,16 +69,16 @@ export class DeadLetterController {
     const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest']);
     const change = this.operator.changeOf(request, fields);
     const options = await this.confirmed(fields);
-    const count = await this.services.deadLetters.discard(deadLetterFilter(fields), change, options);
-    this.replies.json(response, { count: some(count) });
+    const count = await this.services.deadLetters.discard(fields.filter(DEAD_LETTER_FILTER), change, options);
+    this.replies.json(response, { count: requireChanged(count) });
   }
 
   /** The oldest `atMost` matches. With the `digest` of a count, they must be the ones that were counted. */
   private async confirmed(fields: Fields): Promise<RedriveOptions> {
-    const limit = fields.requiredNumber('atMost', 1, MOST);
+    const limit = fields.requiredNumber('atMost', 1, MAX_CHANGED);
     const digest = fields.text('digest');
     if (digest === undefined) return { limit };
-    const confirmedIds = (await this.services.deadLetters.ids(deadLetterFilter(fields))).slice(0, limit);
+    const confirmedIds = (await this.services.deadLetters.ids(fields.filter(DEAD_LETTER_FILTER))).slice(0, limit);
     if (digestOf(confirmedIds) === digest) return { confirmedIds };
     throw new ConflictException(
       'The dead letters have changed since they were counted, so nothing was changed. Refresh the page.',
@@ -99,7 +97,7 @@ function digestOf(ids: readonly string[]): string {
   return hash('sha256', ids.join(), 'hex');
 }
 
-function some(count: number): number {
+function requireChanged(count: number): number {
   if (count > 0) return count;
   throw new ConflictException('Nothing matches any more, so nothing was changed. Refresh the page.');
 }

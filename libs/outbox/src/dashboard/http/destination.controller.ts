@@ -1,7 +1,6 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { Fields } from './fields.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 /** Pauses and resumes destinations. */

@@ -1,11 +1,10 @@
 import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
-import { RETRY_FILTER } from '../../operations/health/conditions.js';
-import { parseId } from '../../operations/input/parse-ids.js';
+import { EVENT_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { parseCause, parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND } from '../../operations/search/event-log.service.js';
+import { EventFilter } from '../../operations/search/event-views.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { Fields } from './fields.js';
-import { EVENT_FILTER, eventFilter } from './filters.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 const MOST_GROUPS = 100;
@@ -92,4 +91,9 @@ export class EventController {
 function found<T>(value: T | undefined): T {
   if (value === undefined) throw new NotFoundException(EVENT_NOT_FOUND);
   return value;
+}
+
+function eventFilter(fields: Fields): EventFilter {
+  const filter = fields.filter(EVENT_FILTER);
+  return { ...filter, cause: filter.cause && parseCause(filter.cause) };
 }

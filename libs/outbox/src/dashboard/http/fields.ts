@@ -1,11 +1,23 @@
-import { BadRequestException } from '@nestjs/common';
-import { parseCount } from '../../operations/input/parse-count.js';
-import { parseIds } from '../../operations/input/parse-ids.js';
+import { BadRequestException, ForbiddenException, Inject, Injectable } from '@nestjs/common';
+import { ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
+import { CONDITIONS, ConditionKey } from '../../core/manual-changes/filters.js';
+import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { DeadLetterFilter } from '../../operations/dead-letters/dead-letter-store.js';
 import { parseTime } from '../../operations/input/parse-time.js';
-import { InvalidInput } from '../../operations/input/typed-text.js';
+import { InvalidInput, parseCount, parseId, parseIds } from '../../operations/input/typed-text.js';
+import { ReplayFilter } from '../../operations/replay/replay.service.js';
+import { eventState } from '../../operations/search/event-log.service.js';
+import { EventFilter } from '../../operations/search/event-views.js';
+import type { ResolvedDashboardOptions } from '../dashboard-options.js';
+import { OPTIONS } from '../dashboard-services.js';
 
 const LONGEST_TEXT = 255;
 const MOST_IDS = 1000;
+
+/** The fields of every change; `by` only where the application does not know who asks. */
+export const CHANGE = ['by', 'reason'] as const;
+
+type AnyFilter = DeadLetterFilter & EventFilter & ReplayFilter & ParkedMessageFilter;
 
 /** The fields of a body or query that was sent; each is read once, as what it must be. */
 export class Fields {
@@ -73,6 +85,22 @@ export class Fields {
     return value;
   }
 
+  /** Reads each of these conditions as its type. */
+  filter<Key extends ConditionKey>(keys: readonly Key[]): Pick<AnyFilter, Key> {
+    const entries = keys.map((key) => [key, this.condition(key)]);
+    return Object.fromEntries(entries);
+  }
+
+  private condition(key: ConditionKey): unknown {
+    const { type } = CONDITIONS[key];
+    if (type === 'time') return this.date(key);
+    if (type === 'rowIds' || type === 'eventIds') return this.ids(key);
+    const text = this.text(key, key === 'destination' ? 100 : LONGEST_TEXT);
+    if (text === undefined) return undefined;
+    if (type === 'eventId') return parseId(text, 'event');
+    return key === 'state' ? eventState(text) : text;
+  }
+
   date(name: string): Date | undefined {
     const text = this.text(name);
     if (text === undefined) return undefined;
@@ -89,5 +117,29 @@ function parsed<Value>(name: string, parse: () => Value): Value {
     return parse();
   } catch (error) {
     throw error instanceof InvalidInput ? new BadRequestException(`"${name}" ${error.message}`) : error;
+  }
+}
+
+/** Says who changes something, and why. */
+@Injectable()
+export class Operator {
+  constructor(@Inject(OPTIONS) private readonly options: ResolvedDashboardOptions) {}
+
+  /** The name by which this request is known; undefined where the page has to ask. */
+  nameOf(request: unknown): string | undefined {
+    const { operator } = this.options;
+    if (operator === undefined) return undefined;
+    const name: unknown = operator(request);
+    if (typeof name === 'string' && name.trim() !== '') return name;
+    throw new ForbiddenException(
+      'The application could not identify you for the audit log, so changes are not allowed.',
+    );
+  }
+
+  changeOf(request: unknown, fields: Fields): ManualChange {
+    return {
+      by: this.nameOf(request) ?? fields.requiredText('by', 200),
+      reason: fields.requiredText('reason', 1000),
+    };
   }
 }

@@ -15,8 +15,7 @@ import {
 import { logLine } from '../../core/support/runtime/log-line.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { Fields } from './fields.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 const LONGEST_LIST = 100;
@@ -68,9 +67,9 @@ export class InboxController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = await this.asked(body, request);
+    const { ids, change } = await this.readChange(body, request);
     const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change);
-    this.note('parked messages redriven by an operator', change, {
+    this.logChange('parked messages redriven by an operator', change, {
       processed: processed.length,
       failed: failed.length,
     });
@@ -79,13 +78,13 @@ export class InboxController {
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = await this.asked(body, request);
+    const { ids, change } = await this.readChange(body, request);
     const count = await this.inbox().parked.discard({ ids }, change);
-    this.note('parked messages discarded by an operator', change, { count });
+    this.logChange('parked messages discarded by an operator', change, { count });
     this.replies.json(response, { count });
   }
 
-  private async asked(body: unknown, request: unknown) {
+  private async readChange(body: unknown, request: unknown) {
     const fields = Fields.of(body, ['ids', ...CHANGE]);
     const ids = parkedIds(fields);
     if (ids === undefined) throw new BadRequestException('"ids" is missing.');
@@ -95,7 +94,7 @@ export class InboxController {
     return { ids, change };
   }
 
-  private note(phrase: string, change: { by: string; reason: string }, counts: Record<string, number>): void {
+  private logChange(phrase: string, change: { by: string; reason: string }, counts: Record<string, number>): void {
     this.logger.log(logLine(phrase, { ...change, ...counts }));
   }
 

@@ -1,14 +1,12 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
 import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { mergeOperations } from '../../operations/audit/merge-operations.js';
+import { mergeOperations } from '../../operations/audit/operation-log.service.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
-import { readCounts } from '../dashboard-counts.js';
-import { DashboardFigures } from '../dashboard-figures.js';
+import { DashboardFigures, readCounts } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
-import { Fields } from './fields.js';
-import { Operator } from './operator.js';
+import { Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 /** What is read again and again while the page is open. */

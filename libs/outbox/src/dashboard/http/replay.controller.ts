@@ -1,11 +1,9 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
+import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
-import { REPLAY_FILTER } from '../../operations/health/conditions.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
-import { Fields } from './fields.js';
-import { replayFilter } from './filters.js';
-import { CHANGE, Operator } from './operator.js';
+import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
 /** Sends events again that were delivered. */
@@ -19,7 +17,7 @@ export class ReplayController {
 
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
-    const filter = replayFilter(Fields.ofFilter(body, REPLAY_FILTER));
+    const filter = Fields.ofFilter(body, REPLAY_FILTER).filter(REPLAY_FILTER);
     const destinations = await this.services.replays.preview(filter);
     const times = destinations.map(({ oldest }) => oldest);
     this.replies.json(response, { destinations, warning: dedupeWarning(times, this.services.dedupeWindowMs) });
@@ -33,7 +31,7 @@ export class ReplayController {
       atMost: fields.requiredNumber('atMost', 1, 1_000_000),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
     };
-    const replay = await this.run.start(replayFilter(fields), change, limits);
+    const replay = await this.run.start(fields.filter(REPLAY_FILTER), change, limits);
     if (replay.total === 0)
       throw new ConflictException('Nothing matches any more, so nothing is sent. Refresh the page.');
     this.replies.json(response, { replay });

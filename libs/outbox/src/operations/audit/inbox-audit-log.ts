@@ -2,11 +2,10 @@ import type { FailedMessageKey } from '../../brokers/shared/parking/failed-messa
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { InboxNames } from '../../core/database/table-names.js';
-import { checkChange } from '../../core/manual-changes/check-change.js';
-import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
-import type { Operation } from '../audit/operation-store.js';
-import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql } from './inbox-audit-log.sql.js';
+import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql } from './audit.sql.js';
+import type { Operation } from './operation-log.service.js';
 
 interface InboxChange extends Partial<ManualChange> {
   readonly action: 'redrive' | 'discard';

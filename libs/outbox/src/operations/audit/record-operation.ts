@@ -1,29 +1,30 @@
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { ManualChange } from '../../core/manual-changes/manual-change.js';
 
-/** Three parameters of every change by hand: who, why, and what was asked for as JSON. */
-export interface OperationParameters {
-  readonly actor: string;
-  readonly reason: string;
-  readonly details: string;
+/** The parameters with which a statement records its change in the audit log. */
+export const AUDIT_TYPES = { actor: 'text', reason: 'text', details: 'jsonb' } as const;
+
+type AuditParameters = Readonly<Record<keyof typeof AUDIT_TYPES, string>>;
+
+export function auditValues({ by, reason }: ManualChange, details: object): AuditParameters {
+  return { actor: by, reason, details: JSON.stringify(details) };
 }
 
-/**
- * Two expressions of a `with` list: `operation`, whose `id` is new for each, and `recorded`, which writes down what
- * `changed` has returned, unless that is nothing.
- */
+/** The `with` query `operation`, which reserves the `id` of a new audit entry. */
 export function operationId(names: OutboxNames): string {
   const table = names.operation.replaceAll("'", "''");
   return `operation as materialized (select nextval(pg_get_serial_sequence('${table}', 'id'))::int as id)`;
 }
 
+/** The `with` query `recorded`, which writes that entry unless the query `changed` returns no rows. */
 export function recordOperation(
   names: OutboxNames,
   action: string,
-  { actor, reason, details }: OperationParameters,
+  { actor, reason, details }: AuditParameters,
 ): string {
   return `recorded as (
   insert into ${names.operation} (id, actor, action, reason, details, affected) overriding system value
-  select (select id from operation), ${actor}::text, '${action}', ${reason}::text, ${details}::jsonb, count(*)
+  select (select id from operation), ${actor}, '${action}', ${reason}, ${details}, count(*)
   from changed having count(*) > 0
 )`;
 }

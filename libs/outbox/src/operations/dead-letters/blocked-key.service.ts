@@ -1,16 +1,48 @@
-import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
+import { SqlClient } from '../../core/database/sql-client.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { checkFilter } from '../../core/manual-changes/check-filter.js';
+import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
+import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { checkChange, checkFilter } from '../check-change.js';
-import { BLOCKED_KEY_FILTER } from '../health/conditions.js';
-import type { BlockedKey, BlockedKeyFilter, BlockedKeyStore } from './blocked-key-store.js';
+import { auditValues } from '../audit/record-operation.js';
+import { queryRows } from '../query-rows.js';
+import { LIST_BLOCKED, listBlockedKeysSql, RELEASE, releaseBlockedKeysSql } from './blocked-keys.sql.js';
 
 const MAX_LISTED = 10_000;
+
+/** An aggregate whose later events for one destination are blocked by a failed event. */
+export interface BlockedKey {
+  readonly destination: string;
+  readonly aggregateType: string | undefined;
+  readonly aggregateId: string | undefined;
+  /** The blocking event. */
+  readonly heldBy: {
+    /** Id of its delivery. */
+    readonly id: string;
+    readonly eventId: string;
+    readonly type: string | undefined;
+    /** `dead` needs an operator; `waiting` will be retried. */
+    readonly state: 'dead' | 'waiting';
+    readonly availableAt: Date;
+    readonly error: string | undefined;
+  };
+  /** How many later events of the aggregate wait behind it. */
+  readonly followers: number;
+}
+
+/** Selects blocked aggregates. All given conditions must hold. */
+export interface BlockedKeyFilter {
+  readonly destination?: string;
+  readonly aggregateType?: string;
+  readonly aggregateId?: string;
+}
 
 /** Lists and releases blocked aggregates. */
 export class BlockedKeyService {
   constructor(
-    private readonly store: BlockedKeyStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
     /** Told the name of a destination that has work again. */
     private readonly emitted: Signal<string>,
   ) {}
@@ -21,7 +53,9 @@ export class BlockedKeyService {
    * @param options.limit 1 to 10,000, default 100.
    */
   list(filter: BlockedKeyFilter = {}, options: { readonly limit?: number } = {}): Promise<readonly BlockedKey[]> {
-    return this.store.list(filter, wholeNumber('limit', options.limit, 100, 1, MAX_LISTED));
+    const values = LIST_BLOCKED.values(filter, { limit: wholeNumber('limit', options.limit, 100, 1, MAX_LISTED) });
+    const rows = queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values);
+    return rows.then((found) => found.map(toBlockedKey));
   }
 
   /**
@@ -39,7 +73,9 @@ export class BlockedKeyService {
     }
     const checked = checkFilter('release', filter, BLOCKED_KEY_FILTER);
     checkChange('release', change);
-    const { count, destinations } = await this.store.release(checked, change, options.confirmedIds);
+    const values = RELEASE.values(checked, { ...auditValues(change, checked), confirmedIds: options.confirmedIds });
+    const { rows } = await this.client.query(releaseBlockedKeysSql(this.names), values);
+    const { count, destinations } = changedIn(rows);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }
@@ -47,4 +83,10 @@ export class BlockedKeyService {
 
 function isListed(filter: BlockedKeyFilter): filter is BlockedKey {
   return typeof Object(filter).heldBy?.id === 'string';
+}
+
+type BlockedKeyRow = Omit<BlockedKey, 'heldBy'> & BlockedKey['heldBy'];
+
+function toBlockedKey({ destination, aggregateType, aggregateId, followers, ...heldBy }: BlockedKeyRow): BlockedKey {
+  return { destination, aggregateType, aggregateId, heldBy, followers };
 }

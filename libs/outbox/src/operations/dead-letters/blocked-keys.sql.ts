@@ -1,37 +1,42 @@
 import { DEAD, PENDING } from '../../core/database/delivery-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { operationId, recordOperation } from '../audit/record-operation.js';
+import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
+import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { filterParameters } from '../filter-parameters.js';
 
-/** $1 destination, $2 aggregate type, $3 aggregate id, each null for all. */
-const SELECTED = `h.holds_key and ($1::text is null or h.destination = $1)
-  and ($2::text is null or e.aggregatetype = $2) and ($3::text is null or e.aggregateid = $3)`;
+export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, { limit: 'bigint' });
+export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
+
+const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
 
 /**
- * What holds an aggregate back, oldest first, at most $4. A postponed delivery is only waiting for its turn, like any pending
+ * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
  * one. Rides `…_holding` and `…_lane`. Locks nothing.
  */
 export function listBlockedKeysSql(names: OutboxNames): string {
-  return `select h.id::text, h.event_id, h.destination, h.status = ${DEAD} as is_dead, h.available_at, h.last_error,
-  e.type, e.aggregatetype, e.aggregateid,
+  const p = LIST_BLOCKED.placeholders;
+  return `select d.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, d.id::text, d.event_id, e.type,
+  case d.status when ${DEAD} then 'dead' else 'waiting' end as state, d.available_at, d.last_error as error,
   (select count(*) from ${names.delivery} f
-    where f.destination = h.destination and f.lane = h.lane and f.ordering_key = h.ordering_key
-      and f.status = ${PENDING} and f.id > h.id)::int as followers
-from ${names.delivery} h left join ${names.event} e on e.id = h.event_id
+    where f.destination = d.destination and f.lane = d.lane and f.ordering_key = d.ordering_key
+      and f.status = ${PENDING} and f.id > d.id)::int as followers
+from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}
-  and (h.status = ${DEAD} or (h.status = ${PENDING} and not h.is_postponed and h.available_at > clock_timestamp()))
-order by h.id limit $4`;
+  and (d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
+order by d.id limit ${p.limit}`;
 }
 
 /**
- * Lets the followers of the selected dead letters pass; they stay dead. $7 is null, or has the ids that an
+ * Lets the followers of the selected dead letters pass; they stay dead. `confirmedIds` is null, or has the ids that an
  * operator has confirmed. Locks those rows. One row for each destination.
  */
 export function releaseBlockedKeysSql(names: OutboxNames): string {
+  const p = RELEASE.placeholders;
   return `with ${operationId(names)}, changed as (
   update ${names.delivery} d set holds_key = false
-  where d.status = ${DEAD} and ($7::bigint[] is null or d.id = any ($7)) and d.id = any (array(
-    select h.id from ${names.delivery} h left join ${names.event} e on e.id = h.event_id where h.status = ${DEAD} and ${SELECTED}))
+  where d.status = ${DEAD} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds})) and d.id = any (array(
+    select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id where d.status = ${DEAD} and ${SELECTED}))
   returning d.destination
-), ${recordOperation(names, 'release', { actor: '$4', reason: '$5', details: '$6' })}
+), ${recordOperation(names, 'release', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }

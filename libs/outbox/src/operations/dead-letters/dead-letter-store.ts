@@ -1,5 +1,27 @@
+import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
-import type { ChangedDeliveries, Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
+import {
+  type ChangedDeliveries,
+  type Confirmed,
+  changedIn,
+  type ManualChange,
+} from '../../core/manual-changes/manual-change.js';
+import { auditValues } from '../audit/record-operation.js';
+import { queryRows } from '../query-rows.js';
+import {
+  countDeadLettersSql,
+  DISCARD_DEAD,
+  discardDeadLettersSql,
+  LIST_DEAD,
+  listDeadLetterIdsSql,
+  listDeadLettersSql,
+  MATCH_DEAD,
+  oldestDeadLetterSql,
+  REDRIVE_DEAD,
+  redriveDeadLettersSql,
+  showDeadLetterSql,
+} from './dead-letters.sql.js';
 
 /** An event whose delivery to one destination has failed permanently. */
 export interface DeadLetter {
@@ -69,14 +91,6 @@ export interface RedriveRequest extends Confirmed {
   readonly spacingMs: number;
 }
 
-/** Contract: shows dead letters only. */
-export interface DeadLetterReader {
-  count(filter: DeadLetterFilter): Promise<number>;
-  ids(filter: DeadLetterFilter): Promise<readonly string[]>;
-  oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined>;
-  show(id: string): Promise<DeadLetterDetails | undefined>;
-}
-
 /** Storage operations on dead letters. They must not change pending or completed deliveries. */
 export interface DeadLetterStore {
   /** Lists dead letters with an id greater than `after`, oldest first. */
@@ -90,4 +104,68 @@ export interface DeadLetterStore {
     limit?: number,
     confirmedIds?: readonly string[],
   ): Promise<ChangedDeliveries>;
+}
+
+interface DetailsRow extends Omit<DeadLetterDetails, 'history' | 'sequence'> {
+  readonly history?: readonly (Omit<AttemptRecord, 'at'> & { readonly at: string })[];
+  readonly sequence?: string;
+}
+
+const EVERYTHING_AT_ONCE: RedriveRequest = { limit: Number.MAX_SAFE_INTEGER, spacingMs: 0 };
+
+export class PostgresDeadLetterStore implements DeadLetterStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  async list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]> {
+    return queryRows(this.client, listDeadLettersSql(this.names), LIST_DEAD.values(filter, { limit, after }));
+  }
+
+  async count(filter: DeadLetterFilter): Promise<number> {
+    const { rows } = await this.client.query(countDeadLettersSql(this.names), MATCH_DEAD.values(filter, {}));
+    return Number(rows[0]?.total);
+  }
+
+  async ids(filter: DeadLetterFilter): Promise<readonly string[]> {
+    const { rows } = await this.client.query(listDeadLetterIdsSql(this.names), MATCH_DEAD.values(filter, {}));
+    return rows.map(({ id }) => String(id));
+  }
+
+  async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
+    const { rows } = await this.client.query(oldestDeadLetterSql(this.names), MATCH_DEAD.values(filter, {}));
+    return (rows[0]?.oldest as Date | null) ?? undefined; // a timestamptz
+  }
+
+  async show(id: string): Promise<DeadLetterDetails | undefined> {
+    const [row] = await queryRows<DetailsRow>(this.client, showDeadLetterSql(this.names), [id]);
+    if (row === undefined) return undefined;
+    const { history = [], sequence } = row;
+    return {
+      ...row,
+      history: history.map(({ at, attempt, error, redrivenBy }) => ({ at: new Date(at), attempt, error, redrivenBy })),
+      sequence: sequence === undefined ? undefined : BigInt(sequence),
+    };
+  }
+
+  async redrive(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    { limit, spacingMs, confirmedIds } = EVERYTHING_AT_ONCE,
+  ): Promise<ChangedDeliveries> {
+    const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
+    const values = REDRIVE_DEAD.values(filter, { ...auditValues(change, details), limit, confirmedIds, spacingMs });
+    return changedIn((await this.client.query(redriveDeadLettersSql(this.names), values)).rows);
+  }
+
+  async discard(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    limit = EVERYTHING_AT_ONCE.limit,
+    confirmedIds?: readonly string[],
+  ): Promise<ChangedDeliveries> {
+    const values = DISCARD_DEAD.values(filter, { ...auditValues(change, filter), limit, confirmedIds });
+    return changedIn((await this.client.query(discardDeadLettersSql(this.names), values)).rows);
+  }
 }

@@ -1,15 +1,19 @@
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
-import type { ChangedDeliveries, Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
+import { checkDeliveryIds, checkFilter } from '../../core/manual-changes/check-filter.js';
+import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
+import {
+  type ChangedDeliveries,
+  type Confirmed,
+  checkChange,
+  type ManualChange,
+} from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { checkChange, checkDeliveryIds, checkFilter } from '../check-change.js';
-import { DEAD_LETTER_FILTER } from '../health/conditions.js';
-import type {
-  DeadLetter,
-  DeadLetterDetails,
-  DeadLetterFilter,
-  DeadLetterReader,
-  DeadLetterStore,
+import {
+  type DeadLetter,
+  type DeadLetterDetails,
+  type DeadLetterFilter,
+  PostgresDeadLetterStore,
 } from './dead-letter-store.js';
 
 const MAX_LISTED = 10_000;
@@ -27,7 +31,7 @@ export interface RedriveOptions extends Confirmed {
 /** Lists, redrives and discards dead letters. Changes are recorded in the audit log. */
 export class DeadLetterService {
   constructor(
-    private readonly store: DeadLetterStore & DeadLetterReader,
+    private readonly store: PostgresDeadLetterStore,
     /** Told the name of a destination that has work again. */
     private readonly emitted: Signal<string>,
   ) {}
@@ -84,7 +88,7 @@ export class DeadLetterService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
-    return this.announced(
+    return this.wakeDispatchers(
       await this.store.redrive(checked, change, { limit, spacingMs, confirmedIds: options.confirmedIds }),
     );
   }
@@ -104,10 +108,10 @@ export class DeadLetterService {
     const checked = checkFilter('discard', filter, DEAD_LETTER_FILTER);
     checkChange('discard', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
-    return this.announced(await this.store.discard(checked, change, limit, options.confirmedIds));
+    return this.wakeDispatchers(await this.store.discard(checked, change, limit, options.confirmedIds));
   }
 
-  private announced({ count, destinations }: ChangedDeliveries): number {
+  private wakeDispatchers({ count, destinations }: ChangedDeliveries): number {
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }

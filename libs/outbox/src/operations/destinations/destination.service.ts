@@ -1,15 +1,61 @@
-import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { SqlClient } from '../../core/database/sql-client.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { checkChange } from '../check-change.js';
-import type { DestinationState, DestinationStore } from './destination-store.js';
-import type { FailingEndpoint } from './failing-endpoint.js';
+import { auditValues } from '../audit/record-operation.js';
+import { queryRows } from '../query-rows.js';
+import {
+  listDestinationsSql,
+  listFailingEndpointsSql,
+  PAUSE_OR_RESUME,
+  pauseDestinationSql,
+  resumeDestinationSql,
+} from './destinations.sql.js';
+
+/** The state of a destination, shared by all dispatchers. */
+export interface DestinationState {
+  readonly destination: string;
+  /** Consecutive failed probes; 0 while the circuit breaker is closed. */
+  readonly failures: number;
+  /** The last error while the circuit breaker is open. */
+  readonly error: string | undefined;
+  /** The first failure since the destination last accepted an event; undefined if there is none. */
+  readonly failingSince?: Date;
+  /** When the next probe is due; undefined if the circuit breaker is closed or the probe is already due. */
+  readonly resumeAt: Date | undefined;
+  /** Total deliveries. It is written every second, so a crash can leave some uncounted. */
+  readonly delivered: number;
+  /** The time of the last delivery, to within a second. */
+  readonly progressedAt: Date | undefined;
+  /** Set while an operator has paused the destination. */
+  readonly pause: { readonly at: Date; readonly by: string; readonly reason: string } | undefined;
+}
+
+/** An endpoint or host of a destination with a `url` function that has accepted nothing since it last failed. */
+export interface FailingEndpoint {
+  readonly destination: string;
+  /** Connection failures concern a host; responses concern an endpoint. */
+  readonly kind: 'endpoint' | 'host';
+  /** The endpoint's label, or the host. */
+  readonly name: string;
+  readonly failingSince: Date | undefined;
+  /** Failures since `failingSince`. */
+  readonly failedCount: number;
+  readonly isBreakerOpen: boolean;
+  /** When the next probe is due; undefined if the circuit breaker is closed or the probe is already due. */
+  readonly resumeAt: Date | undefined;
+  readonly error: string | undefined;
+  /** Whether a pending delivery has failed at it, or is postponed for it. */
+  readonly hasPending: boolean;
+}
 
 /** Reports the circuit breaker state and progress of destinations, and pauses or resumes them in all dispatchers. */
 export class DestinationService {
   constructor(
-    private readonly store: DestinationStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
     /** Names from the configuration of this application. */
     private readonly configured: readonly string[],
     /** Told the name of a destination that has work again. */
@@ -18,7 +64,7 @@ export class DestinationService {
 
   /** Lists every destination that has been served by a dispatcher or paused. */
   list(): Promise<readonly DestinationState[]> {
-    return this.store.list();
+    return listDestinations(this.client, this.names);
   }
 
   /**
@@ -30,7 +76,8 @@ export class DestinationService {
   async failingEndpoints(
     options: { readonly destination?: string; readonly limit?: number } = {},
   ): Promise<readonly FailingEndpoint[]> {
-    return this.store.failingEndpoints(options.destination, wholeNumber('limit', options.limit, 100, 1, 100_000));
+    const limit = wholeNumber('limit', options.limit, 100, 1, 100_000);
+    return queryRows(this.client, listFailingEndpointsSql(this.names), [options.destination, limit]);
   }
 
   /**
@@ -41,7 +88,7 @@ export class DestinationService {
    */
   async pause(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('pause', destination, change);
-    return this.store.pause(destination, change);
+    return this.apply(pauseDestinationSql(this.names), destination, change);
   }
 
   /**
@@ -52,18 +99,37 @@ export class DestinationService {
    */
   async resume(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('resume', destination, change);
-    const isResumed = await this.store.resume(destination, change);
+    const isResumed = await this.apply(resumeDestinationSql(this.names), destination, change);
     this.emitted.announce(destination);
     return isResumed;
   }
 
+  private async apply(statement: string, destination: string, change: ManualChange): Promise<boolean> {
+    const values = PAUSE_OR_RESUME.values({ destination, ...auditValues(change, { destination }) });
+    return (await this.client.query(statement, values)).rows.length > 0;
+  }
+
   private async check(action: string, destination: string, change: ManualChange): Promise<void> {
     checkChange(action, change);
-    const seen = (await this.store.list()).map((state) => state.destination);
+    const seen = (await listDestinations(this.client, this.names)).map((state) => state.destination);
     const known = [...new Set([...this.configured, ...seen])];
     if (known.includes(destination)) return;
     throw new ConfigurationError(
       `${action}() received ${JSON.stringify(destination)}, which is not a destination. Known destinations: ${known.join(', ') || 'none yet'}.`,
     );
   }
+}
+
+interface DestinationRow extends Omit<DestinationState, 'pause'> {
+  readonly pausedAt?: Date;
+  readonly pausedBy?: string;
+  readonly pauseReason?: string;
+}
+
+export async function listDestinations(client: SqlClient, names: OutboxNames): Promise<readonly DestinationState[]> {
+  const rows = await queryRows<DestinationRow>(client, listDestinationsSql(names));
+  return rows.map(({ pausedAt, pausedBy = '', pauseReason = '', ...state }) => ({
+    ...state,
+    pause: pausedAt && { at: pausedAt, by: pausedBy, reason: pauseReason },
+  }));
 }

@@ -1,45 +1,48 @@
 import { hasPendingDelivery, IS_FAILING } from '../../core/database/delivery-state.js';
+import { namedParameters } from '../../core/database/parameters.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { operationId, recordOperation } from '../audit/record-operation.js';
+import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 
-const OPERATION = { actor: '$2', reason: '$3', details: '$4' };
+export const PAUSE_OR_RESUME = namedParameters({ destination: 'text', ...AUDIT_TYPES });
 
 /** What is known of each destination. Locks nothing. */
 export function listDestinationsSql(names: OutboxNames): string {
-  return `select destination, failures, failing_since, delivered::float8 as delivered, progressed_at, paused_at, paused_by, pause_reason,
-  case when failures > 0 then last_error end as last_error,
-  case when failures > 0 and resume_at > clock_timestamp() then resume_at end as resume_at
+  return `select destination, failures, case when failures > 0 then last_error end as error, failing_since,
+  case when failures > 0 and resume_at > clock_timestamp() then resume_at end as resume_at,
+  delivered::float8 as delivered, progressed_at, paused_at, paused_by, pause_reason
 from ${names.destination} order by destination`;
 }
 
 /** At most $2 failing endpoints and hosts of destination $1, or null for all. Reads the receiver table and locks nothing. */
 export function listFailingEndpointsSql(names: OutboxNames): string {
-  return `select r.destination, r.kind, r.name, r.failing_since, r.failed_count, r.failures, r.last_error,
-  case when r.failures > 0 and r.resume_at > clock_timestamp() then r.resume_at end as resume_at,
+  return `select r.destination, r.kind, r.name, r.failing_since, r.failed_count, r.failures > 0 as is_breaker_open,
+  case when r.failures > 0 and r.resume_at > clock_timestamp() then r.resume_at end as resume_at, r.last_error as error,
   ${hasPendingDelivery(names)} as has_pending
 from ${names.receiver} r
 where ($1::text is null or r.destination = $1) and ${IS_FAILING}
 order by has_pending desc, r.failing_since, r.destination, r.name limit $2`;
 }
 
-/** Pauses destination $1 for all dispatchers, also before its first event. Locks its row; zero rows: it was paused. */
+/** Pauses a destination for all dispatchers, also before its first event. Locks its row; zero rows: it was already paused. */
 export function pauseDestinationSql(names: OutboxNames): string {
+  const p = PAUSE_OR_RESUME.placeholders;
   return `with ${operationId(names)}, changed as (
   insert into ${names.destination} as t (destination, paused_at, paused_by, pause_reason)
-  values ($1, clock_timestamp(), $2, $3)
-  on conflict (destination) do update set paused_at = excluded.paused_at, paused_by = $2, pause_reason = $3
+  values (${p.destination}, clock_timestamp(), ${p.actor}, ${p.reason})
+  on conflict (destination) do update set paused_at = excluded.paused_at, paused_by = ${p.actor}, pause_reason = ${p.reason}
   where t.paused_at is null
   returning destination
-), ${recordOperation(names, 'pause', OPERATION)}
+), ${recordOperation(names, 'pause', p)}
 select destination from changed`;
 }
 
-/** Lets destination $1 go on. Locks its row; zero rows: it was not paused. */
+/** Resumes a destination. Locks its row; zero rows: it was not paused. */
 export function resumeDestinationSql(names: OutboxNames): string {
+  const p = PAUSE_OR_RESUME.placeholders;
   return `with ${operationId(names)}, changed as (
   update ${names.destination} set paused_at = null, paused_by = null, pause_reason = null
-  where destination = $1 and paused_at is not null
+  where destination = ${p.destination} and paused_at is not null
   returning destination
-), ${recordOperation(names, 'resume', OPERATION)}
+), ${recordOperation(names, 'resume', p)}
 select destination from changed`;
 }

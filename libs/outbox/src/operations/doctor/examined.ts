@@ -1,12 +1,19 @@
+import type { DataSource } from 'typeorm';
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import { applicationPoolSize, DataSourceClient } from '../../core/database/data-source-client.js';
+import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
+import type { ResolvedInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
+import { resolveInboxNames } from '../../core/schema/inbox-schema.js';
+import { outboxComponent } from '../../core/schema/outbox-component.js';
 import type { SchemaComponent, SchemaVersion } from '../../core/schema/schema-component.js';
-import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
-import type { DestinationStore } from '../destinations/destination-store.js';
-import type { TableRecovery } from '../recovery/table-recovery.js';
-import type { DatabaseInspection } from './inspection/database-inspection.js';
-import type { ReplicationInspection } from './inspection/replication-inspection.js';
+import { readVersion } from '../../core/schema/schema-guard.js';
+import { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
+import type { InboxDatabase } from '../choose-inbox-database.js';
+import { TableRecovery } from '../recovery/table-recovery.js';
+import { outboxTables } from '../recovery/table-set.js';
+import { DatabaseInspection } from './database-inspection.js';
+import { ReplicationInspection } from './replication-inspection.js';
 
 /** The configuration, as far as it is known, and the live database. */
 export interface Examined {
@@ -23,7 +30,6 @@ export interface Examined {
 export interface ExaminedOutbox {
   readonly names: OutboxNames;
   readonly component: SchemaComponent;
-  readonly destinations: DestinationStore;
   readonly relay: Pick<PostgresRelayControl, 'read'>;
   readonly recovery: TableRecovery;
   /** Undefined when only the database is known. */
@@ -56,4 +62,55 @@ export interface ExaminedDebezium {
   readonly publication: string;
   /** `database.user`; undefined: the role of this connection. */
   readonly role: string | undefined;
+}
+
+export interface OutboxLocation {
+  readonly names: OutboxNames;
+  readonly options?: ResolvedOptions;
+}
+
+export type DebeziumSettings = Omit<ExaminedDebezium, 'replication'>;
+
+/** The outbox, and the inbox where there is one, on the database of a DataSource. */
+export function examinedAt(
+  dataSource: DataSource,
+  outbox: OutboxLocation | undefined,
+  inbox?: ExaminedInbox,
+  debezium?: DebeziumSettings,
+): Examined {
+  const client = new DataSourceClient(dataSource);
+  return {
+    database: new DatabaseInspection(dataSource),
+    applicationPoolSize: applicationPoolSize(dataSource.options),
+    versionOf: (component) => readVersion(dataSource, component),
+    ...(outbox && {
+      outbox: {
+        ...outbox,
+        retainForMs: outbox.options?.retention?.deliveredForMs,
+        component: outboxComponent(outbox.names),
+        recovery: new TableRecovery(dataSource, outboxTables(outbox.names)),
+        relay: new PostgresRelayControl(dataSource, outbox.names),
+      },
+    }),
+    ...(inbox && { inbox }),
+    ...(debezium && { debezium: { ...debezium, replication: new ReplicationInspection(client) } }),
+  };
+}
+
+export function examinedInbox(
+  { component, failed, recovery }: InboxDatabase,
+  { tables, dedupeWindowMs, longestRedeliveryMs }: ResolvedInboxOptions,
+): ExaminedInbox {
+  const names = resolveInboxNames(tables);
+  const indexes = ['processed_at', 'failed_at'].map((suffix) => `${names.schema}.${names.index(suffix)}`);
+  return {
+    component,
+    failed,
+    recovery,
+    indexes,
+    relations: relationsOf(names),
+    dedupeWindowMs,
+    longestRedeliveryMs,
+    usesDefaultSchema: tables.schema === undefined,
+  };
 }

@@ -3,13 +3,13 @@ import type { Examined } from './examined.js';
 export type FindingStatus = 'ok' | 'warning' | 'problem';
 
 /** What a check says. `advice` is what to do about it, undefined when all is well. */
-export interface Verdict {
+export interface CheckResult {
   readonly status: FindingStatus;
   readonly found: string;
   readonly advice?: string;
 }
 
-export interface Finding extends Verdict {
+export interface Finding extends CheckResult {
   /** Name of the check. */
   readonly check: string;
 }
@@ -18,23 +18,23 @@ export interface Finding extends Verdict {
 export interface Check {
   readonly name: string;
   /** Whether it is asked at every start: then it takes a millisecond, whatever the tables hold. */
-  readonly isAtStart: boolean;
+  readonly runsAtStartup: boolean;
   /** True if it reads settings, statistics or slots that a standby does not share with its primary. */
   readonly needsPrimary?: boolean;
   /** Undefined when the question does not arise. */
-  readonly look: (examined: Examined) => Verdict | undefined | Promise<Verdict | undefined>;
+  readonly inspect: (examined: Examined) => CheckResult | undefined | Promise<CheckResult | undefined>;
 }
 
-export function ok(found: string): Verdict {
+export function ok(found: string): CheckResult {
   return { status: 'ok', found };
 }
 
 /** It works, and will not for ever, or not in the case of need. */
-export function warning(found: string, advice: string): Verdict {
+export function warning(found: string, advice: string): CheckResult {
   return { status: 'warning', found, advice };
 }
 
 /** Events are lost, doubled or kept back, or will be. */
-export function problem(found: string, advice: string): Verdict {
+export function problem(found: string, advice: string): CheckResult {
   return { status: 'problem', found, advice };
 }

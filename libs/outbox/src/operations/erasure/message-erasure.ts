@@ -5,13 +5,13 @@ import { withQuestionMarks } from '../../core/database/parameters.js';
 import type { SqlRow } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
+import type { EventQueue } from '../../core/event/event-queue.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
-import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
-import type { ErasedMessages } from '../../core/manual-changes/event-erasure.js';
+import type { CheckedErasure, ErasedMessages, EraseFromInbox } from '../../core/manual-changes/event-erasure.js';
 import { operationValues } from '../../core/manual-changes/manual-change.js';
 import type { RawMessage } from '../../formats/raw-message.js';
-import { requireVisibleRows } from '../recovery/require-visible-rows.js';
-import { inboxTables } from '../recovery/table-set.js';
+import { peekMessage } from '../../formats/sources/read-message.js';
+import { inboxTables, requireVisibleRows } from '../recovery/table-set.js';
 import {
   attributeMessageSql,
   countErasableSql,
@@ -23,6 +23,23 @@ import {
   listUnattributedSql,
   recordInboxErasureSql,
 } from './erase-messages.sql.js';
+
+/** Erases an aggregate from the tables of an inbox, and from the outboxes in which its background routes store events. */
+export function inboxErasure(
+  messages: MessageErasure,
+  queues: () => readonly Pick<EventQueue, 'erase'>[],
+): EraseFromInbox {
+  return async (manager, request) => {
+    let [stored, unattributed] = [0, 0];
+    for (const queue of queues()) {
+      const received = await queue.erase(request);
+      stored += received.events;
+      unattributed += received.unattributed ?? 0;
+    }
+    const erased = await messages.erase(manager, request, peekMessage);
+    return { ...erased, stored, unattributed: unattributed + erased.unattributed };
+  };
+}
 
 type ReadMessage = (message: RawMessage) => ReceivedEvent | undefined;
 type Query = (sql: (names: InboxNames) => string, ...values: unknown[]) => Promise<SqlRow[]>;

@@ -5,15 +5,22 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
 import { orderingKey } from '../../core/event/ordering-key.js';
-import type { CheckedErasure } from '../../core/manual-changes/erasure-request.js';
-import type { ErasedEvents, EventErasure, EventOrigin } from '../../core/manual-changes/event-erasure.js';
+import type {
+  CheckedErasure,
+  ErasedEvents,
+  EventErasure,
+  EventOrigin,
+} from '../../core/manual-changes/event-erasure.js';
 import { operationValues } from '../../core/manual-changes/manual-change.js';
-import { requireVisibleRows } from '../recovery/require-visible-rows.js';
-import { outboxTables } from '../recovery/table-set.js';
+import { outboxTables, requireVisibleRows } from '../recovery/table-set.js';
 import {
   countUnattributedSql,
+  ERASE_OPERATIONS,
   eraseDeliveriesSql,
   eraseLoggedSql,
+  eraseOperationsSql,
+  eraseQuotesSql,
+  eraseReceiverErrorsSql,
   eraseScheduledSql,
   findCausedSql,
   findDeliveriesSql,
@@ -21,16 +28,9 @@ import {
   findReceivedSql,
   findScheduledSql,
   lockDeliveriesSql,
-} from './erase-events.sql.js';
-import {
-  ERASE_OPERATIONS,
-  eraseOperationsSql,
-  eraseQuotesSql,
-  eraseReceiverErrorsSql,
   recordErasureSql,
-} from './erase-traces.sql.js';
+} from './erase-events.sql.js';
 import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
-import { type Selection, withCaused } from './with-caused.js';
 
 type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
 
@@ -115,4 +115,31 @@ function countsOf(deliveries: readonly SqlRow[]): Pick<ErasedEvents, 'undelivere
 /** The distinct values of a column, without null. */
 function columnOf(rows: readonly SqlRow[], column: string): string[] {
   return [...new Set(rows.flatMap((row) => (row[column] === null ? [] : [String(row[column])])))];
+}
+
+/** The events to erase, and what the result says about other events. */
+export interface Selection {
+  readonly ids: string[];
+  readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'unattributed'>;
+}
+
+/**
+ * Adds what the aggregate's `own` events caused, if the request says so, and otherwise only counts it.
+ *
+ * @param causedBy returns the events whose causation id is one of the given ids.
+ */
+export async function withCaused(
+  { includeCaused }: CheckedErasure,
+  own: string[],
+  causedBy: (ids: readonly string[]) => Promise<string[]>,
+): Promise<Selection> {
+  const found = new Set(own);
+  for (let causes = own; causes.length > 0; ) {
+    causes = (await causedBy(causes)).filter((id) => !found.has(id));
+    for (const id of causes) found.add(id);
+    if (!includeCaused) break;
+  }
+  const count = found.size - own.length;
+  if (count === 0) return { ids: own, counts: {} };
+  return includeCaused ? { ids: [...found], counts: { caused: count } } : { ids: own, counts: { causedLeft: count } };
 }

@@ -5,18 +5,21 @@ import type {
   ParkedMessage,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
+import { MASK, maskFields } from '../../core/event/sensitive/mask.js';
+import { marksOf } from '../../core/event/sensitive/sensitive.decorator.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
+import { receivedPaths } from '../../core/inbox/failure.js';
+import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { checkFilter } from '../../core/manual-changes/check-filter.js';
+import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/runtime/detached.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { peekMessage } from '../../formats/sources/read-message.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
-import type { Operation } from '../audit/operation-store.js';
-import { maskedBody } from './masked-body.js';
+import type { Operation } from '../audit/operation-log.service.js';
 import { redriveMessage } from './redrive-message.js';
-
-const CONDITIONS = ['consumer', 'ids', 'cause'] as const;
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -73,7 +76,7 @@ export class ParkedMessageService {
   ): Promise<RedriveResult> {
     const processed: string[] = [];
     const failed: string[] = [];
-    const messages = await this.list(checkFilter('redrive', filter, [...CONDITIONS, 'limit'], { mayBeEmpty: true }));
+    const messages = await this.list(checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true }));
     const work = async (): Promise<number> => {
       for (const message of messages) {
         if (await runDetached(() => redriveMessage(message, this.handlers, this.caller))) {
@@ -91,7 +94,7 @@ export class ParkedMessageService {
 
   /** Deletes parked messages permanently. An empty filter selects all of them. @returns the number deleted. */
   async discard(filter: ParkedMessageFilter, change: Partial<ManualChange> = {}): Promise<number> {
-    const messages = await this.store.keys(checkFilter('discard', filter, CONDITIONS, { mayBeEmpty: true }));
+    const messages = await this.store.keys(checkFilter('discard', filter, PARKED_FILTER, { mayBeEmpty: true }));
     const work = (): Promise<number> => this.store.remove({ ids: messages.map(({ id }) => id) });
     return this.audit.record({ ...change, action: 'discard', messages }, work, this.warn);
   }
@@ -100,4 +103,22 @@ export class ParkedMessageService {
   async operations(options: { readonly limit?: number } = {}): Promise<readonly Operation[]> {
     return this.audit.list(wholeNumber('limit', options.limit, 100, 1, 10_000), this.warn);
   }
+}
+
+/**
+ * The body of a parked message as operators see it. If its class has sensitive fields, that is the masked payload without
+ * its envelope, which may repeat or encode it. If such a message cannot be read, all of it is masked.
+ */
+export function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
+  const handlers = all.filter(({ consumer }) => consumer === message.consumer);
+  // Where a source finds the payload in a body is not known here.
+  const event = handlers.some(({ source }) => source?.() !== undefined) ? undefined : peekMessage(message);
+  const paths = event === undefined ? [] : handlers.flatMap((handler) => receivedPaths(handler, event));
+  if (paths.length > 0) return JSON.stringify(maskFields(event?.payload, paths));
+  return handlers.some((handler) => takesMarkedClass(handler, message)) ? MASK : message.body.toString('utf8');
+}
+
+function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: ParkedMessage): boolean {
+  const candidates = knownClasses.filter(({ type }) => eventType === undefined || type === eventType);
+  return candidates.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
 }

@@ -1,9 +1,10 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
-import { startOfDay, timeOfId } from './event-day.js';
-import { READ_LOG_LAYOUT_SQL } from './read-log-layout.sql.js';
+import { LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';
+
+/** Days of UTC, which are all of one length. */
+export const DAY_MS = 86_400_000;
 
 /** A partition of the event log. */
 export interface LogPartition {
@@ -77,4 +78,36 @@ function isDay(from: Date | undefined, to: Date | undefined): boolean {
   return (
     from !== undefined && from.getTime() === startOfDay(from.getTime()) && to?.getTime() === from.getTime() + DAY_MS
   );
+}
+
+/** Somebody in whose way it would be to lock the tables against everybody; undefined when nobody is seen. */
+export async function findLongLockHolder(
+  client: SqlClient,
+  tables: readonly string[],
+  longerThanMs: number,
+): Promise<string | undefined> {
+  const { rows } = await client.query(LONG_HOLDER_SQL, [tables, longerThanMs]);
+  const holder = rows[0]?.holder;
+  return typeof holder === 'string' ? holder : undefined;
+}
+
+/** Beginning of the day, in ms since 1970. */
+export function startOfDay(ms: number): number {
+  return Math.floor(ms / DAY_MS) * DAY_MS;
+}
+
+/** The lowest UUID that begins with this time as UUID version 7 does (RFC 9562): every event id of then is above it. */
+export function lowestIdAt(ms: number): string {
+  const hex = Math.max(0, Math.floor(ms)).toString(16).padStart(12, '0');
+  return `${hex.slice(0, 8)}-${hex.slice(8)}-0000-0000-000000000000`;
+}
+
+/** The time with which a UUID begins. */
+export function timeOfId(id: string): number {
+  return Number.parseInt(id.replaceAll('-', '').slice(0, 12), 16);
+}
+
+/** `p20261103`: suffix of the partition of a day. */
+export function dayName(startMs: number): string {
+  return `p${new Date(startMs).toISOString().slice(0, 10).replaceAll('-', '')}`;
 }

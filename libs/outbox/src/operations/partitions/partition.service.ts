@@ -1,14 +1,12 @@
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors/runtime-errors.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { fullJitterMs, systemRandom } from '../../core/support/runtime/random.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { ageMs, lockTimeoutMs } from '../upkeep-bounds.js';
-import { startOfDay } from './event-day.js';
-import { coversDay, type LogLayout, type LogPartition } from './log-layout.js';
-import type { LogConversion, PartitionContents, PartitionStore } from './partition-store.js';
+import { coversDay, DAY_MS, type LogLayout, type LogPartition, startOfDay } from './log-layout.js';
+import { PostgresLogConversion } from './postgres-log-conversion.js';
+import { type PartitionContents, PostgresPartitionStore } from './postgres-partition-store.js';
 
 /**
  * The promise that nothing of later days is in the log must hold until it is swapped, or nothing could be stored: as a
@@ -18,6 +16,8 @@ const LEGACY_DAYS = 7;
 const PAUSE_BASE_MS = 50;
 const PAUSE_CAP_MS = 2000;
 const DEFAULT_AHEAD_DAYS = 7;
+
+const TEN_YEARS_MS = 3650 * 86_400_000;
 
 /** The lock timeout for maintenance. */
 export interface LockOptions {
@@ -76,8 +76,8 @@ export interface MaintainedPartitions {
  */
 export class PartitionService {
   constructor(
-    private readonly store: PartitionStore,
-    private readonly conversion: LogConversion,
+    private readonly store: PostgresPartitionStore,
+    private readonly conversion: PostgresLogConversion,
   ) {}
 
   /** Lists the partitions, oldest first. The list is empty if the event log is not partitioned. */
@@ -101,19 +101,19 @@ export class PartitionService {
     if (isPartitioned) return 'already';
     await this.conversion.requirePossible();
     const untilMs = startOfDay(nowMs) + LEGACY_DAYS * DAY_MS;
-    const patiently = <T>(step: () => Promise<Turn<T>>): Promise<T> => repeat(step, attempts, signal);
+    const withRetries = <T>(step: () => Promise<Turn<T>>): Promise<T> => repeat(step, attempts, signal);
     let isSwapped = false;
     try {
       for (;;) {
-        if ((await patiently(() => this.conversion.promise(untilMs, timeoutMs))) === 'partitioned already') break;
-        await patiently(() => this.conversion.prove(timeoutMs));
-        const swap = await patiently(() => this.conversion.swap(untilMs, timeoutMs));
+        if ((await withRetries(() => this.conversion.addBound(untilMs, timeoutMs))) === 'partitioned already') break;
+        await withRetries(() => this.conversion.validateBound(timeoutMs));
+        const swap = await withRetries(() => this.conversion.swap(untilMs, timeoutMs));
         if (swap === 'not prepared') continue; // another process replaced the promise by its own
         isSwapped = swap === 'partitioned';
         break;
       }
     } catch (error) {
-      await repeat(() => this.conversion.withdraw(timeoutMs), attempts).catch(() => {
+      await repeat(() => this.conversion.dropBound(timeoutMs), attempts).catch(() => {
         throw new UpkeepPostponedError(
           'partitioning the event log failed and left a temporary check constraint. Run maintain() within six days to remove it, or inserts will fail.',
           error,
@@ -135,11 +135,11 @@ export class PartitionService {
     const layout = await this.store.layout();
     const report = new Report(layout.isPartitioned);
     if (!layout.isPartitioned) {
-      await report.take('the log', () => this.conversion.withdraw(timeoutMs));
+      await report.take('the log', () => this.conversion.dropBound(timeoutMs));
       return report;
     }
     const today = startOfDay(layout.nowMs);
-    for (let day = 0; day <= aheadDays && report.mayGoOn(signal); day += 1) {
+    for (let day = 0; day <= aheadDays && report.shouldContinue(signal); day += 1) {
       // All of them need the default partition: who holds it for the one holds it for the next.
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
@@ -147,7 +147,7 @@ export class PartitionService {
     if (options.deliveredForMs === undefined) return report;
     const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
     for (const partition of layout.partitions) {
-      if (!report.mayGoOn(signal)) break;
+      if (!report.shouldContinue(signal)) break;
       const { to } = partition;
       if (to === undefined || to.getTime() > layout.nowMs - deliveredForMs) continue;
       await this.drop(partition, deliveredForMs, timeoutMs, report);
@@ -188,7 +188,7 @@ class Report implements MaintainedPartitions {
 
   constructor(readonly isPartitioned: boolean) {}
 
-  mayGoOn(signal: AbortSignal | undefined): boolean {
+  shouldContinue(signal: AbortSignal | undefined): boolean {
     return !this.yielded && signal?.aborted !== true;
   }
 
@@ -242,3 +242,9 @@ function reasonOf({ undelivered, deadLetters, kept, young }: PartitionContents):
     .map(([count, what]) => `${count} ${what}`)
     .join(', ');
 }
+
+/** @throws ConfigurationError when it is out of bounds. */
+export const ageMs = (name: string, given: number): number => wholeNumber(name, given, 0, 0, TEN_YEARS_MS);
+
+/** @throws ConfigurationError when it is out of bounds. */
+export const lockTimeoutMs = (given: number | undefined): number => wholeNumber('lockTimeoutMs', given, 200, 1, 60_000);

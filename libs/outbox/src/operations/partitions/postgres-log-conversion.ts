@@ -3,29 +3,30 @@ import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { CARRY_OVER_SQL } from './carry-over.sql.js';
+import { CARRY_OVER_SQL, findOtherIdSql, isEmptySql, LOG_OBSTACLES_SQL, READ_BOUND_SQL } from './convert-log.sql.js';
+import { findLongLockHolder, lowestIdAt, readLogLayout } from './log-layout.js';
 import {
+  addBoundSql,
   attachLegacySql,
   createDefaultSql,
+  dropBoundSql,
+  dropPartitionSql,
   EMPTY_SEARCH_PATH_SQL,
   lockLogSql,
-  promiseBoundSql,
-  proveBoundSql,
   replaceLogSql,
-  withdrawBoundSql,
-} from './conversion-ddl.js';
-import { findOtherIdSql, isEmptySql, READ_PROMISE_SQL } from './convert-log.sql.js';
-import { lowestIdAt } from './event-day.js';
-import { readLogLayout } from './log-layout.js';
-import { LOG_OBSTACLES_SQL } from './log-obstacles.sql.js';
-import { longHolder } from './long-holder.js';
-import { TAKE_OVER_OWNER_SQL } from './make-partition.sql.js';
-import { dropPartitionSql } from './partition-ddl.js';
-import type { LogConversion, Promised, Swap } from './partition-store.js';
+  validateBoundSql,
+} from './partition-ddl.js';
+import { TAKE_OVER_OWNER_SQL } from './partitions.sql.js';
 
 const CHECK_VIOLATION = '23514';
 
-export class PostgresLogConversion implements LogConversion {
+/** `in use`: somebody holds the log for longer than a lock may be waited for; try again later. */
+export type BoundOutcome = 'promised' | 'partitioned already' | 'in use';
+
+export type SwapOutcome = 'partitioned' | 'partitioned already' | 'not prepared' | 'in use';
+
+/** The steps that partition the event log while emits continue. Each can be repeated. */
+export class PostgresLogConversion {
   private readonly legacy: string;
 
   constructor(
@@ -36,6 +37,7 @@ export class PostgresLogConversion implements LogConversion {
     this.legacy = names.table(names.partition('legacy'));
   }
 
+  /** Reads the whole log and locks nothing. @throws ConfigurationError that lists every obstacle. */
   async requirePossible(): Promise<void> {
     const { rows: obstacles } = await this.client.query(LOG_OBSTACLES_SQL, [this.names.event]);
     const { rows: others } = await this.client.query(findOtherIdSql(this.names), []);
@@ -54,21 +56,23 @@ export class PostgresLogConversion implements LogConversion {
     );
   }
 
-  promise(untilMs: number, lockTimeoutMs: number): Promise<Turn<Promised>> {
-    return this.turns.take(lockTimeoutMs, async (client): Promise<Promised> => {
+  /** Adds an unvalidated check constraint: all ids are before `untilMs`. Emits fail from then on unless it is removed. */
+  addBound(untilMs: number, lockTimeoutMs: number): Promise<Turn<BoundOutcome>> {
+    return this.turns.take(lockTimeoutMs, async (client): Promise<BoundOutcome> => {
       if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
       if ((await readLogLayout(client, this.names)).isPartitioned) return 'partitioned already';
-      await client.query(promiseBoundSql(this.names, lowestIdAt(untilMs)), []);
+      await client.query(addBoundSql(this.names, lowestIdAt(untilMs)), []);
       return 'promised';
     });
   }
 
-  async prove(lockTimeoutMs: number): Promise<Turn<void>> {
+  /** Validates the constraint while emits continue. @throws ConfigurationError if an id violates it. */
+  async validateBound(lockTimeoutMs: number): Promise<Turn<void>> {
     try {
       return await this.turns.take(lockTimeoutMs, async (client) => {
         // What was replaced by another process in the meantime has no promise any more; `swap` will say so.
-        const { rows } = await client.query(READ_PROMISE_SQL, [this.names.event, '']);
-        if (rows.length > 0) await client.query(proveBoundSql(this.names), []);
+        const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
+        if (rows.length > 0) await client.query(validateBoundSql(this.names), []);
       });
     } catch (error) {
       if (sqlStateOf(error) !== CHECK_VIOLATION) throw error;
@@ -79,15 +83,16 @@ export class PostgresLogConversion implements LogConversion {
     }
   }
 
-  swap(untilMs: number, lockTimeoutMs: number): Promise<Turn<Swap>> {
+  /** Replaces the log with a partitioned table, whose first partition is the old log. */
+  swap(untilMs: number, lockTimeoutMs: number): Promise<Turn<SwapOutcome>> {
     const { names, legacy } = this;
-    return this.turns.take(lockTimeoutMs, async (client): Promise<Swap> => {
+    return this.turns.take(lockTimeoutMs, async (client): Promise<SwapOutcome> => {
       if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
       await client.query(lockLogSql(names), []);
       if ((await readLogLayout(client, names)).isPartitioned) return 'partitioned already';
       const untilId = lowestIdAt(untilMs);
-      const { rows: promises } = await client.query(READ_PROMISE_SQL, [names.event, untilId]);
-      if (promises[0]?.is_proven !== true || promises[0].is_of_bound !== true) return 'not prepared';
+      const { rows: bounds } = await client.query(READ_BOUND_SQL, [names.event, untilId]);
+      if (bounds[0]?.is_proven !== true || bounds[0].is_of_bound !== true) return 'not prepared';
 
       await client.query(EMPTY_SEARCH_PATH_SQL, []);
       const { rows: carriedOver } = await client.query(CARRY_OVER_SQL, [names.event, legacy]);
@@ -105,18 +110,19 @@ export class PostgresLogConversion implements LogConversion {
     });
   }
 
-  withdraw(lockTimeoutMs: number): Promise<Turn<boolean>> {
+  /** Drops the constraint. @returns whether it existed. */
+  dropBound(lockTimeoutMs: number): Promise<Turn<boolean>> {
     return this.turns.take(lockTimeoutMs, async (client) => {
       if ((await readLogLayout(client, this.names)).isPartitioned) return false;
-      const { rows } = await client.query(READ_PROMISE_SQL, [this.names.event, '']);
+      const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
       if (rows.length === 0) return false;
-      await client.query(withdrawBoundSql(this.names.event), []);
+      await client.query(dropBoundSql(this.names.event), []);
       return true;
     });
   }
 
   private async isInUse(client: SqlClient, lockTimeoutMs: number): Promise<boolean> {
-    return (await longHolder(client, [this.names.event], lockTimeoutMs)) !== undefined;
+    return (await findLongLockHolder(client, [this.names.event], lockTimeoutMs)) !== undefined;
   }
 }
 

@@ -1,13 +1,16 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
-import { countPartitionContentsSql } from './count-partition-contents.sql.js';
-import { mustPartitionStaySql } from './drop-partition.sql.js';
-import { dayName, lowestIdAt } from './event-day.js';
-import { coversDay, type LogLayout, type LogPartition, readLogLayout } from './log-layout.js';
-import { longHolder } from './long-holder.js';
-import { countInDefaultSql, moveFromDefaultSql, TAKE_OVER_OWNER_SQL } from './make-partition.sql.js';
+import {
+  coversDay,
+  DAY_MS,
+  dayName,
+  findLongLockHolder,
+  type LogLayout,
+  type LogPartition,
+  lowestIdAt,
+  readLogLayout,
+} from './log-layout.js';
 import {
   attachPartitionSql,
   createPartitionSql,
@@ -15,13 +18,46 @@ import {
   lockDefaultSql,
   lockPartitionSql,
 } from './partition-ddl.js';
-import type { DroppedPartition, MadeDay, PartitionContents, PartitionStore } from './partition-store.js';
+import {
+  countInDefaultSql,
+  countPartitionContentsSql,
+  moveFromDefaultSql,
+  mustPartitionStaySql,
+  TAKE_OVER_OWNER_SQL,
+} from './partitions.sql.js';
 
 /** To move them takes some tenths of a second, in which whoever stores into the default partition waits. */
 const MOST_MOVED = 10_000;
 const LOWEST_ID = '00000000-0000-0000-0000-000000000000';
 
-export class PostgresPartitionStore implements PartitionStore {
+/** Counts the rows that prevent a partition from being dropped. */
+export interface PartitionContents {
+  /** Deliveries that are pending, in flight or retrying. */
+  readonly undelivered: number;
+  readonly deadLetters: number;
+  /** Kept or archived deliveries that retention has not removed yet. */
+  readonly kept: number;
+  /** Events within the retention period. */
+  readonly young: number;
+}
+
+export type MadeDay =
+  | { readonly outcome: 'made'; readonly name: string; readonly moved: number }
+  | { readonly outcome: 'present' }
+  /** So many events of that day lie in the default partition that moving them would keep others from being stored. */
+  | { readonly outcome: 'crowded'; readonly atLeast: number };
+
+export type DroppedPartition =
+  | { readonly outcome: 'dropped' | 'absent' }
+  | { readonly outcome: 'kept'; readonly contents: PartitionContents }
+  /** Somebody has been reading it for longer than a lock may be waited for. */
+  | { readonly outcome: 'in use'; readonly by: string };
+
+/**
+ * Each change is a short transaction, which does nothing while another process maintains the partitions. If a lock is not
+ * granted in time, it throws (`isLockTimeout`) and has changed nothing.
+ */
+export class PostgresPartitionStore {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
@@ -32,6 +68,7 @@ export class PostgresPartitionStore implements PartitionStore {
     return readLogLayout(this.client, this.names);
   }
 
+  /** Creates the partition of a day, and moves the events of that day out of the default partition. */
   makeDay(startMs: number, lockTimeoutMs: number): Promise<Turn<MadeDay>> {
     return this.turns.take(lockTimeoutMs, async (client): Promise<MadeDay> => {
       // Another process may have made it since.
@@ -54,6 +91,7 @@ export class PostgresPartitionStore implements PartitionStore {
     });
   }
 
+  /** Drops a partition if a check under its lock finds nothing that must be kept. */
   async drop(partition: LogPartition, deliveredForMs: number, lockTimeoutMs: number): Promise<Turn<DroppedPartition>> {
     const table = this.names.table(partition.name);
     const values = [...idsOf(partition), deliveredForMs];
@@ -62,7 +100,7 @@ export class PostgresPartitionStore implements PartitionStore {
     if (contents === undefined) return { isOurs: true, result: { outcome: 'absent' } };
     if (holdsAnything(contents)) return { isOurs: true, result: { outcome: 'kept', contents } };
     const turn = await this.turns.take(lockTimeoutMs, async (client) => {
-      const by = await longHolder(client, [this.names.event, table], lockTimeoutMs);
+      const by = await findLongLockHolder(client, [this.names.event, table], lockTimeoutMs);
       if (by !== undefined) return { outcome: 'in use', by } as const;
       if (!(await this.has(client, partition))) return { outcome: 'absent' } as const;
       await client.query(lockPartitionSql(this.names, table), []);

@@ -1,16 +1,59 @@
-import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { SqlClient } from '../../core/database/sql-client.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { orderingKey } from '../../core/event/ordering-key.js';
+import { checkFilter } from '../../core/manual-changes/check-filter.js';
+import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { checkChange, checkFilter } from '../check-change.js';
-import { REPLAY_FILTER } from '../health/conditions.js';
-import type { ReplayedDelivery, ReplayFilter, ReplayPreview, ReplayStore } from './replay-store.js';
+import { queryRows } from '../query-rows.js';
+import {
+  beginReplaySql,
+  PREVIEW_REPLAY,
+  previewReplaySql,
+  QUEUE_REPLAYED,
+  queueReplayedSql,
+  SELECT_REPLAYED,
+  selectReplayedSql,
+} from './replay.sql.js';
 
 const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
 const DEFAULT_AT_MOST = 100_000;
 const MAX_AT_MOST = 1_000_000;
 const QUEUED_AT_ONCE = 500;
+
+/** Selects delivered events. All given conditions must hold. */
+export interface ReplayFilter {
+  readonly destination?: string;
+  readonly eventIds?: readonly string[];
+  readonly type?: string;
+  readonly aggregateType?: string;
+  readonly aggregateId?: string;
+  /** Compared with the time at which the event was emitted. */
+  readonly emittedBefore?: Date;
+  readonly emittedAfter?: Date;
+  /** Also selects discarded dead letters; default false. Events named in `eventIds` are selected regardless. */
+  readonly includeDiscarded?: boolean;
+}
+
+/** What a replay would send to a destination. */
+export interface ReplayPreview {
+  readonly destination: string;
+  readonly count: number;
+  readonly oldest: Date;
+  readonly newest: Date;
+}
+
+/** An event that was delivered, to be sent to a destination again. */
+export interface ReplayedDelivery {
+  readonly eventId: string;
+  readonly destination: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  readonly isOrdered: boolean;
+}
 
 /** Limits the size and rate of a replay. */
 export interface ReplayOptions {
@@ -33,7 +76,10 @@ export interface ReplayOptions {
  */
 export class ReplayService {
   constructor(
-    private readonly store: ReplayStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    /** Runs a statement while no erasure is open. */
+    private readonly betweenErasures: SqlClient,
     /** Told the name of a destination that has work again. */
     private readonly emitted: Signal<string>,
   ) {}
@@ -44,7 +90,9 @@ export class ReplayService {
    * @throws ConfigurationError for an empty or invalid filter.
    */
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
-    return this.store.preview(checkFilter('preview', filter, FILTER));
+    const checked = checkFilter('preview', filter, FILTER);
+    const values = PREVIEW_REPLAY.values(checked, { includeDiscarded: checked.includeDiscarded === true });
+    return queryRows(this.client, previewReplaySql(this.names), values);
   }
 
   /**
@@ -60,7 +108,9 @@ export class ReplayService {
     checkChange('replay', change);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
-    const selected = await this.store.select(checked, atMost + 1);
+    const includeDiscarded = checked.includeDiscarded === true;
+    const values = SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1 });
+    const selected = await queryRows<ReplayedDelivery>(this.client, selectReplayedSql(this.names), values);
     if (selected.length > atMost) {
       throw new ConfigurationError(
         `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
@@ -76,16 +126,29 @@ export class ReplayService {
     change: ManualChange,
     { perSecond, onProgress, signal = new AbortController().signal }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
-    const operation = await this.store.begin(filter, change);
+    const { rows } = await this.client.query(beginReplaySql(this.names), operationValues(change, filter));
+    const operation = Number(rows[0]?.id);
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     let queued = 0;
     for (let from = 0; from < selected.length && !signal.aborted; from += size) {
       const step = selected.slice(from, from + size);
-      queued += await this.store.queue(operation, change.by, step);
+      queued += await this.queueBatch(operation, change.by, step);
       for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
       onProgress?.(queued, selected.length);
       if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
     }
     return queued;
+  }
+
+  private async queueBatch(operation: number, by: string, deliveries: readonly ReplayedDelivery[]): Promise<number> {
+    const values = QUEUE_REPLAYED.values({
+      eventIds: deliveries.map(({ eventId }) => eventId),
+      destinations: deliveries.map(({ destination }) => destination),
+      orderingKeys: deliveries.map((one) => (one.isOrdered ? orderingKey(one.aggregateType, one.aggregateId) : null)),
+      operation,
+      by,
+    });
+    const { rows } = await this.betweenErasures.query(queueReplayedSql(this.names), values);
+    return Number(rows[0]?.queued);
   }
 }

@@ -1,44 +1,54 @@
 import { DONE, PENDING } from '../../core/database/delivery-state.js';
+import { namedParameters } from '../../core/database/parameters.js';
 import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { filterParameters } from '../filter-parameters.js';
+
+export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean' });
+export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean', limit: 'bigint' });
+export const QUEUE_REPLAYED = namedParameters({
+  eventIds: 'uuid[]',
+  destinations: 'text[]',
+  orderingKeys: 'bigint[]',
+  operation: 'int',
+  by: 'text',
+});
 
 /**
- * Each null for all: $1 destination, $2 event ids, $3 event type, $4 aggregate type, $5 aggregate id, $6 emitted before,
- * $7 emitted after. What is on its way to a destination, or dead there, was not delivered;
- * nor was what may be unread in the WAL. A discarded dead letter is selected only by its event id, or with $8.
+ * The matching events with each destination that they were delivered to. Excludes pending deliveries, dead letters and events
+ * that may be unread in the WAL. A discarded dead letter is selected only by its event id, or with `includeDiscarded`.
  */
-function delivered(names: OutboxNames): string {
+function delivered(names: OutboxNames, { placeholders: p, matches }: typeof PREVIEW_REPLAY): string {
   return `from ${names.event} e cross join lateral unnest(e.destinations) as t(destination)
-where ($1::text is null or t.destination = $1) and ($2::uuid[] is null or e.id = any ($2::uuid[]))
-  and ($3::text is null or e.type = $3) and ($4::text is null or e.aggregatetype = $4)
-  and ($5::text is null or e.aggregateid = $5)
-  and ($6::timestamptz is null or e.created_at < $6) and ($7::timestamptz is null or e.created_at >= $7)
+where ${matches({ destination: `t.destination = ${p.destination}` })}
   and not exists (select from ${names.delivery} d
     where d.event_id = e.id and d.destination = t.destination and d.status <> ${DONE})
-  and ($8::boolean or $2::uuid[] is not null or not exists (select from ${names.archive} a
+  and (${p.includeDiscarded} or ${p.eventIds} is not null or not exists (select from ${names.archive} a
     where a.event_id = e.id and a.destination = t.destination and a.outcome = 'discarded'))
   and not ${isUnread(names, 'e')}`;
 }
 
-/** How many deliveries a replay would make. Locks nothing; reads the log, by its times where $6 or $7 is given. */
+/** How many deliveries a replay would make. Locks nothing; reads the log, or only the time range of the filter. */
 export function previewReplaySql(names: OutboxNames): string {
   return `select t.destination, count(*)::int as count, min(e.created_at) as oldest, max(e.created_at) as newest
-${delivered(names)}
+${delivered(names, PREVIEW_REPLAY)}
 group by t.destination order by t.destination`;
 }
 
 /**
- * The deliveries that a replay makes, at most $9, oldest first. Within an aggregate the sequence decides, because emit
+ * The deliveries that a replay makes, oldest first. Within an aggregate the sequence decides, because emit
  * times need not follow commit order. Locks nothing.
  */
 export function selectReplayedSql(names: OutboxNames): string {
-  return `select e.id, t.destination, e.aggregatetype, e.aggregateid, e.sequence is not null as is_ordered
-${delivered(names)}
+  return `select e.id as event_id, t.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id,
+  e.sequence is not null as is_ordered
+${delivered(names, SELECT_REPLAYED)}
 order by case when e.sequence is null then e.created_at
     else max(e.created_at) over (partition by e.aggregatetype, e.aggregateid order by e.sequence) end,
-  e.sequence, e.id limit $9`;
+  e.sequence, e.id limit ${SELECT_REPLAYED.placeholders.limit}`;
 }
 
 /** Writes down who replays and why; `affected` grows with what is queued. Answers `id`. */
@@ -47,13 +57,13 @@ export function beginReplaySql(names: OutboxNames): string {
 }
 
 /**
- * Queues events again: $1 event ids, $2 destinations, $3 ordering keys or null, $4 operation, $5 by whom.
- * Every delivery gets a new id, because ids determine the order in a lane.
- * A kept delivery becomes that one again, under no token: who finished it once must not finish it twice. Locks the kept and
- * archived deliveries. Must not run while an erasure is open.
- * Answers `queued`; less than asked for when an event has gone, or is on its way again, since it was selected.
+ * Queues events again. Every delivery gets a new id, because ids determine the order in a lane. A kept delivery is reused
+ * with its fencing token reset, so that the dispatcher that finalized it cannot do so again. Locks the kept and archived
+ * deliveries. Must not run while an erasure is open.
+ * Returns `queued`, which omits events that were deleted or queued again since they were selected.
  */
 export function queueReplayedSql(names: OutboxNames): string {
+  const p = QUEUE_REPLAYED.placeholders;
   const insert = insertDeliveries(
     names,
     {
@@ -61,14 +71,14 @@ export function queueReplayedSql(names: OutboxNames): string {
       destination: 'a.destination',
       ordering_key: 'a.ordering_key',
       payload_bytes: 'a.payload_bytes',
-      redrives: '$4::int',
-      history: "jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', $5::text))",
+      redrives: p.operation,
+      history: `jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${p.by}))`,
     },
     'd',
   );
   return `with asked as materialized (
   select a.*, coalesce(octet_length(e.payload::text), 0) as payload_bytes
-  from unnest($1::uuid[], $2::text[], $3::bigint[]) with ordinality
+  from unnest(${p.eventIds}, ${p.destinations}, ${p.orderingKeys}) with ordinality
     as a(event_id, destination, ordering_key, place)
   join ${names.event} e on e.id = a.event_id
 ), unarchived as (
@@ -80,11 +90,11 @@ export function queueReplayedSql(names: OutboxNames): string {
   set id = default, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
     created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
-    last_error = null, history = ${withRedrive('$5::text')}
+    last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}
   returning 1
 ), counted as (
-  update ${names.operation} set affected = affected + (select count(*) from queued) where id = $4
+  update ${names.operation} set affected = affected + (select count(*) from queued) where id = ${p.operation}
 )
 select count(*)::int as queued from queued`;
 }

@@ -1,33 +1,34 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ResolvedRetention } from '../../core/config/resolve-retention.js';
+import type { ResolvedInboxRetention } from '../../core/inbox/resolve-inbox-options.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
 import { systemRandom } from '../../core/support/runtime/random.js';
 import { Recurrence } from '../../core/support/runtime/recurrence.js';
 import type { ShutdownOrder } from '../../core/support/runtime/shutdown-order.js';
-import type { KeptPartition } from '../partitions/partition.service.js';
+import type { InboxRetentionService } from './inbox-retention.service.js';
 import type { RetentionService } from './retention.service.js';
 
-/** Enforces the retention by itself, from the start of the application to its end, and tells what is out of order. */
-export class RetentionLoop implements OnApplicationBootstrap {
-  private readonly logger = new Logger('OutboxRetention');
+/** Runs retention periodically, from the start of the application to its shutdown. */
+export class RetentionLoop<Policy extends { readonly everyMs: number; readonly warnings?: readonly string[] }>
+  implements OnApplicationBootstrap
+{
   private readonly recurrence: Recurrence | undefined;
-  /** What was told of each partition, so that it is told again only when it changes. */
-  private told: ReadonlyMap<string, string> = new Map();
 
-  /** @param policy undefined in a process that is to leave it to others. */
+  /** @param policy undefined if this process does not run retention. */
   constructor(
-    private readonly retention: RetentionService,
-    private readonly policy: ResolvedRetention | undefined,
+    private readonly logger: Logger,
+    private readonly policy: Policy | undefined,
     shutdown: ShutdownOrder,
+    prune: (policy: Policy, signal: AbortSignal) => Promise<void>,
   ) {
     if (policy === undefined) return;
     const events = {
       onFailed: (error: unknown) =>
-        this.logger.error(logLine('retention failed, trying again', { error: describeError(error) })),
-      onRecovered: () => this.logger.log('retention recovered'),
+        logger.error(logLine('retention failed, trying again', { error: describeError(error) })),
+      onRecovered: () => logger.log('retention recovered'),
     };
-    this.recurrence = new Recurrence(policy.everyMs, (signal) => this.enforce(policy, signal), events, systemRandom);
+    this.recurrence = new Recurrence(policy.everyMs, (signal) => prune(policy, signal), events, systemRandom);
     shutdown.stopFirst(async () => this.recurrence?.stop());
   }
 
@@ -35,28 +36,41 @@ export class RetentionLoop implements OnApplicationBootstrap {
     for (const warning of this.policy?.warnings ?? []) this.logger.warn(warning);
     this.recurrence?.start();
   }
+}
 
-  private async enforce(policy: ResolvedRetention, signal: AbortSignal): Promise<void> {
-    const { partitions, yielded, deliveries, events } = await this.retention.enforce(policy, signal);
+export function outboxRetentionLoop(
+  retention: RetentionService,
+  options: ResolvedRetention | undefined,
+  shutdown: ShutdownOrder,
+): RetentionLoop<ResolvedRetention> {
+  const logger = new Logger('OutboxRetention');
+  // A kept partition is logged again only when its reason changes.
+  let loggedReasons = new Map<string, string>();
+  return new RetentionLoop(logger, options, shutdown, async (policy, signal) => {
+    const { partitions, yielded, deliveries, events } = await retention.enforce(policy, signal);
     const { made, dropped, moved } = partitions;
     if (deliveries + events + made.length + dropped.length > 0) {
-      const counts = {
-        deliveries,
-        events,
-        made: made.join() || undefined,
-        dropped: dropped.join() || undefined,
-        moved,
-      };
-      this.logger.log(logLine('retention', counts));
+      const names = { made: made.join() || undefined, dropped: dropped.join() || undefined };
+      logger.log(logLine('retention', { deliveries, events, ...names, moved }));
     }
-    // Who stopped halfway has not seen everything.
-    if (!yielded && !signal.aborted) this.tell([...partitions.kept, ...partitions.postponed]);
-  }
-
-  private tell(kept: readonly KeptPartition[]): void {
+    // An interrupted run has not seen every partition.
+    if (yielded || signal.aborted) return;
+    const kept = [...partitions.kept, ...partitions.postponed];
     for (const { name, reason } of kept) {
-      if (this.told.get(name) !== reason) this.logger.warn(logLine('partition kept', { partition: name, reason }));
+      if (loggedReasons.get(name) !== reason) logger.warn(logLine('partition kept', { partition: name, reason }));
     }
-    this.told = new Map(kept.map(({ name, reason }) => [name, reason]));
-  }
+    loggedReasons = new Map(kept.map(({ name, reason }) => [name, reason]));
+  });
+}
+
+export function inboxRetentionLoop(
+  retention: InboxRetentionService,
+  options: ResolvedInboxRetention | undefined,
+  shutdown: ShutdownOrder,
+): RetentionLoop<ResolvedInboxRetention> {
+  const logger = new Logger('InboxRetention');
+  return new RetentionLoop(logger, options, shutdown, async (policy, signal) => {
+    const { records, failures } = await retention.prune(policy, signal);
+    if (records + failures > 0) logger.log(logLine('retention', { records, failures }));
+  });
 }

@@ -1,13 +1,41 @@
-import type { Turn } from '../../core/database/turns.js';
+import { SqlClient } from '../../core/database/sql-client.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import type {
-  LockOptions,
-  MaintainedPartitions,
-  MaintainOptions,
-  PartitionService,
+import { readLogLayout } from '../partitions/log-layout.js';
+import {
+  ageMs,
+  type LockOptions,
+  lockTimeoutMs,
+  type MaintainedPartitions,
+  type MaintainOptions,
+  type PartitionService,
 } from '../partitions/partition.service.js';
-import { ageMs, lockTimeoutMs } from '../upkeep-bounds.js';
-import type { PrunedRows, PruneRequest, RetentionStore } from './retention-store.js';
+import { queryRows } from '../query-rows.js';
+import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './retention.sql.js';
+
+const FIRST_CTID = '(0,0)';
+const UNDEFINED_TABLE = '42P01';
+
+export interface PruneRequest {
+  /** By the database's clock. */
+  readonly olderThanMs: number;
+  /** Most rows removed from each table. */
+  readonly batchSize: number;
+  /** Longest wait for a lock. */
+  readonly lockTimeoutMs: number;
+}
+
+/** Counts the rows that retention deleted. */
+export interface PrunedRows {
+  /** Completed deliveries that had been kept or archived. */
+  readonly deliveries: number;
+  /** Rows of the event log. */
+  readonly events: number;
+  /** True if the run stopped because another process holds the retention lock. */
+  readonly yielded: boolean;
+}
 
 interface BatchOptions extends LockOptions {
   /** Rows removed by one transaction; 1 to 100,000, default 1,000. */
@@ -43,7 +71,9 @@ export interface RetentionReport extends PrunedRows {
  */
 export class RetentionService {
   constructor(
-    private readonly store: RetentionStore,
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    private readonly turns: Turns,
     private readonly partitions: PartitionService,
   ) {}
 
@@ -54,12 +84,12 @@ export class RetentionService {
    * @throws the database's error, including a lock timeout. Earlier batches remain committed.
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
-    const rows = new RemovedRows(requestOf(options.olderThanMs, options), signal);
-    await rows.removeDeliveries(this.store);
-    await rows.removeEvents(this.store, { includeDays: true });
-    await rows.removeDeliveries(this.store); // the record of a discard can go only after its event
-    await rows.removeCancellations(this.store);
-    return rows;
+    const run = new RetentionRun(this.client, this.names, this.turns, requestOf(options.olderThanMs, options), signal);
+    await run.removeDeliveries();
+    await run.removeEvents({ includeDays: true });
+    await run.removeDeliveries(); // the record of a discard can go only after its event
+    await run.removeCancellations();
+    return run.pruned;
   }
 
   /**
@@ -69,19 +99,14 @@ export class RetentionService {
    * @param signal stops after the current batch.
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
-    const rows = new RemovedRows(requestOf(policy.deliveredForMs, policy), signal);
+    const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
     // What is kept of finished deliveries would keep the partition of their events.
-    await rows.removeDeliveries(this.store);
+    await run.removeDeliveries();
     const partitions = await this.partitions.maintain(policy, signal);
-    await rows.removeEvents(this.store, { includeDays: false });
-    await rows.removeDeliveries(this.store); // the record of a discard can go only after its event
-    await rows.removeCancellations(this.store);
-    return {
-      deliveries: rows.deliveries,
-      events: rows.events,
-      yielded: rows.yielded || partitions.yielded,
-      partitions,
-    };
+    await run.removeEvents({ includeDays: false });
+    await run.removeDeliveries(); // the record of a discard can go only after its event
+    await run.removeCancellations();
+    return { ...run.pruned, yielded: run.pruned.yielded || partitions.yielded, partitions };
   }
 }
 
@@ -93,60 +118,83 @@ function requestOf(age: number, { batchSize, lockTimeoutMs: given }: BatchOption
   };
 }
 
-class RemovedRows implements PrunedRows {
-  deliveries = 0;
-  events = 0;
-  yielded = false;
-  readonly #request: PruneRequest;
-  readonly #signal: AbortSignal | undefined;
+/** Deletes in batches, each in a short transaction. It stops when another process holds the retention lock. */
+class RetentionRun {
+  readonly pruned = { deliveries: 0, events: 0, yielded: false };
 
-  constructor(request: PruneRequest, signal: AbortSignal | undefined) {
-    this.#request = request;
-    this.#signal = signal;
-  }
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    private readonly turns: Turns,
+    private readonly request: PruneRequest,
+    private readonly signal: AbortSignal | undefined,
+  ) {}
 
-  async removeDeliveries(store: RetentionStore): Promise<void> {
-    while (this.#mayGoOn()) {
-      const pruned = this.#ours(await store.pruneDeliveries(this.#request)) ?? 0;
-      if (pruned === 0) return;
-      this.deliveries += pruned;
+  async removeDeliveries(): Promise<void> {
+    for (;;) {
+      const batch = await this.underLock((client) => this.deleteBatch(client, pruneDeliveriesSql(this.names)));
+      if (!batch?.pruned) return;
+      this.pruned.deliveries += batch.pruned;
     }
   }
 
-  async removeCancellations(store: RetentionStore): Promise<void> {
-    while (this.#mayGoOn()) {
-      const pruned = this.#ours(await store.pruneCancellations(this.#request)) ?? 0;
-      if (pruned === 0) return;
+  /** Removes the audit entries of events that the application canceled, if the role has a grant on them. */
+  async removeCancellations(): Promise<void> {
+    for (;;) {
+      const batch = await this.underLock(async (client) => {
+        const [access] = (await client.query(MAY_PRUNE_SQL, [this.names.operation])).rows;
+        return access?.is_granted === true ? this.deleteBatch(client, pruneCancellationsSql(this.names)) : undefined;
+      });
+      if (!batch?.pruned) return;
     }
   }
 
-  async removeEvents(store: RetentionStore, scope: { readonly includeDays: boolean }): Promise<void> {
-    for (const table of await store.eventTables(scope)) {
-      // What a pass meets too early, or not in the order of its places, is left for the next one.
-      while ((await this.#pass(store, table)) > 0);
+  /** @param includeDays false if daily partitions are dropped instead. */
+  async removeEvents({ includeDays }: { readonly includeDays: boolean }): Promise<void> {
+    const { isPartitioned, partitions } = await readLogLayout(this.client, this.names);
+    const selected = partitions.filter(({ kind }) => includeDays || kind !== 'day');
+    for (const table of isPartitioned ? selected.map(({ name }) => this.names.table(name)) : [this.names.event]) {
+      // A pass misses rows that expire behind it or are not read in ctid order, so repeat until one removes nothing.
+      while ((await this.passOver(table)) > 0);
     }
   }
 
-  async #pass(store: RetentionStore, table: string): Promise<number> {
+  private async passOver(table: string): Promise<number> {
+    const sql = pruneEventsSql(this.names, table);
     let removed = 0;
-    let place: string | undefined;
-    while (this.#mayGoOn()) {
-      const batch = this.#ours(await store.pruneEvents(table, place, this.#request));
-      removed += batch?.pruned ?? 0;
-      this.events += batch?.pruned ?? 0;
-      place = batch?.next;
-      if (place === undefined) break;
+    let after: string | undefined = FIRST_CTID;
+    try {
+      while (after !== undefined) {
+        const batch: PrunedBatch | undefined = await this.underLock((client) => this.deleteBatch(client, sql, after));
+        removed += batch?.pruned ?? 0;
+        after = batch?.place;
+      }
+    } catch (error) {
+      // Another process may have dropped the partition.
+      if (table === this.names.event || sqlStateOf(error) !== UNDEFINED_TABLE) throw error;
     }
+    this.pruned.events += removed;
     return removed;
   }
 
-  #mayGoOn(): boolean {
-    return !this.yielded && this.#signal?.aborted !== true;
+  private async deleteBatch(client: SqlClient, sql: string, ...values: unknown[]): Promise<PrunedBatch | undefined> {
+    return (
+      await queryRows<PrunedBatch>(client, sql, [this.request.olderThanMs, this.request.batchSize, ...values])
+    )[0];
   }
 
-  #ours<T>(turn: Turn<T>): T | undefined {
+  /** Returns undefined without running `work` once the run is aborted or has yielded to another process. */
+  private async underLock<T>(work: (client: SqlClient) => Promise<T>): Promise<T | undefined> {
+    if (this.pruned.yielded || this.signal?.aborted) return undefined;
+    const turn = await this.turns.take(this.request.lockTimeoutMs, work);
     if (turn.isOurs) return turn.result;
-    this.yielded = true;
+    this.pruned.yielded = true;
     return undefined;
   }
+}
+
+interface PrunedBatch {
+  readonly pruned: number;
+  /** The ctid after which the next batch of events starts; undefined at the end of the table. */
+  readonly place?: string;
 }

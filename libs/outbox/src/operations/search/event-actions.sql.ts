@@ -1,13 +1,23 @@
 import { CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../core/database/cancellations.js';
 import { DEAD, PENDING } from '../../core/database/delivery-state.js';
-import { causeOf, hasCause, patternOf } from '../../core/database/failure-cause.js';
+import { causeOf, patternOf } from '../../core/database/failure-cause.js';
+import { namedParameters } from '../../core/database/parameters.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
-import { operationId, recordOperation } from '../audit/record-operation.js';
-import type { RetryFilter } from './event-views.js';
+import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { filterParameters } from '../filter-parameters.js';
 import { queueState } from './expressions.js';
 
-const OPERATION = { actor: '$1', reason: '$2', details: '$3' };
+export const COUNT_RETRYING = filterParameters(RETRY_FILTER, {});
+export const RETRY_NOW = filterParameters(RETRY_FILTER, AUDIT_TYPES);
+export const CANCEL_EVENT = namedParameters({ eventId: 'uuid', ...AUDIT_TYPES });
+export const COUNT_PENDING = filterParameters(PENDING_FILTER, {});
+export const DISCARD_PENDING = filterParameters(PENDING_FILTER, {
+  ...AUDIT_TYPES,
+  limit: 'bigint',
+  confirmedIds: 'bigint[]',
+});
 
 /** The $2 largest groups of failures, for destination $1 and endpoint $3, each null for all. Reads the whole queue and locks nothing. */
 export function groupFailuresSql(names: OutboxNames): string {
@@ -26,42 +36,98 @@ from errors group by status, destination, endpoint, pattern
 order by sum(count) desc, min(oldest), destination, endpoint, pattern limit $2`;
 }
 
-/** Counts what `retryNowSql` would change: $1 event id, $2 destination, $3 cause, $4 endpoint. Locks nothing. */
+/** Counts what `retryNowSql` would change. Locks nothing. */
 export function countRetryingSql(names: OutboxNames): string {
-  const filter = { eventId: '$1', destination: '$2', cause: '$3', endpoint: '$4' };
-  return `select count(*)::int as total ${retrying(names, filter)}`;
+  return `select count(*)::int as total ${retrying(names)}`;
 }
 
 /**
- * Makes retrying deliveries due: $4 event id, $5 destination, $6 cause, $7 endpoint, each null for all. Locks them, and skips
+ * Makes retrying deliveries due. Locks them, and skips
  * those that a dispatcher is claiming. One row for each destination; none if nothing is retrying.
  */
 export function retryNowSql(names: OutboxNames): string {
-  const filter = { eventId: '$4', destination: '$5', cause: '$6', endpoint: '$7' };
   return `with ${operationId(names)}, selected as materialized (
-  select d.id ${retrying(names, filter)} for update of d skip locked
+  select d.id ${retrying(names)} for update of d skip locked
 ), changed as (
   update ${names.delivery} d set available_at = least(d.available_at, now()) from selected s where d.id = s.id
   returning d.destination
-), ${recordOperation(names, 'retry', OPERATION)}
+), ${recordOperation(names, 'retry', RETRY_NOW.placeholders)}
 select destination, count(*)::int as count from changed group by destination`;
 }
 
-/** Deletes the scheduled event $4 and frees its dedupe key. The row lock decides a race with a dispatcher; no row if that won. */
+/** Deletes a scheduled event and frees its dedupe key. The row lock decides a race with a dispatcher; no row if that won. */
 export function cancelScheduledSql(names: OutboxNames): string {
-  const details = `($3::jsonb || (select ${CANCELLATION_DETAILS} from changed c))`;
+  const p = CANCEL_EVENT.placeholders;
+  const details = `(${p.details} || (select ${CANCELLATION_DETAILS} from changed c))`;
   return `with ${operationId(names)}, changed as (
-  delete from ${names.scheduled} where id = $4 returning ${CANCELED_COLUMNS}
-), ${releaseDedupeKeys(names, 'changed')}, ${recordOperation(names, 'cancel', { ...OPERATION, details })}
+  delete from ${names.scheduled} where id = ${p.eventId} returning ${CANCELED_COLUMNS}
+), ${releaseDedupeKeys(names, 'changed')}, ${recordOperation(names, 'cancel', { ...p, details })}
 select id from changed`;
 }
 
-function retrying(names: OutboxNames, { eventId, destination, cause, endpoint }: Required<RetryFilter>): string {
-  return `from ${names.delivery} d where ${isRetrying(names)} and (${eventId}::uuid is null or d.event_id = ${eventId})
-    and (${destination}::text is null or d.destination = ${destination}) and ${hasCause(cause)}
-    and (${endpoint}::text is null or d.endpoint = ${endpoint})`;
+function retrying(names: OutboxNames): string {
+  const selected = COUNT_RETRYING.matches({ eventId: `d.event_id = ${COUNT_RETRYING.placeholders.eventId}` });
+  return `from ${names.delivery} d where ${isRetrying(names)} and ${selected}`;
 }
 
 function isRetrying(names: OutboxNames): string {
   return `d.status = ${PENDING} and d.last_error is not null and ${queueState(names)} = 'retrying'`;
+}
+
+const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
+
+/** These may be for the endpoint or for any other: only a dispatcher can call the `url` function. */
+const UNLABELED = `(select count(*) from candidates
+    where not is_match and destination in (select destination from matching))::int as unlabeled`;
+
+/** One row: the ids that `discardPendingSql` would discard, and the numbers of those that it would leave. Locks nothing. */
+export function countPendingSql(names: OutboxNames): string {
+  return `with ${matching(names)}
+select array(select id::text from matching where is_free) as ids,
+  (select count(*) from matching where not is_free)::int as in_flight, ${UNLABELED}`;
+}
+
+/**
+ * Moves the oldest `limit` selected deliveries to the archive. `confirmedIds` is null or has the ids
+ * that an operator has confirmed. The delete trigger resumes their aggregates.
+ * A leased delivery stays, because its successor could otherwise overtake a publish that is still running.
+ *
+ * Locks the deliveries, and skips those that a dispatcher has locked. The lock rechecks the lease, so a concurrent claim
+ * wins. Reads the queue unless the filter has event ids. Returns one row.
+ */
+export function discardPendingSql(names: OutboxNames): string {
+  const p = DISCARD_PENDING.placeholders;
+  return `with ${operationId(names)}, ${matching(names)}, chosen as materialized (
+  select id from matching where is_free and (${p.confirmedIds} is null or id = any (${p.confirmedIds})) order by id limit ${p.limit}
+), locked as materialized (
+  select d.id from ${names.delivery} d
+  where d.id = any (array(select id from chosen)) and d.status = ${PENDING} and ${IS_FREE}
+  for update skip locked
+), changed as (
+  delete from ${names.delivery} where id = any (array(select id from locked))
+  returning id, event_id, destination, attempts, history
+), archived as (
+  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
+  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from changed
+), ${recordOperation(names, 'discard-pending', p)}
+select count(*)::int as discarded, coalesce(json_agg(distinct destination), '[]')::text as destinations,
+  ((select count(*) from matching where not is_free) + (select count(*) from chosen) - count(*))::int as in_flight,
+  ${UNLABELED}
+from changed`;
+}
+
+function matching(names: OutboxNames): string {
+  const p = COUNT_PENDING.placeholders;
+  const selected = COUNT_PENDING.matches({
+    eventIds: `d.event_id = any (${p.eventIds})`,
+    endpoint: `d.endpoint = ${p.endpoint} or d.endpoint is null`,
+    state: `${queueState(names)} = ${p.state}`,
+    correlationId: `e.headers ->> 'correlation-id' = ${p.correlationId} or e.id::text = lower(${p.correlationId})`,
+    causationId: `e.headers ->> 'causation-id' = ${p.causationId}`,
+  });
+  return `candidates as materialized (
+  select d.id, d.destination, ${IS_FREE} as is_free, ${p.endpoint} is null or d.endpoint is not null as is_match
+  from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+  where d.status = ${PENDING} and not d.is_erased and ${selected}
+), matching as (select * from candidates where is_match)`;
 }

@@ -1,27 +1,50 @@
+import type { DataSource } from 'typeorm';
+import { SqlClient, SqlRow } from '../../core/database/sql-client.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { parseTimestamp } from '../../core/event/declared-dates.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
-import type { Confirmed, ManualChange } from '../../core/manual-changes/manual-change.js';
+import { checkEventIds, checkFilter } from '../../core/manual-changes/check-filter.js';
+import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
+import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/runtime/clock.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
-import { checkChange, checkEventIds, checkFilter } from '../check-change.js';
-import { PENDING_FILTER, RETRY_FILTER } from '../health/conditions.js';
-import { checkCursor, checkedFilter } from './check-event-filter.js';
-import { EventSearch, hasKey } from './event-search.js';
-import type {
-  DiscardedPending,
-  EventFilter,
-  EventPage,
-  EventTimeline,
-  FailureGroup,
-  FoundEvent,
-  PendingCount,
-  PendingFilter,
-  RetryFilter,
-  TimelineStep,
+import { auditValues } from '../audit/record-operation.js';
+import { DAY_MS } from '../partitions/log-layout.js';
+import { queryRows } from '../query-rows.js';
+import {
+  CANCEL_EVENT,
+  COUNT_PENDING,
+  COUNT_RETRYING,
+  cancelScheduledSql,
+  countPendingSql,
+  countRetryingSql,
+  DISCARD_PENDING,
+  discardPendingSql,
+  groupFailuresSql,
+  RETRY_NOW,
+  retryNowSql,
+} from './event-actions.sql.js';
+import { EventSearch, hasKey, withoutJit } from './event-search.js';
+import {
+  type DiscardedPending,
+  EVENT_STATES,
+  type EventFilter,
+  type EventPage,
+  type EventState,
+  type EventTimeline,
+  type FailureGroup,
+  type FoundEvent,
+  type PendingCount,
+  type PendingFilter,
+  type RetryFilter,
+  type TimelineStep,
 } from './event-views.js';
-import type { FoundPending, PostgresSearchStore } from './postgres-search-store.js';
+import { InboxOutcomes } from './inbox-outcomes.js';
+import { countScheduledSql, readPayloadSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
 import { consumerStep, isOfListener, timelineSteps, worstFirst } from './timeline-steps.js';
 
@@ -39,17 +62,22 @@ const MOST_COUNTED = 10_000;
 const NO_LIMIT = 2_147_483_647;
 const INDEX_ADVICE = 'Run "outbox events index" to make this search fast.';
 
+const CURSOR = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)_[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
+
 /** Finds events, shows what happened to them, and retries, discards or cancels them. Changes are recorded in the audit log. */
 export class EventLogService {
+  private readonly client: SqlClient;
   private readonly searches: EventSearch;
 
   constructor(
-    private readonly store: PostgresSearchStore,
+    dataSource: DataSource,
+    private readonly names: OutboxNames,
     private readonly index: SearchIndex,
     /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {
-    this.searches = new EventSearch(store, index);
+    this.client = withoutJit(dataSource);
+    this.searches = new EventSearch(dataSource, names, index);
   }
 
   /**
@@ -95,20 +123,29 @@ export class EventLogService {
   }
 
   /** How many events are scheduled; 10,000 stands for that many or more. Undefined if the role has no grant on them. */
-  countScheduled(): Promise<number | undefined> {
-    return this.store.countScheduled(MOST_COUNTED);
+  async countScheduled(): Promise<number | undefined> {
+    const { isGranted, isUsed } = await readAccess(this.client, this.names);
+    if (!isUsed) return 0;
+    if (!isGranted) return undefined;
+    return Number((await this.client.query(countScheduledSql(this.names), [MOST_COUNTED])).rows[0]?.total);
   }
 
   /** How many messages the inboxes in this database have parked, up to 10,000. Undefined if the role can read no inbox. */
   async countParked(): Promise<number | undefined> {
-    return (await this.store.inboxes()).countParked(MOST_COUNTED);
+    return (await InboxOutcomes.find(this.client, this.names)).countParked(MOST_COUNTED);
   }
 
   /** The payload as JSON text, with sensitive fields masked, and the headers. No other method returns them. */
   async payload(eventId: string): Promise<{ payload: string; headers: EventHeaders } | undefined> {
     checkEventIds([eventId]);
-    const stored = await this.store.payload(eventId);
-    return stored && maskStoredEvent(stored);
+    const { scheduled, event } = this.names;
+    const { isGranted } = await readAccess(this.client, this.names);
+    // The schedule is read first, so that an event that becomes due meanwhile is still found.
+    for (const table of isGranted ? [scheduled, event] : [event]) {
+      const [row] = (await this.client.query(readPayloadSql(this.names, table), [eventId])).rows;
+      if (row) return maskStoredEvent({ payload: String(row.payload), headers: JSON.parse(String(row.headers)) });
+    }
+    return undefined;
   }
 
   /**
@@ -119,12 +156,14 @@ export class EventLogService {
   async failures(
     options: { readonly destination?: string; readonly endpoint?: string; readonly limit?: number } = {},
   ): Promise<readonly FailureGroup[]> {
-    return this.store.failures(options, wholeNumber('limit', options.limit, 100, 1, 100_000));
+    const limit = wholeNumber('limit', options.limit, 100, 1, 100_000);
+    return queryRows(this.client, groupFailuresSql(this.names), [options.destination, limit, options.endpoint]);
   }
 
   /** How many deliveries `retryNow` would change. */
   async countRetrying(filter: RetryFilter): Promise<number> {
-    return this.store.countRetrying(checkFilter('countRetrying', filter, RETRY_FILTER));
+    const values = COUNT_RETRYING.values(checkFilter('countRetrying', filter, RETRY_FILTER), {});
+    return Number((await this.client.query(countRetryingSql(this.names), values)).rows[0]?.total);
   }
 
   /**
@@ -135,7 +174,9 @@ export class EventLogService {
    */
   async retryNow(filter: RetryFilter, change: ManualChange): Promise<number> {
     checkChange('retryNow', change);
-    const { count, destinations } = await this.store.retryNow(checkFilter('retryNow', filter, RETRY_FILTER), change);
+    const checked = checkFilter('retryNow', filter, RETRY_FILTER);
+    const values = RETRY_NOW.values(checked, auditValues(change, checked));
+    const { count, destinations } = changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }
@@ -148,7 +189,9 @@ export class EventLogService {
 
   /** @internal As `countPending`, with the ids for `confirmedIds`. */
   async findPending(filter: PendingFilter): Promise<FoundPending> {
-    return this.store.findPending(checkedPendingFilter('countPending', filter));
+    const values = COUNT_PENDING.values(checkedPendingFilter('countPending', filter), {});
+    const [row] = (await this.client.query(countPendingSql(this.names), values)).rows;
+    return { ids: row?.ids as string[], ...skippedCounts(row) }; // a text[]
   }
 
   /**
@@ -166,16 +209,19 @@ export class EventLogService {
     const checked = checkedPendingFilter('discardPending', filter);
     checkChange('discardPending', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
-    const { destinations, ...result } = await this.store.discardPending(checked, change, limit, options.confirmedIds);
-    for (const destination of destinations) this.emitted.announce(destination);
-    return result;
+    const { confirmedIds } = options;
+    const values = DISCARD_PENDING.values(checked, { ...auditValues(change, checked), limit, confirmedIds });
+    const [row] = (await this.client.query(discardPendingSql(this.names), values)).rows;
+    for (const destination of JSON.parse(String(row?.destinations))) this.emitted.announce(destination);
+    return { discarded: Number(row?.discarded), ...skippedCounts(row) };
   }
 
   /** Deletes a scheduled event. @returns false if it is not scheduled, or has already entered the log. */
   async cancel(eventId: string, change: ManualChange): Promise<boolean> {
     checkEventIds([eventId]);
     checkChange('cancel', change);
-    return this.store.cancel(eventId, change);
+    const values = CANCEL_EVENT.values({ eventId, ...auditValues(change, { eventId }) });
+    return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
   }
 
   /**
@@ -226,4 +272,41 @@ function checkedPendingFilter(action: string, filter: PendingFilter): PendingFil
   throw new ConfigurationError(
     `${action}() cannot select the state "${checked.state}". Use one of: ${PENDING_STATES.join(', ')}.`,
   );
+}
+
+export interface FoundPending extends Omit<PendingCount, 'discardable'> {
+  /** The deliveries that can be discarded. */
+  readonly ids: readonly string[];
+}
+
+function skippedCounts(row: SqlRow | undefined): Omit<PendingCount, 'discardable'> {
+  const unlabeled = Number(row?.unlabeled);
+  return { inFlight: Number(row?.in_flight), ...(unlabeled > 0 && { unlabeled }) };
+}
+
+/** Reads a state as it is typed, such as `In flight`. @throws ConfigurationError for an unknown state. */
+export function eventState(text: string): EventState | 'parked' {
+  const name = text.trim().toLowerCase().replaceAll(/[ _]/g, '-');
+  const state = EVENT_STATES.find((known) => known === name);
+  if (state !== undefined) return state;
+  throw new ConfigurationError(`${JSON.stringify(text)} is not a state. Use one of: ${EVENT_STATES.join(', ')}.`);
+}
+
+/** @throws ConfigurationError for a filter that cannot match anything. */
+export function checkedFilter(filter: EventFilter): EventFilter {
+  const { eventId, state, emittedAfter, emittedBefore } = filter;
+  if (eventId !== undefined) checkEventIds([eventId]);
+  for (const [name, time] of Object.entries({ emittedAfter, emittedBefore })) {
+    if (time !== undefined && !Number.isFinite(time?.getTime?.()))
+      throw new ConfigurationError(`"${name}" must be a valid Date.`);
+  }
+  if (emittedAfter !== undefined && emittedBefore !== undefined && emittedAfter >= emittedBefore) {
+    throw new ConfigurationError('The time range is empty: its start must be earlier than its end.');
+  }
+  return state === undefined ? filter : { ...filter, state: eventState(state) };
+}
+
+export function checkCursor(after: string | undefined): void {
+  if (after === undefined || parseTimestamp(CURSOR.exec(after)?.[1] ?? '') !== undefined) return;
+  throw new ConfigurationError(`${JSON.stringify(after)} is not a cursor. Pass "next" of the previous page.`);
 }

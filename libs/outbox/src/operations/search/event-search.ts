@@ -1,14 +1,40 @@
+import type { DataSource } from 'typeorm';
+import { rowsOf } from '../../core/database/data-source-client.js';
+import type { SqlClient } from '../../core/database/sql-client.js';
 import { isCanceled, isInaccessible } from '../../core/database/sql-state.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { EVENT_ID } from '../../core/manual-changes/check-filter.js';
+import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { cursorBefore, timeOfCursor } from './cursor.js';
-import type { EventFilter, EventPage } from './event-views.js';
-import { type InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
-import { type FoundRow, type PostgresSearchStore, type SearchRequest, startOf } from './postgres-search-store.js';
+import { outsideTransaction } from '../../core/transaction/ambient-context.js';
+import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
+import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
+import { type EventFilter, type EventPage, FoundEvent } from './event-views.js';
+import { InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
 import { scanBackwards } from './scan-backwards.js';
+import { SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
 
 /** The audit log of an application that cancels little is read in a few milliseconds, whatever the budget is. */
 const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
+
+const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
+
+export interface SearchRequest {
+  readonly limit: number;
+  /** The cursor of the last event of the previous page: its time and id, joined by `_`. */
+  readonly after?: string;
+  /** The earliest emit time, in addition to that of the filter. */
+  readonly from?: Date;
+  /** The candidates for the state `parked`. */
+  readonly parkedIds?: readonly string[];
+  readonly timeoutMs?: number;
+}
+
+export interface FoundRow {
+  readonly cursor: string;
+  readonly event: FoundEvent;
+}
 
 export interface PageRequest {
   readonly limit: number;
@@ -27,13 +53,14 @@ interface Matches {
 /** Merges scheduled, canceled and logged events into one page, and adds what consumers did with them. */
 export class EventSearch {
   constructor(
-    private readonly store: PostgresSearchStore,
+    private readonly dataSource: DataSource,
+    private readonly names: OutboxNames,
     private readonly index: SearchIndex,
   ) {}
 
   /** The notes do not mention `searchedFrom`, because what it means to the reader depends on the caller. */
   async page(filter: EventFilter, { limit, after, timeBudgetMs }: PageRequest): Promise<EventPage> {
-    const inboxes = await this.store.inboxes();
+    const inboxes = await InboxOutcomes.find(withoutJit(this.dataSource), this.names);
     const parkedIds = filter.state === 'parked' ? await inboxes.parkedEventIds() : undefined;
     const request = { limit: limit + 1, after, parkedIds };
 
@@ -62,8 +89,8 @@ export class EventSearch {
 
   private async scheduled(filter: EventFilter, request: SearchRequest): Promise<Matches> {
     if (!canMatch(filter, 'scheduled')) return { rows: [] };
-    const { isGranted, isUsed } = await this.store.scheduledAccess();
-    if (isGranted) return { rows: await this.store.search('scheduled', filter, request) };
+    const { isGranted, isUsed } = await readAccess(withoutJit(this.dataSource), this.names);
+    if (isGranted) return { rows: await this.read('scheduled', filter, request) };
     if (!isUsed) return { rows: [] };
     return { rows: [], note: 'Scheduled events were not searched: this database role has no grant on them.' };
   }
@@ -73,7 +100,7 @@ export class EventSearch {
     const isBounded = timeBudgetMs !== undefined && (filter.state ?? filter.eventId) === undefined;
     const timeoutMs = isBounded ? Math.max(SHORTEST_AUDIT_TIMEOUT_MS, Math.floor(timeBudgetMs / 2)) : undefined;
     try {
-      return { rows: await this.store.search('canceled', filter, { ...request, timeoutMs }) };
+      return { rows: await this.read('canceled', filter, { ...request, timeoutMs }) };
     } catch (error) {
       if (isInaccessible(error))
         return { rows: [], note: 'Canceled events were not searched: this database role cannot read the audit log.' };
@@ -86,7 +113,7 @@ export class EventSearch {
     const start = startOf(filter);
     if (start === 'scheduled' || start === 'canceled') return { rows: [] };
     const isScan = start === 'log' && filter.eventId === undefined && !(hasKey(filter) && (await this.index.exists()));
-    if (!isScan || timeBudgetMs === undefined) return { rows: await this.store.search(start, filter, request) };
+    if (!isScan || timeBudgetMs === undefined) return { rows: await this.read(start, filter, request) };
 
     const ends = [filter.emittedBefore, request.after === undefined ? undefined : timeOfCursor(request.after)];
     return scanBackwards({
@@ -95,13 +122,35 @@ export class EventSearch {
       timeBudgetMs,
       read: ({ from, before, timeoutMs }) => {
         const after = before === undefined ? request.after : cursorBefore(before);
-        return this.store.search('log', filter, { ...request, from, after, timeoutMs }).catch((error: unknown) => {
+        return this.read('log', filter, { ...request, from, after, timeoutMs }).catch((error: unknown) => {
           if (timeoutMs !== undefined && isCanceled(error)) return undefined;
           throw error;
         });
       },
     });
   }
+
+  private async read(start: SearchStart, filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {
+    const { limit, after, from, parkedIds, timeoutMs } = request;
+    const [afterTime, afterId] = after?.split('_') ?? [];
+    const rootEventId = filter.correlationId?.match(EVENT_ID)?.[0];
+    const values = SEARCH_EVENTS.values(filter, { rootEventId, afterTime, afterId, from, parkedIds, limit });
+    const { rows } = await withoutJit(this.dataSource, timeoutMs).query(searchEventsSql(this.names, start), values);
+    return rows.map((row) => ({ cursor: String(row.cursor), event: JSON.parse(String(row.event), revive) }));
+  }
+}
+
+/** The table that a search starts from. Only the log needs an index or a time bound. */
+export function startOf({ state, cause, endpoint }: EventFilter): SearchStart {
+  if (state === 'scheduled' || state === 'canceled' || state === 'parked') return state;
+  if (state === 'discarded') return 'archive';
+  if (state === 'delivered' || state === 'unread') return 'log';
+  return (state ?? cause ?? endpoint) === undefined ? 'log' : 'queue';
+}
+
+function revive(key: string, value: unknown): unknown {
+  if (key === 'sequence') return BigInt(String(value));
+  return TIMES.has(key) ? new Date(String(value)) : value;
 }
 
 /** Whether the search index would serve the filter. */
@@ -126,4 +175,35 @@ function inboxNotes({ denied, hasMore }: InboxOutcomes): string[] {
     notes.push(`A delivered event may still be parked: this database role cannot read the inbox ${denied.join(', ')}.`);
   if (hasMore) notes.push(`Only ${MOST_INBOXES} of the inboxes in this database were read.`);
   return notes;
+}
+
+// A cursor is the emit time of an event in microseconds and its id, joined by `_`. A search continues with what sorts before it.
+
+/** The cursor that continues with the events emitted before a time. */
+export function cursorBefore(time: Date): string {
+  return `${time.toISOString().replace('Z', '000Z')}_00000000-0000-0000-0000-000000000000`;
+}
+
+/** Rounded down to milliseconds. */
+export function timeOfCursor(cursor: string): Date {
+  return new Date(cursor.slice(0, cursor.indexOf('_')));
+}
+
+/**
+ * Runs each statement in its own transaction with JIT off. Compiling a search takes seconds, far longer than running it.
+ *
+ * @param timeoutMs after which PostgreSQL cancels the statement; by default, the `statement_timeout` of the connection.
+ */
+export function withoutJit(dataSource: DataSource, timeoutMs?: number): SqlClient {
+  return {
+    query: (text, values) =>
+      outsideTransaction(() =>
+        runOwnTransaction(dataSource, 'READ COMMITTED', async (manager) => {
+          await manager.query("select set_config('jit', 'off', true), set_config('lock_timeout', '30s', true)");
+          if (timeoutMs !== undefined)
+            await manager.query("select set_config('statement_timeout', $1, true)", [timeoutMs]);
+          return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
+        }),
+      ),
+  };
 }

@@ -4,6 +4,8 @@ import { hasCause } from '../../core/database/failure-cause.js';
 import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
+import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
+import { filterParameters } from '../filter-parameters.js';
 import { headerKey, queueState } from './expressions.js';
 
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
@@ -12,27 +14,41 @@ export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' |
 const hasHeader = (header: string, parameter: string): string =>
   `${headerKey(header)} = left(${parameter}, 255) and headers ->> '${header}' = ${parameter}`;
 
-const SELECTED = `($1::uuid is null or e.id = $1) and ($2::text is null or e.aggregatetype = $2)
-  and ($3::text is null or e.aggregateid = $3) and ($4::text is null or e.type = $4)
-  and ($5::text is null or $5 = any (e.destinations))
-  and ($8::text is null or ${hasHeader('correlation-id', '$8')} or e.id = $9::uuid)
-  and ($10::text is null or ${hasHeader('causation-id', '$10')})
-  and ($11::timestamptz is null or e.created_at >= $11) and ($12::timestamptz is null or e.created_at < $12)
-  and ($13::timestamptz is null or e.created_at <= $13 and (e.created_at < $13 or e.id < $14::uuid))
-  and ($16::timestamptz is null or e.created_at >= $16) and ($18::uuid[] is null or e.id = any ($18))`;
+export const SEARCH_EVENTS = filterParameters(EVENT_FILTER, {
+  /** The correlation id if it is a UUID, which also matches the event that started the chain. */
+  rootEventId: 'uuid',
+  afterTime: 'timestamptz',
+  afterId: 'uuid',
+  from: 'timestamptz',
+  parkedIds: 'uuid[]',
+  limit: 'bigint',
+});
+
+const p = SEARCH_EVENTS.placeholders;
+
+const MATCHES_EVENT = SEARCH_EVENTS.matches({
+  destination: `${p.destination} = any (e.destinations)`,
+  correlationId: `${hasHeader('correlation-id', p.correlationId)} or e.id = ${p.rootEventId}`,
+  causationId: hasHeader('causation-id', p.causationId),
+  state: null,
+  cause: null,
+  endpoint: null,
+});
+
+const SELECTED = `${MATCHES_EVENT}
+  and (${p.afterTime} is null or e.created_at <= ${p.afterTime} and (e.created_at < ${p.afterTime} or e.id < ${p.afterId}))
+  and (${p.from} is null or e.created_at >= ${p.from}) and (${p.parkedIds} is null or e.id = any (${p.parkedIds}))`;
 
 const COLUMNS = `e.id, e.type, e.aggregatetype, e.aggregateid, e.created_at, e.destinations,
   e.headers ->> 'correlation-id' as correlation_id, e.headers ->> 'causation-id' as causation_id`;
 
 /** Causes and endpoints are known only for deliveries in the queue. */
-const IGNORES_QUEUE = '$7::text is null and $17::text is null';
+const IGNORES_QUEUE = `${p.cause} is null and ${p.endpoint} is null`;
 
-const NEWEST = 'order by created_at desc, id desc limit $15';
+const NEWEST = `order by created_at desc, id desc limit ${p.limit}`;
 
 /**
- * Up to $15 events with their deliveries, newest first. Each null for all: $1 id, $2 aggregate type, $3 aggregate id, $4 type,
- * $5 destination, $6 state, $7 cause, $8 correlation id, $9 the same if it is a UUID, $10 causation id, $11 emitted from,
- * $12 emitted before, $13 and $14 the cursor, $16 another lower time bound, $17 endpoint, $18 candidate ids.
+ * One page of events with their deliveries, newest first.
  * Locks nothing. Uses the search index, the primary key or the BRIN index on `created_at`, so it must be planned for its values.
  */
 export function searchEventsSql(names: OutboxNames, start: SearchStart = 'queue'): string {
@@ -62,22 +78,22 @@ function candidates(names: OutboxNames, start: SearchStart): string {
   const logged = `select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at, null::json as cancellation
     from ${names.event} e`;
   const unlogged = `select ${COLUMNS}, null::bigint as sequence, null::xid8 as wal_xid`;
-  const inState = `($6::text is null or exists (select ${deliveries(names)}
-    where ($5::text is null or t.destination = $5) and ${state(names)} = $6))`;
+  const inState = `(${p.state} is null or exists (select ${deliveries(names)}
+    where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
     archive: `${logged} where e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
     queue: `${logged} where e.id in (select d.event_id from ${names.delivery} d
-      where d.status <> ${DONE} and ($5::text is null or d.destination = $5)
-        and ($17::text is null or d.endpoint = $17)
-        and ($6::text is null or ${queueState(names)} = $6) and ${hasCause('$7')})`,
-    parked: `${logged} where $6::text = 'parked'`,
+      where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
+        and (${p.endpoint} is null or d.endpoint = ${p.endpoint})
+        and (${p.state} is null or ${queueState(names)} = ${p.state}) and ${hasCause(p.cause)})`,
+    parked: `${logged} where ${p.state} = 'parked'`,
     scheduled: `${unlogged}, e.due_at, null::json as cancellation from ${names.scheduled} e
-      where coalesce($6::text, 'scheduled') = 'scheduled'`,
+      where coalesce(${p.state}, 'scheduled') = 'scheduled'`,
     // The entries are chosen first, so that the columns are built for one page only.
     canceled: `${unlogged}, null::timestamptz as due_at, e.cancellation from (${canceledEvents(names)}) e
       where e.entry_id = any (array(select e.entry_id from (${canceledEvents(names)}) e where ${SELECTED} ${NEWEST}))
-        and coalesce($6::text, 'canceled') = 'canceled'`,
+        and coalesce(${p.state}, 'canceled') = 'canceled'`,
   }[start];
 }
 
@@ -124,3 +140,23 @@ function delivery(names: OutboxNames): string {
         when s.failures > 0 then concat_ws(': ', 'unreachable', s.last_error) end
       from ${names.destination} s where ${isIdle} and s.destination = t.destination))`;
 }
+
+// Indexes are recognized by their definitions, because partitioning copies them under generated names.
+
+/** Whether the table $1 has a valid index for each of the `like` patterns $2. One row. */
+export const HAS_INDEXES_SQL = `select bool_and(exists (select from pg_index i
+  where i.indrelid = to_regclass($1) and i.indisvalid and pg_get_indexdef(i.indexrelid) like pattern)) as is_present
+from unnest($2::text[]) as pattern`;
+
+/**
+ * The log $1 and those of its partitions that have no valid index like $2, partitions first, with what interrupted builds
+ * left behind. No rows: the index is complete.
+ */
+export const LACKING_INDEX_SQL = `select format('%s.%I', c.relnamespace::regnamespace, c.relname) as name, c.relkind = 'p' as is_parent,
+  (select min(i.indexrelid::regclass::text) from pg_index i
+    where i.indrelid = c.oid and pg_get_indexdef(i.indexrelid) like $2) as invalid,
+  exists (select from pg_stat_progress_create_index p where p.relid = c.oid and p.datname = current_database()) as is_building
+from pg_class c
+where c.oid in (select to_regclass($1)::oid union select inhrelid from pg_inherits where inhparent = to_regclass($1))
+  and not exists (select from pg_index i where i.indrelid = c.oid and i.indisvalid and pg_get_indexdef(i.indexrelid) like $2)
+order by is_parent, name`;

@@ -5,7 +5,7 @@ import type { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { waitFor } from '../../core/support/runtime/wait.js';
 import { headerKey } from './expressions.js';
-import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-index.sql.js';
+import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 
 interface IndexPart {
   readonly definition: string;

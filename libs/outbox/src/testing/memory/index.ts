@@ -1,2 +1,1 @@
-export { MemoryTransport, type MemoryTransportOptions } from './memory-transport.js';
-export { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
+export { MemoryTransport, type MemoryTransportOptions, MemoryWaitTimedOutError } from './memory-transport.js';

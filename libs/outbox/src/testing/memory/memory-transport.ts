@@ -1,3 +1,4 @@
+import { OutboxError } from '../../core/support/errors/outbox-error.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { isolated } from '../../core/support/runtime/detached.js';
 import { untilAborted, waitFor } from '../../core/support/runtime/wait.js';
@@ -10,7 +11,6 @@ import {
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { orderedKey } from '../../formats/encoding/encode-batch.js';
-import { MemoryWaitTimedOutError } from './memory-wait-timed-out-error.js';
 
 /** Controls the outcomes that MemoryTransport returns. */
 export interface MemoryTransportOptions {
@@ -53,7 +53,7 @@ export class MemoryTransport implements Transport {
   }
 
   async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    if (this.#respond !== undefined) return this.#askEach(batch, this.#respond, signal);
+    if (this.#respond !== undefined) return this.#respondToEach(batch, this.#respond, signal);
     return signal.aborted ? batch.map(() => held) : this.#acceptAll(batch);
   }
 
@@ -91,22 +91,26 @@ export class MemoryTransport implements Transport {
     return batch.map(() => delivered);
   }
 
-  async #askEach(batch: readonly OutgoingEvent[], respond: Respond, signal: AbortSignal): Promise<PublishOutcome[]> {
+  async #respondToEach(
+    batch: readonly OutgoingEvent[],
+    respond: Respond,
+    signal: AbortSignal,
+  ): Promise<PublishOutcome[]> {
     const blockedKeys = new Set<string>();
     const outcomes: PublishOutcome[] = [];
     for (const event of batch) {
       const key = orderedKey(event);
       const isHeld = signal.aborted || (key !== undefined && blockedKeys.has(key));
-      const outcome = isHeld ? held : await this.#ask(event, respond, signal);
+      const outcome = isHeld ? held : await this.#respondTo(event, respond, signal);
       if (key !== undefined && outcome.kind !== 'delivered') blockedKeys.add(key);
       outcomes.push(outcome);
     }
     return outcomes;
   }
 
-  async #ask(event: OutgoingEvent, respond: Respond, signal: AbortSignal): Promise<PublishOutcome> {
+  async #respondTo(event: OutgoingEvent, respond: Respond, signal: AbortSignal): Promise<PublishOutcome> {
     this.#received.push(event);
-    const outcome = await untilAborted(outcomeOf(respond, event), signal, unanswered);
+    const outcome = await untilAborted(outcomeOf(respond, event), signal, abortedOutcome);
     if (outcome.kind === 'delivered') {
       this.#accepted.push(event);
       this.#wakeWaiting();
@@ -138,6 +142,18 @@ async function outcomeOf(respond: Respond, event: OutgoingEvent): Promise<Publis
 }
 
 /** An answer that never comes must not outlive the call. */
-function unanswered(): PublishOutcome {
+function abortedOutcome(): PublishOutcome {
   return { kind: 'retry', error: 'the call was aborted before "respond" returned.' };
+}
+
+/**
+ * `MemoryTransport.waitForCount()`: fewer events than expected were accepted in time.
+ *
+ * What to do: check that the transaction committed, a dispatcher is running and `respond` returns `delivered`, or
+ * increase the timeout.
+ */
+export class MemoryWaitTimedOutError extends OutboxError {
+  constructor(message: string) {
+    super(message, { code: 'OUTBOX_MEMORY_WAIT_TIMED_OUT' });
+  }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
+import { newEventId } from '../../core/event/envelope.js';
 import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
-import { sampleEvent } from './sample-events.js';
 import type { HeldEvent, Outcomes, TransportUnderTest } from './transport-under-test.js';
 
 /** Returns a test that opens a transport, runs `work`, and closes it. */
@@ -51,4 +51,34 @@ export function byId(events: readonly HeldEvent[]): HeldEvent[] {
       sequence,
     }))
     .sort((one, other) => (one.id < other.id ? -1 : 1));
+}
+
+/** An event like those that the dispatcher hands over; unordered unless a `sequence` is given. */
+export function sampleEvent(
+  envelope: Partial<OutgoingEvent['envelope']> = {},
+  more: Partial<Omit<OutgoingEvent, 'envelope'>> = {},
+): OutgoingEvent {
+  return {
+    destination: 'contract',
+    attempt: 1,
+    redrives: 0,
+    ...more,
+    envelope: {
+      id: newEventId(),
+      type: 'order.placed',
+      aggregateType: 'order',
+      aggregateId: newEventId(),
+      payload: { amountCents: 4200 },
+      headers: {},
+      version: 1,
+      sequence: undefined,
+      createdAt: new Date(1_741_064_767_089),
+      ...envelope,
+    },
+  };
+}
+
+/** Ordered events of one aggregate. */
+export function sampleSteps(count: number, aggregateId: string = newEventId()): OutgoingEvent[] {
+  return Array.from({ length: count }, (_, index) => sampleEvent({ aggregateId, sequence: BigInt(index + 1) }));
 }

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
-import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
-import { sampleEvent } from './sample-events.js';
+import { asHeld, byId, expectNext, kindsOf, publish, sampleEvent, type WithTransport } from './assertions.js';
 import type { ContractCase, TransportUnderTest } from './transport-under-test.js';
 
 type Hooks = { readonly [K in keyof TransportUnderTest]-?: NonNullable<TransportUnderTest[K]> };

@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict';
 import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
 import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
-import { asHeld, byId, expectNext, kindsOf, publish, type WithTransport } from './assertions.js';
+import {
+  asHeld,
+  byId,
+  expectNext,
+  kindsOf,
+  publish,
+  sampleEvent,
+  sampleSteps,
+  type WithTransport,
+} from './assertions.js';
 import { faultCases } from './fault-cases.js';
-import { sampleEvent, sampleSteps } from './sample-events.js';
 import type { ContractCase, TransportUnderTest } from './transport-under-test.js';
 
 /** How long a transport may take to answer when its signal has aborted, in ms, and some time for a busy machine. */

@@ -1,16 +1,47 @@
-import { type DynamicModule, Global, type InjectionToken, Module, type ModuleMetadata } from '@nestjs/common';
-import { DiscoveryModule } from '@nestjs/core';
+import {
+  type DynamicModule,
+  Global,
+  type InjectionToken,
+  Module,
+  type ModuleMetadata,
+  type Provider,
+} from '@nestjs/common';
+import {
+  DiscoveryModule,
+  DiscoveryService,
+  ExternalContextCreator,
+  HttpAdapterHost,
+  ModulesContainer,
+} from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { FEATURE_ROUTES } from '../../core/config/feature-routes.js';
 import { outboxToken } from '../../core/config/tokens.js';
 import { OutboxService } from '../../core/emit/outbox.service.js';
+import { ConsumerHealth } from '../../core/inbox/consumer-health.js';
+import { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
+import type { InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboxService } from '../../core/inbox/inbox.service.js';
 import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
-import { INBOX_OPTION_NAMES, resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
+import { InboxShutdown } from '../../core/inbox/inbox-shutdown.js';
+import { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
+import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
+import {
+  INBOX_OPTION_NAMES,
+  type ResolvedInboxOptions,
+  resolveInboxOptions,
+} from '../../core/inbox/resolve-inbox-options.js';
+import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
+import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { memoryInboxProviders } from './memory-inbox-providers.js';
+import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
+import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
+import { HttpAdapter } from '../../http/routes/http-adapter.js';
+import { MemoryEventQueue } from './memory-event-queue.js';
+import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 import { TestListeners } from './test-listeners.js';
+
+const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_INFINITY };
 
 /** Settings of `OutboxTestingModule.forRoot`. */
 export interface OutboxTestingOptions extends RecordingOutboxOptions {
@@ -63,5 +94,79 @@ function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
       ),
     ],
     exports: [RecordingOutbox, TestListeners, InboxService, ...aliases.map(({ provide }) => provide)],
+  };
+}
+
+/** The production inbox pipeline on a store in memory. All DataSources share that store. */
+export function memoryInboxProviders(
+  dataSources: readonly InjectionToken[],
+  options: ResolvedInboxOptions,
+  outbox: RecordingOutboxOptions,
+): Provider[] {
+  const handlerTokens = dataSources.map((dataSource) => outboxToken(InboxHandlers, dataSource));
+  return [
+    { provide: MAX_BODY_BYTES, useValue: options.maxBodyBytes },
+    {
+      provide: MemoryEventQueue,
+      useFactory: ({ transactions }: RecordingOutbox) => new MemoryEventQueue(transactions),
+      inject: [RecordingOutbox],
+    },
+    { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
+    {
+      provide: InboxService,
+      useFactory: ({ transactions }: RecordingOutbox, telemetry: InboxTelemetry, queue: MemoryEventQueue) => {
+        const store = new MemoryInboxStore(transactions);
+        return new InboxService(transactions, store, options, telemetry, async (_manager, request) => ({
+          parked: 0,
+          results: store.eraseResults(aggregateDigest(request), request),
+          unattributed: 0,
+          stored: (await queue.erase(request)).events,
+        }));
+      },
+      inject: [RecordingOutbox, InboxTelemetry, MemoryEventQueue],
+    },
+    ...dataSources.map((dataSource) => ({
+      provide: outboxToken(InboxHandlers, dataSource),
+      useFactory: (discovery: DiscoveryService, service: InboxService, telemetry: InboxTelemetry) =>
+        new InboxHandlers(discovery, servicesOf(service, telemetry, options), dataSource, 'in memory'),
+      inject: [DiscoveryService, InboxService, InboxTelemetry],
+    })),
+    {
+      provide: RequestReceiver,
+      useFactory: (host: HttpAdapterHost, queue: MemoryEventQueue, ...inboxes: InboxHandlers[]): RequestReceiver => {
+        // Not in a lifecycle hook, because most unit tests never call init().
+        for (const inbox of inboxes) inbox.register();
+        const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, () => [queue]));
+        return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };
+      },
+      inject: [HttpAdapterHost, MemoryEventQueue, ...handlerTokens],
+    },
+    {
+      provide: TestListeners,
+      useFactory: (
+        creator: ExternalContextCreator,
+        modules: ModulesContainer,
+        queue: MemoryEventQueue,
+        ...inboxes: InboxHandlers[]
+      ) => {
+        const caller = new HandlerCaller(creator, modules, options);
+        return new TestListeners(
+          inboxes.map((inbox) => new InProcessHandlers(inbox, caller, UNLIMITED)),
+          outbox,
+          queue,
+        );
+      },
+      inject: [ExternalContextCreator, ModulesContainer, MemoryEventQueue, ...handlerTokens],
+    },
+  ];
+}
+
+function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: ResolvedInboxOptions): InboxServices {
+  return {
+    options,
+    service,
+    telemetry,
+    health: new ConsumerHealth(options.stalledAfterMs),
+    shutdown: new InboxShutdown(options),
   };
 }

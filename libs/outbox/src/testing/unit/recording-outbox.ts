@@ -7,7 +7,7 @@ import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
 import { Signal } from '../../core/support/runtime/signal.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
-import type { EmittedEvent } from '../store/postgres-test-store.js';
+import type { EmittedEvent } from '../test-store.js';
 import { MemoryEventStore } from './memory-event-store.js';
 import { MemoryTransactions } from './memory-transactions.js';
 

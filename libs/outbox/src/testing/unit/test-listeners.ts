@@ -3,7 +3,7 @@ import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
 import { runDetached } from '../../core/support/runtime/detached.js';
-import type { EmittedEvent } from '../store/postgres-test-store.js';
+import type { EmittedEvent } from '../test-store.js';
 import type { MemoryEventQueue } from './memory-event-queue.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
 

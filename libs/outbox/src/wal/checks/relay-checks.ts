@@ -1,23 +1,23 @@
+import type { Replication } from '../../operations/doctor/database-inspection.js';
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
-import type { Replication } from '../../operations/doctor/inspection/database-inspection.js';
 import { replicationObstacles } from '../control/relay-slots.js';
 
 const DAY_MS = 86_400_000;
 const GIB = 1_073_741_824;
 
-/** Checks that the server allows logical replication, and will not invalidate the slot too early. */
+/** What the server lets be read, and when it stops keeping it. */
 export const relayServerCheck: Check = {
   name: 'relay server',
-  isAtStart: true,
+  runsAtStartup: true,
   needsPrimary: true,
-  async look({ database, outbox }) {
+  async inspect({ database, outbox }) {
     if (outbox === undefined) return undefined;
     const { slot } = await outbox.relay.read();
     if (slot === undefined && (outbox.options?.relay ?? 'poll') === 'poll') return undefined;
     const replication = await database.replication(outbox.names);
     const { keptBytes, idleTimeoutMs, maxSlots } = replication;
-    // An existing slot needs no free one, and only a process that reads the WAL needs the privilege.
+    // One of the slots is ours already; rights are those of who reads.
     const obstacles = replicationObstacles({
       ...replication,
       slots: slot === undefined ? replication.slots : 0,
@@ -48,11 +48,11 @@ export const relayServerCheck: Check = {
   },
 };
 
-/** Skipped at startup, because the reader reports a pooler itself. */
+/** At start the reader finds out by itself. */
 export const relayConnectionCheck: Check = {
   name: 'relay connection',
-  isAtStart: false,
-  async look({ database, outbox }) {
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
     const options = outbox?.options;
     if (options === undefined || options.relay === 'poll') return undefined;
     if (options.wal.connection !== undefined) return ok('the WAL is read through "wal.connection"');
@@ -64,58 +64,11 @@ export const relayConnectionCheck: Check = {
   },
 };
 
-/** PostgreSQL silently skips rows that the publication does not include. */
-export const relayPublicationCheck: Check = {
-  name: 'relay publication',
-  isAtStart: false,
-  async look({ database, outbox }) {
-    if (outbox === undefined) return undefined;
-    const { slot, lost } = await outbox.relay.read();
-    if (slot === undefined) return undefined;
-    const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
-    if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
-    return problem(
-      `the publication ${slot} is misconfigured: ${wrong}`,
-      'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
-    );
-  },
-};
-
-function wrongWith({ publication, isLogPartitioned }: Replication): string | undefined {
-  if (publication === undefined) return 'it does not exist';
-  if (!publication.hasLog) return 'it does not include the event log';
-  if (publication.hasFilter) return 'it has a row filter';
-  if (publication.hasColumns) return 'it has a column list';
-  if (!publication.inserts) return 'it does not publish inserts';
-  if (isLogPartitioned && !publication.byRoot)
-    return 'it publishes under partition names, because it lacks publish_via_partition_root';
-  return undefined;
-}
-
-/** Skipped at startup: another process may be in the middle of a switch. */
-export const relaySlotCheck: Check = {
-  name: 'relay slot',
-  isAtStart: false,
-  needsPrimary: true,
-  async look({ database, outbox }) {
-    if (outbox === undefined) return undefined;
-    const { slot, isLeftOver } = await database.replication(outbox.names);
-    if (isLeftOver) {
-      return warning(
-        `an interrupted switch or a reset of the tables left the replication slot ${slot}, which has no reader and retains WAL`,
-        `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
-      );
-    }
-    const { relay, slot: known } = await outbox.relay.read();
-    return relay === 'poll' && known === undefined ? undefined : ok('no slot is left over');
-  },
-};
-
-/** Skipped at startup, when the reader may not have started yet. */
+/** Not asked at start: then the reader may be about to begin. */
 export const relayReaderCheck: Check = {
   name: 'relay reader',
-  isAtStart: false,
-  async look({ outbox }) {
+  runsAtStartup: false,
+  async inspect({ outbox }) {
     if (outbox === undefined) return undefined;
     const { relay, slot, slotState, lost, reader, error, retainedBytes = 0, unreadBytes } = await outbox.relay.read();
     const options = outbox.options;
@@ -157,5 +110,52 @@ export const relayReaderCheck: Check = {
     const hint =
       options?.relay === 'poll' ? "; the reader uses another configuration, because this one has `relay: 'poll'`" : '';
     return ok(`${reader} reads the WAL${hint}`);
+  },
+};
+
+/** PostgreSQL passes over what a publication does not name, and says nothing of it. */
+export const relayPublicationCheck: Check = {
+  name: 'relay publication',
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { slot, lost } = await outbox.relay.read();
+    if (slot === undefined) return undefined;
+    const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
+    if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
+    return problem(
+      `the publication ${slot} is misconfigured: ${wrong}`,
+      'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
+    );
+  },
+};
+
+function wrongWith({ publication, isLogPartitioned }: Replication): string | undefined {
+  if (publication === undefined) return 'it does not exist';
+  if (!publication.hasLog) return 'it does not include the event log';
+  if (publication.hasFilter) return 'it has a row filter';
+  if (publication.hasColumns) return 'it has a column list';
+  if (!publication.inserts) return 'it does not publish inserts';
+  if (isLogPartitioned && !publication.byRoot)
+    return 'it publishes under partition names, because it lacks publish_via_partition_root';
+  return undefined;
+}
+
+/** Not asked at start: another process may be in the middle of a switch. */
+export const relaySlotCheck: Check = {
+  name: 'relay slot',
+  runsAtStartup: false,
+  needsPrimary: true,
+  async inspect({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { slot, isLeftOver } = await database.replication(outbox.names);
+    if (isLeftOver) {
+      return warning(
+        `an interrupted switch or a reset of the tables left the replication slot ${slot}, which has no reader and retains WAL`,
+        `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
+      );
+    }
+    const { relay, slot: known } = await outbox.relay.read();
+    return relay === 'poll' && known === undefined ? undefined : ok('no slot is left over');
   },
 };

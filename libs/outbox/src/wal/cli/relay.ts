@@ -1,10 +1,8 @@
-import type { Answer } from '../../cli/answer.js';
-import { approved, changeBy, type RecordedChangeOptions } from '../../cli/approve.js';
-import { durationMs } from '../../cli/arguments.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/approve.js';
+import { durationMs, withRecordedChange } from '../../cli/arguments.js';
 import { UsageError } from '../../cli/cli-error.js';
-import { addCommand, type Call, type Shelf, withRecordedChange } from '../../cli/command.js';
-import { facts, table } from '../../cli/print/table.js';
-import { when } from '../../cli/print/when.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../../cli/command.js';
+import { formatTime, keyValueList, table } from '../../cli/print/format.js';
 import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
 import { lsnText } from '../lsn.js';
@@ -17,12 +15,12 @@ interface SwitchOptions extends RecordedChangeOptions {
   readonly readerWithin: number;
 }
 
-export function addRelay(shelf: Shelf): void {
-  const group = shelf.program.command('relay').description('inspect or switch the relay mode');
-  addCommand(shelf, group, 'status', 'show the WAL reader, its lag and its replication slot', status);
+export function addRelay(cli: CommandContext): void {
+  const group = cli.program.command('relay').description('inspect or switch the relay mode');
+  addCommand(cli, group, 'status', 'show the WAL reader, its lag and its replication slot', status);
   withRecordedChange(
     addCommand(
-      shelf,
+      cli,
       group,
       'switch <relay>',
       'switch to "poll", "wal" or the deprecated "wal-only" while applications run',
@@ -33,18 +31,18 @@ export function addRelay(shelf: Shelf): void {
     .option('--reader-within <duration>', 'maximum wait for a WAL reader', durationMs, 20_000);
 }
 
-async function status({ session }: Call<object>): Promise<Answer> {
+async function status({ session }: Invocation<object>): Promise<CommandResult> {
   const { relay } = await session.outbox();
   const state = await relay.status();
-  const isWrong = state.slot !== undefined && relayHealthOf(state).status === 'down';
+  const hasProblem = state.slot !== undefined && relayHealthOf(state).status === 'down';
   const position = state.position === undefined ? undefined : lsnText(state.position);
-  return { data: { isWrong, ...state, position }, text: inWords(state), isWrong };
+  return { data: { isWrong: hasProblem, ...state, position }, text: inWords(state), hasProblem };
 }
 
 function inWords(state: RelayState): string {
-  return facts([
+  return keyValueList([
     ['relay', state.relay],
-    ['switched', when(state.switchedAt)],
+    ['switched', formatTime(state.switchedAt)],
     ['slot', state.slot && `${state.slot}, ${state.lost === undefined ? state.slotState : `lost: ${state.lost}`}`],
     ['reader', state.slot && (state.reader ?? 'none')],
     ['unread WAL', state.unreadBytes === undefined ? undefined : bytesInWords(state.unreadBytes)],
@@ -53,13 +51,13 @@ function inWords(state: RelayState): string {
   ]);
 }
 
-async function switchRelay({ session, options, args, terminal }: Call<SwitchOptions>): Promise<Answer> {
-  const change = changeBy(options);
+async function switchRelay({ session, options, args, terminal }: Invocation<SwitchOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
   const relay = relayNamed(args[0]);
-  if (relay === 'wal-only') terminal.say(`Warning: ${WAL_ONLY_DEPRECATION}`);
+  if (relay === 'wal-only') terminal.log(`Warning: ${WAL_ONLY_DEPRECATION}`);
   const { relay: service } = await session.outbox();
-  const says = PLANS[relay];
-  return approved({ says, data: { relay } }, options, terminal, async () => {
+  const summary = PLANS[relay];
+  return runConfirmed({ summary, data: { relay } }, options, terminal, async () => {
     const report = await service.switchTo(relay, change, {
       catchUpMs: options.catchUp,
       readerWithinMs: options.readerWithin,
@@ -99,5 +97,5 @@ function reportInWords(report: RelaySwitchReport): string {
     ['discarded', ({ discarded }) => discarded],
     ['unread', ({ unread }) => unread],
   ]);
-  return [...lines, '', `Events since ${when(since)}:`, shown].join('\n');
+  return [...lines, '', `Events since ${formatTime(since)}:`, shown].join('\n');
 }

@@ -2,7 +2,7 @@ import { PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
 import { inMs, milliseconds, timeOfMs } from '../../database/sql-time.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { ERASED } from '../../manual-changes/erasure-request.js';
+import { ERASED } from '../../manual-changes/event-erasure.js';
 
 /** The table of a receiver's row. The columns for the circuit breaker and the failures are the same in both. */
 export type ReceiverTable = 'destination' | 'receiver';

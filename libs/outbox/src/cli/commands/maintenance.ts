@@ -1,0 +1,86 @@
+import { durationInWords } from '../../operations/doctor/in-words.js';
+import type { Repaired, TableRecovery } from '../../operations/recovery/table-recovery.js';
+import { type ChangeOptions, runConfirmed } from '../approve.js';
+import { durationMs, wholeNumber, withChange } from '../arguments.js';
+import { Failure, UsageError } from '../cli-error.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { pluralize } from '../print/format.js';
+import { findComponents, type Session } from '../session.js';
+import { type ProgressOptions, progressReporter } from '../terminal.js';
+
+const NOTHING: Repaired = { advanced: [], reordered: 0 };
+
+interface RetentionCommandOptions extends ChangeOptions, ProgressOptions {
+  readonly olderThan?: number;
+  readonly batchSize?: number;
+}
+
+export function addRetention(cli: CommandContext): void {
+  const group = cli.program.command('retention').description('delete old events');
+  withChange(addCommand(cli, group, 'run', 'remove old events that were delivered everywhere', run))
+    .option(
+      '--older-than <duration>',
+      'minimum age, such as 12h or 30d (default: the configured retention)',
+      durationMs,
+    )
+    .option('--batch-size <rows>', 'rows removed by one statement (default: 1000)', wholeNumber(1, 100_000))
+    .option('--progress', 'show progress');
+}
+
+async function run({ session, options, terminal }: Invocation<RetentionCommandOptions>): Promise<CommandResult> {
+  const olderThanMs = options.olderThan ?? session.outboxOptions?.retention?.deliveredForMs;
+  if (olderThanMs === undefined) {
+    throw new UsageError('no retention period. Pass --older-than 30d, or configure "retention".');
+  }
+  const { retention } = await session.outbox();
+  const summary = `Remove events that were delivered everywhere and are older than ${durationInWords(olderThanMs)}.`;
+  return runConfirmed({ summary, data: { olderThanMs } }, options, terminal, async () => {
+    const progress = progressReporter(terminal, options);
+    progress.show('removing …');
+    const { batchSize } = options;
+    const pruned = await retention.prune({ olderThanMs, ...(batchSize && { batchSize }) }, terminal.signal);
+    progress.end();
+    const isStopped = terminal.signal.aborted;
+    const text = `${pluralize(pruned.events, 'event')} and ${pluralize(pruned.deliveries, 'delivery record')} removed${isStopped ? ', then stopped' : ''}.`;
+    return { data: { ...pruned, isStopped }, text, hasProblem: isStopped };
+  });
+}
+
+export function addRepair(cli: CommandContext): void {
+  const description = 'repair the tables after a restore or logical replication';
+  withChange(addCommand(cli, cli.program, 'repair', description, repair));
+}
+
+async function repair({ session, options, terminal }: Invocation<ChangeOptions>): Promise<CommandResult> {
+  const components = await findComponents(session);
+  const inboxRecovery = components.hasInbox ? (await session.inbox()).recovery : undefined;
+  await requireExaminable(components.hasOutbox ? (await session.outbox()).recovery : undefined);
+  await requireExaminable(inboxRecovery);
+  const summary =
+    'Advance the sequences that are behind, restore the order of the queue, and mark restored events as read from the WAL. Emits wait while the queue is repaired.';
+  return runConfirmed({ summary, data: {} }, options, terminal, async () => {
+    const outbox = components.hasOutbox ? await repairOutbox(session) : { ...NOTHING, markedRead: 0 };
+    const inbox = await inboxRecovery?.repair();
+    const data = { ...outbox, advanced: [...outbox.advanced, ...(inbox?.advanced ?? [])] };
+    const lines = data.advanced.map((table) => `The sequence of ${table} was advanced.`);
+    if (data.reordered > 0) lines.push(`Moved to the end of the queue: ${pluralize(data.reordered, 'queued event')}.`);
+    if (data.markedRead > 0)
+      lines.push(`Marked as read from the WAL: ${pluralize(data.markedRead, 'restored event')}.`);
+    return { data, text: lines.join('\n') || 'Nothing needed repair.' };
+  });
+}
+
+async function requireExaminable(recovery: TableRecovery | undefined): Promise<void> {
+  const tables = (await recovery?.findUnexaminable()) ?? [];
+  if (tables.length === 0) return;
+  throw new Failure(
+    `this role cannot examine ${tables.join(', ')}: it lacks privileges on the tables or their sequences, or row-level security applies. Run the command as the owner of the tables. Nothing was changed.`,
+  );
+}
+
+async function repairOutbox(session: Session): Promise<Repaired & { readonly markedRead: number }> {
+  const { recovery, restoredEvents } = await session.outbox();
+  const repaired = await recovery.repair();
+  const { marked } = await restoredEvents.markRead();
+  return { ...repaired, markedRead: marked };
+}

@@ -1,0 +1,188 @@
+import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../../core/database/data-source-client.js';
+import { detectPooler } from '../../core/database/detect-pooler.js';
+import { SqlRow } from '../../core/database/sql-client.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
+import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
+import { withConnection } from '../../core/transaction/connection/with-connection.js';
+import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';
+import { DestinationState, listDestinations } from '../destinations/destination.service.js';
+import { isEmptySql } from '../partitions/convert-log.sql.js';
+import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
+import { queryRows } from '../query-rows.js';
+import {
+  queuedDestinationsSql,
+  READ_DEFAULT_GRANTS_SQL,
+  READ_GRANTS_SQL,
+  READ_SESSION_SQL,
+  readAgesSql,
+  readClockSql,
+  readConnectionsSql,
+  readDurabilitySql,
+  readIndexesSql,
+  readVacuumSql,
+} from './inspection.sql.js';
+import { readRelaySurroundingsSql } from './replication.sql.js';
+
+export interface IndexState {
+  readonly name: string;
+  readonly isPresent: boolean;
+  readonly isUsable: boolean;
+}
+
+/** `role` can use `relation` because of a grant to `grantee`. Relation and grantee are quoted for SQL. */
+export interface Grant {
+  readonly relation: string;
+  readonly role: string;
+  readonly grantee: string;
+}
+
+/** What reading the WAL depends on. */
+export interface Replication {
+  /** The name that the slot and the publication of this outbox have, whether they are there or not. */
+  readonly slot: string;
+  readonly walLevel: string;
+  readonly maxSlots: number;
+  /** Those of all databases. */
+  readonly slots: number;
+  readonly mayReplicate: boolean;
+  /** Most WAL that the server keeps for a slot; undefined without a limit. */
+  readonly keptBytes: number | undefined;
+  /** After so long without a reader the server gives a slot up; undefined without a limit. */
+  readonly idleTimeoutMs: number | undefined;
+  /** A slot by that name is there that the tables do not know. */
+  readonly isLeftOver: boolean;
+  readonly isLogPartitioned: boolean;
+  readonly publication:
+    | {
+        readonly inserts: boolean;
+        readonly byRoot: boolean;
+        readonly hasLog: boolean;
+        readonly hasFilter: boolean;
+        readonly hasColumns: boolean;
+      }
+    | undefined;
+}
+
+/** What PostgreSQL says of itself and of the tables. Reads only, and writes down nothing. */
+export class DatabaseInspection {
+  private readonly client: DataSourceClient;
+
+  constructor(private readonly dataSource: DataSource) {
+    this.client = new DataSourceClient(dataSource);
+  }
+
+  async clock(): Promise<Date> {
+    return (await this.one<{ now: Date }>(readClockSql())).now;
+  }
+
+  /** Equal for two connections to the same database, whatever address they use. */
+  async identity(): Promise<string> {
+    return (await this.one<{ identity: string }>(READ_SESSION_SQL)).identity;
+  }
+
+  /** The schema of the application's own tables; null if there is none, as on SQLite. */
+  async applicationSchema(): Promise<string | null> {
+    const { options } = this.dataSource;
+    if (options.type !== 'postgres') return null;
+    return options.schema || (await this.one<{ schema: string | null }>(READ_SESSION_SQL)).schema;
+  }
+
+  /** False on SQLite. */
+  async isStandby(): Promise<boolean> {
+    if (this.dataSource.options.type !== 'postgres') return false;
+    return (await this.one<{ isStandby: boolean }>(READ_SESSION_SQL)).isStandby;
+  }
+
+  /** Includes partitions and sequences; empty on SQLite. @param relations quoted and qualified. */
+  async grants(relations: readonly string[], roles: readonly string[]): Promise<readonly Grant[]> {
+    if (this.dataSource.options.type !== 'postgres') return [];
+    return this.all(READ_GRANTS_SQL, [relations, roles]);
+  }
+
+  /** The statements that keep new tables beside `relations` from being granted to `roles`. */
+  async defaultGrantRevocations(relations: readonly string[], roles: readonly string[]): Promise<readonly string[]> {
+    const rows = await this.all<{ statement: string }>(READ_DEFAULT_GRANTS_SQL, [relations, roles]);
+    return rows.map(({ statement }) => statement);
+  }
+
+  /** `used` counts those of all databases. */
+  connections(): Promise<{ readonly allowed: number; readonly used: number; readonly listening: number }> {
+    return this.one(readConnectionsSql());
+  }
+
+  /** Keyed by the names of the settings. */
+  async durability(): Promise<SqlRow> {
+    return (await this.client.query(readDurabilitySql(), [])).rows[0] ?? {};
+  }
+
+  /** @param names quoted and qualified. */
+  async indexes(names: readonly string[]): Promise<readonly IndexState[]> {
+    return this.all(readIndexesSql(), [names]);
+  }
+
+  logLayout(names: OutboxNames): Promise<LogLayout> {
+    return readLogLayout(this.client, names);
+  }
+
+  /** @param partition unquoted name of a partition of the log. */
+  async isEmpty(names: OutboxNames, partition: string): Promise<boolean> {
+    return (await this.one<{ isEmpty: boolean }>(isEmptySql(names, names.table(partition)))).isEmpty;
+  }
+
+  async vacuum(names: OutboxNames): Promise<{
+    readonly isOn: boolean;
+    readonly deadRows: number;
+    readonly liveRows: number;
+    /** 0 without one. */
+    readonly oldestTransactionMs: number;
+  }> {
+    return this.one(readVacuumSql(names));
+  }
+
+  /** Ages in ms; undefined without one. */
+  ages(names: OutboxNames): Promise<{ readonly oldestEventMs?: number; readonly oldestDeadMs?: number }> {
+    return this.one(readAgesSql(names));
+  }
+
+  /** Destinations for which something waits or is dead. */
+  async queuedDestinations(names: OutboxNames): Promise<readonly string[]> {
+    const rows = await this.all<{ destination: string }>(queuedDestinationsSql(names));
+    return rows.map(({ destination }) => destination);
+  }
+
+  destinations(names: OutboxNames): Promise<readonly DestinationState[]> {
+    return listDestinations(this.client, names);
+  }
+
+  scheduledDestinations(names: OutboxNames): Promise<readonly string[]> {
+    return scheduledDestinations(this.client, names);
+  }
+
+  destinationMarks(names: OutboxNames): Promise<DestinationMarks> {
+    return listMarks(this.client, names);
+  }
+
+  async replication(names: OutboxNames): Promise<Replication> {
+    const [named] = await this.all<{ name: string }>(NAME_SLOT_SQL, [names.event]);
+    const slot = named?.name ?? '';
+    return { slot, ...(await this.one<Omit<Replication, 'slot'>>(readRelaySurroundingsSql(names), [slot])) };
+  }
+
+  /** Whether a pooler answers in the place of PostgreSQL. */
+  async isPooled(): Promise<boolean> {
+    return withConnection(this.dataSource, async (runner) => detectPooler(await runner.connect()));
+  }
+
+  private async one<Row>(text: string, values?: readonly unknown[]): Promise<Row> {
+    const [row] = await this.all<Row>(text, values);
+    if (row === undefined) throw new UnexpectedStateError('the tables do not exist');
+    return row;
+  }
+
+  private async all<Row>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {
+    return queryRows(this.client, text, values);
+  }
+}

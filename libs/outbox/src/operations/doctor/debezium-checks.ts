@@ -1,0 +1,249 @@
+import { ExaminedDebezium } from './examined.js';
+import { type Check, CheckResult, ok, problem, warning } from './finding.js';
+import { bytesInWords, durationInWords, namesInWords } from './in-words.js';
+
+/** What the Event Router cannot do without, while no option names another column. */
+const ROUTED_COLUMNS: readonly string[] = ['id', 'aggregatetype', 'aggregateid', 'payload'];
+
+/** More than a reader that keeps pace leaves. */
+const LARGE_BYTES = 1024 ** 3;
+
+/** These run only with `--debezium`. */
+export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
+  'debezium server': checkServer,
+  'debezium publication': checkPublication,
+  'debezium operations': checkOperations,
+  'debezium identity': checkIdentity,
+  'debezium slot': checkSlot,
+  'debezium growth': checkGrowth,
+  'debezium failover': checkFailover,
+  'debezium role': checkRole,
+}).map(([name, check]) => ({
+  name,
+  runsAtStartup: false,
+  inspect: ({ debezium, outbox }) => debezium && outbox && check(debezium, outbox.names.event),
+}));
+
+/** What only a restart of the server changes, so it is better known before the day of the cut-over. */
+async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
+  const { walLevel, slotsAllowed, slotsUsed, sendersAllowed, sendersUsed } = await debezium.replication.settings();
+  const slot = await debezium.replication.slot(debezium.slot);
+  if (walLevel !== 'logical') {
+    return problem(
+      `"wal_level" is ${walLevel}, which does not support logical decoding`,
+      'Set "wal_level" to logical and restart the server. On a managed server, use the provider\'s setting for logical replication.',
+    );
+  }
+  if (slot === undefined && slotsUsed >= slotsAllowed) {
+    return problem(
+      `all ${slotsAllowed} replication slots of the server are taken`,
+      'Raise "max_replication_slots" and restart the server, or drop an unused slot (see pg_replication_slots).',
+    );
+  }
+  if (slot?.isActive !== true && sendersUsed >= sendersAllowed) {
+    return problem(
+      `all ${sendersAllowed} WAL senders of the server are taken`,
+      'Raise "max_wal_senders" and restart the server, or terminate an unused sender (see pg_stat_replication).',
+    );
+  }
+  return ok(
+    `"wal_level" is logical; ${slotsUsed} of ${slotsAllowed} replication slots and ${sendersUsed} of ${sendersAllowed} WAL senders are taken`,
+  );
+}
+
+/** What it lacks is not in the stream of the slot, and nobody hears of it. */
+async function checkPublication(debezium: ExaminedDebezium, log: string): Promise<CheckResult> {
+  const { replication, publication: name } = debezium;
+  const table = await replication.table(log);
+  const publication = await replication.publication(name, log);
+  const isPartitioned = table?.isPartitioned === true;
+  if (publication === undefined) {
+    const root = isPartitioned ? ', publish_via_partition_root = true' : '';
+    return problem(
+      `there is no publication "${name}" in this database`,
+      `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.`,
+    );
+  }
+  if (!publication.hasTable && !publication.hasPartitions) {
+    return problem(
+      `the publication "${name}" does not include the event log`,
+      `\`alter publication "${name}" add table ${log}\`.`,
+    );
+  }
+  if (isPartitioned && !publication.isViaRoot) {
+    return problem(
+      `the publication "${name}" publishes each partition of the event log under the partition's name`,
+      `\`alter publication "${name}" set (publish_via_partition_root = true)\`, and "publish.via.partition.root" in the connector.`,
+    );
+  }
+  if (!publication.hasTable) {
+    return problem(
+      `the publication "${name}" includes partitions, but not the event log: future partitions will not be published`,
+      `\`alter publication "${name}" add table ${log}\`.`,
+    );
+  }
+  if (!publication.hasInserts) {
+    return problem(
+      `the publication "${name}" does not publish inserts, so it contains no events`,
+      `\`alter publication "${name}" set (publish = 'insert')\`.`,
+    );
+  }
+  const missing = ROUTED_COLUMNS.filter((column) => publication.leftOut.includes(column));
+  if (missing.length > 0) {
+    return problem(
+      `the publication "${name}" leaves out columns that the router reads: ${namesInWords(missing)}`,
+      `Run \`alter publication "${name}" set table ${log}\`, and list its other tables too.`,
+    );
+  }
+  if (publication.rowFilter !== undefined) {
+    return warning(
+      `the publication "${name}" has only the events for which ${publication.rowFilter}`,
+      'Make sure that the other events are delivered another way.',
+    );
+  }
+  return ok(`"${name}" publishes inserts into the event log`);
+}
+
+/** The Event Router drops them, after they have come all the way; retention deletes each event once. */
+async function checkOperations(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
+  const publication = await debezium.replication.publication(debezium.publication, log);
+  if (publication === undefined) return undefined;
+  const { hasUpdates, hasDeletes, hasTruncates } = publication;
+  const others = [hasUpdates && 'updates', hasDeletes && 'deletes', hasTruncates && 'truncates'].filter(
+    (operation) => operation !== false,
+  );
+  if (others.length === 0) return ok('only inserts are published');
+  return warning(
+    `${others.join(', ')} are published too, and dropped by the router: each event that retention deletes causes extra replication traffic`,
+    `\`alter publication "${debezium.publication}" set (publish = 'insert')\`.`,
+  );
+}
+
+/** How a row that retention deletes is named in the WAL. */
+async function checkIdentity(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
+  const { replication, publication: name } = debezium;
+  const table = await replication.table(log);
+  const publication = await replication.publication(name, log);
+  if (table === undefined || publication === undefined) return undefined;
+  if (table.withoutIdentity.length > 0 && publication.hasDeletes) {
+    return problem(
+      `${namesInWords(table.withoutIdentity)}: no replica identity is set and deletes are published, so retention fails`,
+      'Publish inserts only, and `alter table … replica identity default`.',
+    );
+  }
+  if (table.withFullIdentity.length > 0) {
+    return warning(
+      `${namesInWords(table.withFullIdentity)}: replica identity full, so retention writes every event to the WAL again`,
+      '`alter table … replica identity default`: an event is never updated, and its id is enough for a delete.',
+    );
+  }
+  return ok('the replica identity is the event id');
+}
+
+/** Debezium gets what is committed while there is a slot, and nothing else. */
+async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
+  const { slot: name } = debezium;
+  const slot = await debezium.replication.slot(name);
+  const again = `drop it, and \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\` in this database`;
+  if (slot === undefined) {
+    return problem(
+      `there is no slot "${name}": events committed before it is created are not streamed to Debezium`,
+      `Before dispatching stops: \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\`.`,
+    );
+  }
+  if (slot.plugin !== 'pgoutput') {
+    return problem(
+      `the slot "${name}" is ${slot.plugin === undefined ? 'a physical one' : `read with ${slot.plugin}`}, not with pgoutput`,
+      `Choose another slot ("slot.name"), or ${again}.`,
+    );
+  }
+  if (!slot.isOfThisDatabase) {
+    return problem(
+      `the slot "${name}" belongs to the database ${slot.database}`,
+      'Slot names are unique per server: choose another ("slot.name").',
+    );
+  }
+  if (slot.walStatus === 'lost' || slot.invalidated !== undefined) {
+    return problem(
+      `the slot "${name}" is lost (${slot.invalidated ?? 'reason unknown'}): events committed since its reader stopped cannot be streamed`,
+      `Stop the connector, ${again}, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
+    );
+  }
+  if (slot.isTemporary) {
+    return problem(`the slot "${name}" is temporary`, `Replace it with a permanent slot.`);
+  }
+  if (!slot.isActive) {
+    const since = slot.inactiveMs === undefined ? '' : ` (inactive for ${durationInWords(slot.inactiveMs)})`;
+    return warning(
+      `the slot "${name}" has no reader${since}; ${bytesInWords(slot.behindBytes ?? 0)} of WAL are unread`,
+      'Start the connector. If it is no longer needed, drop the slot, which otherwise retains WAL until the disk is full.',
+    );
+  }
+  return ok(`"${name}" is active; its reader is ${bytesInWords(slot.behindBytes ?? 0)} of WAL behind`);
+}
+
+/** A slot keeps WAL for a reader that is slow or away, to the end of the disk or to a limit at which events are lost. */
+async function checkGrowth(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
+  const slot = await debezium.replication.slot(debezium.slot);
+  if (slot?.keptBytes === undefined) return undefined;
+  const { slotLimitMb } = await debezium.replication.settings();
+  const kept = `${bytesInWords(slot.keptBytes)} of WAL are kept for the slot "${debezium.slot}"`;
+  const limit = slotLimitMb === undefined ? 'without a limit' : `of ${bytesInWords(slotLimitMb * 1024 ** 2)} at most`;
+  if (slot.walStatus === 'unreserved') {
+    return problem(
+      `${kept}, ${limit}: the next checkpoint may remove unread WAL`,
+      'Start the connector or make it faster now, or raise "max_slot_wal_keep_size".',
+    );
+  }
+  if (slot.walStatus === 'extended' || slot.keptBytes > LARGE_BYTES) {
+    return warning(
+      `${kept}, ${limit}`,
+      'Check whether the connector keeps up. If this database is idle while others on the server are busy, enable heartbeats.',
+    );
+  }
+  return ok(`${kept}, ${limit}`);
+}
+
+/** A standby that takes over has no slot of its own accord: Debezium would go on with what comes after. */
+async function checkFailover(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
+  const slot = await debezium.replication.slot(debezium.slot);
+  const { physicalSlots } = await debezium.replication.settings();
+  if (slot === undefined || physicalSlots === 0) return undefined;
+  if (slot.isKeptInFailover === true) return ok('standbys that synchronize slots keep a copy of the slot');
+  return warning(
+    `there are standbys, and the slot "${debezium.slot}" is not copied to them: a failover would skip events`,
+    slot.isKeptInFailover === undefined
+      ? 'Slot synchronization requires PostgreSQL 17. On older versions, take a connector snapshot after a failover, which sends the whole event log again.'
+      : 'Create it with `failover => true`, set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.',
+  );
+}
+
+async function checkRole(debezium: ExaminedDebezium, log: string): Promise<CheckResult> {
+  const role = await debezium.replication.role(debezium.role, log);
+  if (role === undefined) {
+    return problem(
+      `there is no role "${debezium.role}"`,
+      `\`create role "${debezium.role}" login replication password …\`.`,
+    );
+  }
+  if (!role.mayReplicate && debezium.role === undefined) {
+    return warning(
+      `the current role, "${role.name}", lacks the replication privilege; the connector's role is unknown`,
+      'Specify it with --debezium-role.',
+    );
+  }
+  if (!role.mayReplicate) {
+    return problem(
+      `the role "${role.name}" lacks the replication privilege`,
+      `\`alter role "${role.name}" replication\`.`,
+    );
+  }
+  if (!role.mayLogIn) return problem(`the role "${role.name}" cannot log in`, `\`alter role "${role.name}" login\`.`);
+  if (!role.mayRead) {
+    return warning(
+      `the role "${role.name}" cannot read the event log: it can stream changes, but cannot take a snapshot`,
+      `\`grant select on ${log} to "${role.name}"\`, and usage on its schema.`,
+    );
+  }
+  return ok(`"${role.name}" may log in, replicate and read the event log`);
+}

@@ -1,0 +1,79 @@
+import { type Check, ok, problem, warning } from './finding.js';
+import { durationInWords, namesInWords } from './in-words.js';
+
+/** Time for what comes after the last moment of a publish: the answer, the way to PostgreSQL, and its commit. */
+const LEAST_MARGIN_MS = 1000;
+
+/** That a lease is longer than a publish at all is refused by the options themselves. */
+export const leaseCheck: Check = {
+  name: 'lease',
+  runsAtStartup: true,
+  inspect({ outbox }) {
+    if (outbox?.options === undefined) return undefined;
+    const destinations = [...outbox.options.destinations.values()];
+    const tight = destinations.filter(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs < LEAST_MARGIN_MS);
+    if (tight.length > 0) {
+      return warning(
+        `"leaseMs" exceeds "publishTimeoutMs" by less than ${LEAST_MARGIN_MS} ms at ${namesInWords(tight.map(({ name }) => name))}: a slow publish is repeated`,
+        'Raise "leaseMs", or lower "publishTimeoutMs".',
+      );
+    }
+    const margins = destinations.map(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs);
+    if (margins.length === 0) return ok('no destinations are configured');
+    return ok(`each lease exceeds its publish timeout by ${durationInWords(Math.min(...margins))} or more`);
+  },
+};
+
+/** A dispatcher writes down a destination when it begins to serve it. */
+export const servedRoutesCheck: Check = {
+  name: 'served destinations',
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
+    if (outbox?.options === undefined) return undefined;
+    const { destinations, routes } = outbox.options;
+    const served = new Set((await database.destinations(outbox.names)).map(({ destination }) => destination));
+    const unserved = [...destinations.keys()].filter((name) => !served.has(name) && routes.typesTo(name).length > 0);
+    if (unserved.length === 0)
+      return ok(`each of the ${destinations.size} destinations has been served by a dispatcher`);
+    const queued = new Set(await database.queuedDestinations(outbox.names));
+    const waiting = unserved.filter((name) => queued.has(name));
+    const advice = 'Start a process with "dispatcher.enabled" and this configuration.';
+    if (waiting.length > 0) {
+      return problem(`events are queued for ${namesInWords(waiting)}, which no dispatcher has ever served`, advice);
+    }
+    return warning(`events are routed to ${namesInWords(unserved)}, which no dispatcher has ever served`, advice);
+  },
+};
+
+/** Dispatchers serve what their configuration names, and nothing else. */
+export const orphansCheck: Check = {
+  name: 'orphans',
+  runsAtStartup: true,
+  async inspect({ database, outbox }) {
+    // A process that only emits need not be allowed to read the queue, and would not serve it.
+    if (outbox === undefined || outbox.options?.dispatcher.enabled === false) return undefined;
+    const { options } = outbox;
+    const { unconfigured, servedElsewhere } = await database.destinationMarks(outbox.names);
+    // Without a configuration, only the dispatchers' marks say which destinations exist.
+    if (options === undefined && unconfigured.length === 0) return undefined;
+    const destinations = new Set(options?.destinations.keys());
+    if (options?.hasUnknownListeners) {
+      for (const { destination } of await database.destinations(outbox.names)) {
+        if (!unconfigured.includes(destination)) destinations.add(destination);
+      }
+    }
+    const isUnknown = (name: string): boolean =>
+      options === undefined ? unconfigured.includes(name) : !destinations.has(name) && !servedElsewhere.includes(name);
+    const queued = (await database.queuedDestinations(outbox.names)).filter(isUnknown);
+    const scheduled = (await database.scheduledDestinations(outbox.names)).filter(isUnknown);
+    const unknown = [...new Set([...queued, ...scheduled])];
+    if (unknown.length === 0) return ok('every queued or scheduled event has a configured destination');
+    // A problem can prevent the start, and scheduled events may wait for another application that is idle.
+    const report = queued.length > 0 && options !== undefined ? problem : warning;
+    const owner = options === undefined ? 'no running dispatcher has' : 'this configuration does not define';
+    return report(
+      `events are queued or scheduled for ${namesInWords(unknown)}, which ${owner}`,
+      'Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. Dead letters can be discarded, and scheduled events canceled.',
+    );
+  },
+};

@@ -1,0 +1,133 @@
+import { DEAD, PENDING } from '../../core/database/delivery-state.js';
+import { literal, type OutboxNames } from '../../core/database/table-names.js';
+
+/** The session's default schema, whether the server is a standby, and a text that identifies the database among running servers. One row; locks nothing. */
+export const READ_SESSION_SQL = `select current_schema() as schema, pg_is_in_recovery() as is_standby,
+  format('%s/%s', extract(epoch from pg_postmaster_start_time()), current_database()) as identity`;
+
+/** What time it is for leases, retries and retention. Locks nothing. */
+export function readClockSql(): string {
+  return 'select clock_timestamp() as now';
+}
+
+/**
+ * How many connections the server takes, how many there are, and how many dispatchers listen in this database: each process
+ * with a running dispatcher does, on one connection. Locks nothing.
+ */
+export function readConnectionsSql(): string {
+  return `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int as allowed,
+  (select sum(numbackends)::int from pg_stat_database) as used,
+  (select count(*)::int from pg_stat_activity
+    where datname = current_database() and application_name like '%:outbox-listen') as listening`;
+}
+
+/** Whether what was committed survives a crash of the server. Locks nothing. */
+export function readDurabilitySql(): string {
+  return `select current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
+  current_setting('synchronous_commit') as synchronous_commit`;
+}
+
+/** Which of the indexes $1, quoted and qualified, are there and can be used. Locks nothing; a row for each. */
+export function readIndexesSql(): string {
+  return `select wanted.name, i.indexrelid is not null as is_present, coalesce(i.indisvalid and i.indisready, false) as is_usable
+from unnest($1::text[]) as wanted(name)
+left join pg_index i on i.indexrelid = to_regclass(wanted.name)`;
+}
+
+/**
+ * Whether dead rows of the queue are cleared away, and what keeps them: the age in ms of the oldest transaction of this
+ * database, of those that this role may see. Locks nothing.
+ */
+export function readVacuumSql(names: OutboxNames): string {
+  return `select current_setting('autovacuum')::bool and current_setting('track_counts')::bool
+    and not coalesce('autovacuum_enabled=false' = any(c.reloptions), false) as is_on,
+  coalesce(s.n_dead_tup, 0)::float8 as dead_rows, coalesce(s.n_live_tup, 0)::float8 as live_rows,
+  (select coalesce(extract(epoch from clock_timestamp() - min(a.xact_start)) * 1000, 0)::float8 from pg_stat_activity a
+    where a.datname = current_database() and a.pid <> pg_backend_pid()) as oldest_transaction_ms
+from pg_class c
+left join pg_stat_all_tables s on s.relid = c.oid
+where c.oid = to_regclass(${literal(names.delivery)})`;
+}
+
+/**
+ * Age in ms of the oldest event of the log, by its primary key, and of the oldest dead letter; null without one. Locks
+ * nothing; reads every dead letter.
+ */
+export function readAgesSql(names: OutboxNames): string {
+  const age = (since: string): string => `(extract(epoch from clock_timestamp() - ${since}) * 1000)::float8`;
+  return `select ${age(`(select e.created_at from ${names.event} e order by e.id limit 1)`)} as oldest_event_ms,
+  ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD})`)} as oldest_dead_ms`;
+}
+
+/** The conditions of the partial indexes that begin with the destination. */
+const QUEUES = {
+  unordered: `d.status = ${PENDING} and d.lane is null`,
+  ordered: `d.status = ${PENDING} and d.lane is not null`,
+  dead: `d.status = ${DEAD}`,
+} as const;
+
+/**
+ * The destinations for which something waits or is dead. Locks nothing; jumps from one to the next along the indexes of the
+ * queue, so that a million rows of one destination are one step.
+ */
+export function queuedDestinationsSql(names: OutboxNames): string {
+  const next = (condition: string, after: string): string =>
+    `(select d.destination from ${names.delivery} d where ${condition}${after} order by d.destination limit 1)`;
+  const steps = Object.entries(QUEUES).map(
+    ([queue, condition]) => `${queue} as (
+  ${next(condition, '')}
+  union all
+  select ${next(condition, ' and d.destination > q.destination')} from ${queue} q where q.destination is not null
+)`,
+  );
+  const all = Object.keys(QUEUES).map((queue) => `select destination from ${queue} where destination is not null`);
+  return `with recursive ${steps.join(', ')}
+${all.join('\nunion ')}
+order by destination`;
+}
+
+/**
+ * The grants through which the roles $2 can use the relations $1 (quoted, qualified), their partitions and their
+ * sequences: a row for each relation and grantee, which may be `public` or an inherited role. Zero rows: there are none.
+ * Reading a sequence does not count, nor does a table whose row-level security has no policy for the role. Locks nothing.
+ */
+export const READ_GRANTS_SQL = `with named as (select to_regclass(name)::oid as oid from unnest($1::text[]) as name),
+relations as (
+  select oid from named
+  union select inhrelid from pg_inherits where inhparent in (select oid from named)
+  union select d.objid from pg_depend d join pg_class s on s.oid = d.objid and s.relkind = 'S'
+    where d.classid = 'pg_class'::regclass and d.refclassid = 'pg_class'::regclass and d.refobjid in (select oid from named)
+)
+select distinct format('%I.%I', n.nspname, c.relname) as relation, r.rolname::text as role,
+  case when a.grantee = 0 then 'public' else a.grantee::regrole::text end as grantee
+from relations
+join pg_class c on c.oid = relations.oid
+join pg_namespace n on n.oid = c.relnamespace
+join pg_roles r on r.rolname = any($2::text[]) and r.rolname <> current_user and has_schema_privilege(r.oid, n.oid, 'usage')
+cross join lateral (select c.relacl union all select attacl from pg_attribute where attrelid = c.oid) as acl(items)
+cross join lateral aclexplode(acl.items) a
+where (a.grantee = 0 or pg_has_role(r.oid, a.grantee, 'usage'))
+  and not (c.relkind = 'S' and a.privilege_type = 'SELECT')
+  and (not c.relrowsecurity or r.rolbypassrls or exists (
+    select from pg_policy p cross join lateral unnest(p.polroles) as target
+    where p.polrelid = c.oid and p.polpermissive and (target = 0 or pg_has_role(r.oid, target, 'usage'))
+  ))
+order by relation, role, grantee`;
+
+/**
+ * The statements that stop the owners of the relations $1 from granting new tables and sequences in the same schema to
+ * the roles $2. Zero rows: there are no such default privileges. Locks nothing.
+ */
+export const READ_DEFAULT_GRANTS_SQL = `select format('alter default privileges for role %s%s revoke all on %s from %s',
+    d.defaclrole::regrole, case when d.defaclnamespace <> 0 then ' in schema ' || d.defaclnamespace::regnamespace::text end,
+    case d.defaclobjtype when 'r' then 'tables' else 'sequences' end,
+    string_agg(distinct quote_ident(r.rolname), ', ')) as statement
+from pg_default_acl d
+cross join lateral aclexplode(d.defaclacl) a
+join pg_roles r on r.oid = a.grantee and r.rolname = any($2::text[])
+where d.defaclobjtype in ('r', 'S') and exists (
+  select from unnest($1::text[]) as name join pg_class c on c.oid = to_regclass(name)
+  where c.relowner = d.defaclrole and d.defaclnamespace in (0, c.relnamespace)
+)
+group by d.defaclrole, d.defaclnamespace, d.defaclobjtype
+order by statement`;

@@ -1,0 +1,147 @@
+import type { ResolvedDestination } from '../../core/config/resolve-destination.js';
+import { retryDelayMs } from '../../core/config/retry-schedule.js';
+import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { coversDay, DAY_MS, startOfDay } from '../partitions/log-layout.js';
+import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
+import { type Check, type CheckResult, ok, problem, warning } from './finding.js';
+import { durationInWords as words } from './in-words.js';
+
+/** An event that comes again after its record is gone is applied twice. */
+export const dedupeWindowCheck: Check = {
+  name: 'dedupe window',
+  runsAtStartup: false,
+  async inspect({ database, outbox, inbox }) {
+    const deadMs = outbox && (await database.ages(outbox.names)).oldestDeadMs;
+    if (inbox !== undefined) return checkInboxWindow(inbox, outbox, deadMs);
+    return outbox && checkRemoteWindow(outbox, deadMs);
+  },
+};
+
+async function checkInboxWindow(
+  inbox: ExaminedInbox,
+  outbox: Examined['outbox'],
+  deadMs: number | undefined,
+): Promise<CheckResult> {
+  const { dedupeWindowMs } = inbox;
+  const sentMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));
+  const redeliveryMs = Math.max(inbox.longestRedeliveryMs, sentMs);
+  if (redeliveryMs >= dedupeWindowMs) {
+    return problem(
+      `an event may be redelivered after ${words(redeliveryMs)}, but the dedupe window is ${words(dedupeWindowMs)}`,
+      'Raise "dedupeWindowMs" of the inbox.',
+    );
+  }
+  const parkedMs = await oldestParkedMs(inbox);
+  const oldestMs = Math.max(deadMs ?? 0, parkedMs ?? 0);
+  if (oldestMs >= dedupeWindowMs) {
+    return problem(
+      `a failed event has waited for ${words(oldestMs)}, and the dedupe window is ${words(dedupeWindowMs)}: a redrive may apply it twice`,
+      'Make sure that it was not applied before you redrive it, or discard it; then raise "dedupeWindowMs" of the inbox.',
+    );
+  }
+  return ok(`the dedupe window is ${words(dedupeWindowMs)}; the longest redelivery is ${words(redeliveryMs)}`);
+}
+
+/** The consumers are elsewhere: nothing but what they must bear is known. */
+function checkRemoteWindow(outbox: ExaminedOutbox, deadMs: number | undefined): CheckResult | undefined {
+  if (outbox.options === undefined) return undefined;
+  const sentMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));
+  if (deadMs !== undefined && deadMs > sentMs) {
+    return warning(
+      `a dead letter has waited for ${words(deadMs)}; a redrive may apply it twice at a consumer with a shorter dedupe window`,
+      'Redrive or discard old dead letters, and set "dedupeWindowMs" of the consumers accordingly.',
+    );
+  }
+  return ok(`the longest redelivery is ${words(sentMs)}: "dedupeWindowMs" of every consumer must be longer`);
+}
+
+function destinationsOf(outbox: Examined['outbox']): ResolvedDestination[] {
+  return [...(outbox?.options?.destinations.values() ?? [])];
+}
+
+async function oldestParkedMs({ failed }: ExaminedInbox): Promise<number | undefined> {
+  const [oldest] = await failed.list({}, 1);
+  return oldest && wallClockMs() - oldest.parkedAt.getTime();
+}
+
+/** Events of the log that are older are not there by intent any more. */
+const SUSPICIOUS_AGE_MS = 90 * 86_400_000;
+
+/** Undelivered events and dead letters are never removed by age; what a person could still want to look at or replay may be. */
+export const retentionCheck: Check = {
+  name: 'retention',
+  runsAtStartup: false,
+  async inspect({ database, outbox, applicationPoolSize }) {
+    if (outbox === undefined) return undefined;
+    const { names, retainForMs } = outbox;
+    const { oldestEventMs = 0 } = await database.ages(names);
+    const oldest = oldestEventMs === 0 ? 'the event log is empty' : `the oldest event is ${words(oldestEventMs)} old`;
+    if (retainForMs === undefined && applicationPoolSize === undefined) {
+      return warning(
+        `the retention settings are unknown without --config; ${oldest}`,
+        'Unless "retention" is set in OutboxModule, set it, or run `outbox retention run --older-than 30d` regularly.',
+      );
+    }
+    if (retainForMs === undefined) {
+      return warning(
+        `no retention is configured; ${oldest}`,
+        'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly.',
+      );
+    }
+    const neededMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));
+    if (retainForMs < neededMs) {
+      return problem(
+        `events are removed after ${words(retainForMs)}, but delivery to another destination can take up to ${words(neededMs)}`,
+        `Keep them for longer than ${words(neededMs)}.`,
+      );
+    }
+    if (oldestEventMs > Math.max(SUSPICIOUS_AGE_MS, 2 * retainForMs)) {
+      return warning(
+        `the retention period is ${words(retainForMs)}, but ${oldest}`,
+        'Check that retention runs, and whether that event has an unfinished delivery or a dead letter.',
+      );
+    }
+    return ok(`delivered events are kept for ${words(retainForMs)}; ${oldest}`);
+  },
+};
+
+const AHEAD_DAYS = 2;
+
+/** Rows for which no partition is there go into the default one, which cannot be dropped by day. */
+export const partitionsCheck: Check = {
+  name: 'partitions',
+  runsAtStartup: true,
+  async inspect({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { isPartitioned, nowMs, partitions } = await database.logLayout(outbox.names);
+    if (!isPartitioned) return undefined;
+    const fallback = partitions.find(({ kind }) => kind === 'default');
+    if (fallback !== undefined && !(await database.isEmpty(outbox.names, fallback.name))) {
+      return warning(
+        `the default partition ${fallback.name} holds events: their daily partition was not created in time`,
+        'Create partitions in advance regularly; retention deletes from the default partition row by row.',
+      );
+    }
+    const then = startOfDay(nowMs) + AHEAD_DAYS * DAY_MS;
+    if (!partitions.some((partition) => coversDay(partition, then))) {
+      return warning(
+        `there is no partition for the day after tomorrow${fallback === undefined ? ', and no default one: emit() will fail' : ''}`,
+        'Create partitions in advance regularly, at least once a day.',
+      );
+    }
+    return ok(`${partitions.length} partitions, covering at least the next ${AHEAD_DAYS} days`);
+  },
+};
+
+/**
+ * The longest time in ms after which a destination that can be reached still gets an event: every attempt and every wait as
+ * long as they may be, or deferred until its age limit. A dead letter that somebody redrives comes later still.
+ */
+export function longestRedeliveryMs(destination: ResolvedDestination): number {
+  const { maxAttempts, publishTimeoutMs, maxDeferAgeMs } = destination;
+  let retriesMs = maxAttempts * publishTimeoutMs;
+  for (let attempt = 1; attempt < maxAttempts; attempt += 1) {
+    retriesMs += retryDelayMs(attempt, destination, 1);
+  }
+  return Math.max(retriesMs, maxDeferAgeMs);
+}

@@ -1,0 +1,85 @@
+import { DEAD, DONE, PENDING } from '../../core/database/delivery-state.js';
+import { isUnread, mayBeUnread } from '../../core/database/relay-mode.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+
+/**
+ * How the event log $1 (qualified name) is stored: a row for each partition, one without a name where there is none.
+ * Locks nothing; zero rows mean that there is no such table. The bounds are those of its one column, `id`.
+ */
+export const READ_LOG_LAYOUT_SQL = `select case when p.relkind = 'p' then pg_get_partkeydef(p.oid) end as partition_key,
+  (extract(epoch from clock_timestamp()) * 1000)::float8 as now_ms,
+  c.relname as name, b.text = 'DEFAULT' as is_default,
+  substring(b.text from 'FROM \\(''([0-9a-f-]{36})''\\)') as from_id,
+  substring(b.text from 'TO \\(''([0-9a-f-]{36})''\\)') as to_id,
+  greatest(c.reltuples, 0)::float8 as estimated_rows, pg_total_relation_size(c.oid)::float8 as bytes
+from pg_class p
+left join pg_inherits i on i.inhparent = p.oid and p.relkind = 'p'
+left join pg_class c on c.oid = i.inhrelid
+left join lateral (select pg_get_expr(c.relpartbound, c.oid)) as b(text) on true
+where p.oid = to_regclass($1)
+order by to_id nulls last, c.relname`;
+
+/** How many events with ids from $1 up to $2 the default partition has, counted up to $3. Rides its primary key. */
+export function countInDefaultSql(names: OutboxNames, defaultPartition = names.event): string {
+  return `select count(*)::int as present
+from (select from ${defaultPartition} where id >= $1 and id < $2 limit $3) as found`;
+}
+
+/** Moves the events with ids from $1 up to $2 out of the default partition. Answers one row, `moved`. */
+export function moveFromDefaultSql(
+  names: OutboxNames,
+  defaultPartition = names.event,
+  partition = names.event,
+): string {
+  return `with taken as (
+  delete from ${defaultPartition} where id >= $1 and id < $2 returning *
+), moved as (
+  insert into ${partition} select * from taken returning 1
+)
+select count(*)::int as moved from moved`;
+}
+
+/** Statements that give $2 the owner of $1; zero rows when it has. */
+export const TAKE_OVER_OWNER_SQL = `select format('alter table %s owner to %I', $2::text, o.rolname) as statement
+from pg_class l join pg_roles o on o.oid = l.relowner
+where l.oid = to_regclass($1) and l.relowner <> (select relowner from pg_class where oid = to_regclass($2::text))`;
+
+/**
+ * What of the events with ids from $1 up to $2, which are those of one partition, has to stay for $3 ms; see
+ * PartitionContents. Locks nothing. Rides `…_event` (event_id, destination) of the delivery queue and, in the partition,
+ * the BRIN index on created_at; reads the archive as a whole.
+ */
+export function countPartitionContentsSql(names: OutboxNames, partition = names.event): string {
+  return `select
+  (count(*) filter (where d.status = ${PENDING})
+    + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}))::int as undelivered,
+  count(*) filter (where d.status = ${DEAD})::int as dead_letters,
+  (count(*) filter (where d.status = ${DONE})
+    + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2
+      and (a.outcome <> 'discarded' or a.done_at >= now() - $3 * interval '1 millisecond')))::int as kept,
+  (select count(*)::int from ${partition} e
+    where e.created_at >= now() - $3 * interval '1 millisecond') as young
+from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2`;
+}
+
+/**
+ * Whether something of the events with ids from $1 up to $2 has to stay for $3 ms. To be asked under the lock: whoever
+ * was about to write a delivery of such an event has done so by then, or must wait and will not find the event.
+ */
+export function mustPartitionStaySql(names: OutboxNames, partition = names.event): string {
+  return `select exists (select from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2)
+  or exists (select from ${partition} e where e.created_at >= now() - $3 * interval '1 millisecond')
+  or ${mayBeUnread(names)} and exists (select from ${partition} e where ${isUnread(names, 'e')}) as must_stay`;
+}
+
+/**
+ * Who holds a lock on one of the tables $1 (qualified names) in a transaction that began more than $2 ms ago: to queue
+ * behind them for a lock that shuts out everybody would make everybody else wait as well. Zero rows: nobody that may be
+ * seen.
+ */
+export const LONG_HOLDER_SQL = `select coalesce(nullif(a.application_name, ''), a.backend_type) || ' (pid ' || a.pid || ')' as holder
+from pg_locks l join pg_stat_activity a on a.pid = l.pid
+where l.database = (select oid from pg_database where datname = current_database())
+  and l.relation = any (array(select to_regclass(name)::oid from unnest($1::text[]) as name)) and l.granted
+  and a.pid <> pg_backend_pid() and a.xact_start < clock_timestamp() - $2 * interval '1 millisecond'
+order by a.xact_start limit 1`;

@@ -1,0 +1,90 @@
+import { APPLICATION_CANCEL } from '../../core/database/cancellations.js';
+import { DONE } from '../../core/database/delivery-state.js';
+import { isUnread } from '../../core/database/relay-mode.js';
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
+
+// By now() and not clock_timestamp(), which may change from row to row, so that no index can serve it.
+
+/**
+ * Removes at most $2 deliveries, each, that were kept or archived and finished more than $1 ms ago, by the database's
+ * clock. Skips what another process is removing. Zero means that there is nothing left.
+ * The record of a discard outlives its event; otherwise a replay would take the event for a delivered one.
+ */
+export function pruneDeliveriesSql(names: OutboxNames): string {
+  return `with kept as (
+  delete from ${names.delivery} where id = any (array(
+    select id from ${names.delivery} where status = ${DONE} and done_at < now() - $1 * interval '1 millisecond'
+    order by id limit $2 for update skip locked))
+  returning id
+), archived as (
+  delete from ${names.archive} where id = any (array(
+    select id from ${names.archive} a where done_at < now() - $1 * interval '1 millisecond'
+      and (outcome <> 'discarded' or not exists (select from ${names.event} e where e.id = a.event_id))
+    order by id limit $2 for update skip locked))
+  returning id
+)
+select ((select count(*) from kept) + (select count(*) from archived))::int as pruned`;
+}
+
+/** Whether the role may prune the table $1. One row. */
+export const MAY_PRUNE_SQL = `select has_table_privilege(t, 'select') and has_table_privilege(t, 'delete') as is_granted from to_regclass($1) t`;
+
+/** Removes at most $2 records of events that the application canceled more than $1 ms ago. Zero means that none is left. */
+export function pruneCancellationsSql(names: OutboxNames): string {
+  return `with pruned as (
+  delete from ${names.operation} where id = any (array(
+    select id from ${names.operation} where action = ${APPLICATION_CANCEL} and at < now() - $1 * interval '1 millisecond'
+    order by id limit $2))
+  returning id
+)
+select count(*)::int as pruned from pruned`;
+}
+
+/**
+ * Removes at most $2 events of one table of the log that were written more than $1 ms ago and have no delivery left,
+ * whatever its state: an undelivered event, a dead letter, or a delivery that is kept, keeps its event; so does the WAL
+ * that was not read yet.
+ *
+ * Goes on behind the place $3, so that a batch does not read again what those before it left dead; rides the BRIN index
+ * on created_at or that place, whichever leaves fewer pages. No place means that nothing was left behind $3.
+ */
+export function pruneEventsSql(names: OutboxNames, table = names.event): string {
+  return `with old as materialized (
+  select e.id, e.ctid as place from ${table} e
+  where e.created_at < now() - $1 * interval '1 millisecond' and e.ctid > $3::tid
+    and not exists (select from ${names.delivery} d where d.event_id = e.id)
+    and not exists (select from ${names.archive} a where a.event_id = e.id
+      and (a.outcome <> 'discarded' or a.done_at >= now() - $1 * interval '1 millisecond'))
+    and not ${isUnread(names, 'e')}
+  limit $2 for update skip locked
+), pruned as (
+  delete from ${table} where id = any (array(select id from old))
+  returning id
+)
+select count(*)::int as pruned, (select max(place)::text from old) as place from pruned`;
+}
+
+/**
+ * Removes at most $2 records that were written more than $1 ms ago, by the database's clock; a row for each. Rides the
+ * index on processed_at (which clock_timestamp() could not) and skips what another process is removing.
+ */
+export function pruneProcessedEventsSql(names: InboxNames): string {
+  return `with old as (
+  select p.consumer_name, p.event_id from ${names.processed} p
+  where p.processed_at < now() - $1 * interval '1 millisecond'
+  order by p.processed_at limit $2 for update skip locked
+), pruned as (
+  delete from ${names.processed} p using old
+  where p.consumer_name = old.consumer_name and p.event_id = old.event_id
+  returning 1 as pruned
+)
+select pruned from pruned`;
+}
+
+/** The same on SQLite: ?1 the age as a time modifier, ?2 the most records. */
+export function pruneProcessedEventsOnSqliteSql(names: InboxNames): string {
+  return `delete from ${names.processed} where (consumer_name, event_id) in (
+  select consumer_name, event_id from ${names.processed}
+  where processed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?) order by processed_at limit ?)
+returning 1 as pruned`;
+}

@@ -1,0 +1,111 @@
+import { DEAD, DONE, PENDING } from '../core/database/delivery-state.js';
+import type { OutboxNames } from '../core/database/table-names.js';
+
+/**
+ * Events of the log, oldest first, those of the running transaction among them. $1 is a type, or null for all. Locks nothing
+ * and reads the whole log: for tests. No rows: nothing was emitted that this transaction can see.
+ * Every column is text, because the caller's connection may have custom type parsers.
+ */
+export function readEmittedEventsSql(names: OutboxNames): string {
+  return `select e.id::text, e.type, e.aggregatetype, e.aggregateid, e.payload::text, e.headers::text, e.version::text,
+  e.sequence::text, to_json(e.destinations)::text as destinations, to_json(e.created_at) #>> '{}' as created_at
+from ${names.event} e
+where $1::text is null or e.type = $1
+order by e.created_at, e.id`;
+}
+
+/**
+ * What has not been delivered, oldest first, with what keeps it. Locks nothing and reads the whole queue: for tests.
+ * No rows: everything was delivered or discarded.
+ */
+export function readUnfinishedSql(names: OutboxNames): string {
+  return `select d.id::text, d.event_id::text, d.destination, e.type,
+  case when d.status = ${DEAD} then 'dead'
+    when d.lease_until >= clock_timestamp() then 'processing'
+    when d.available_at > clock_timestamp() then 'waiting'
+    when t.paused_at is not null then 'paused'
+    when t.failures > 0 then 'unreachable'
+    when exists (select 1 from ${names.delivery} b
+      where b.destination = d.destination and b.ordering_key = d.ordering_key and b.id < d.id and b.status = ${DEAD} and b.holds_key)
+    then 'blocked'
+    else 'due' end as state,
+  d.attempts, coalesce(d.last_error, t.last_error) as error,
+  (extract(epoch from d.available_at - clock_timestamp()) * 1000)::float8 as due_in_ms
+from ${names.delivery} d
+left join ${names.event} e on e.id = d.event_id
+left join ${names.destination} t on t.destination = d.destination
+where d.status <> ${DONE}
+order by d.id`;
+}
+
+/**
+ * Ends every wait for a retry and every pause of a destination that could not be reached. Locks those rows; leases, ages and attempts stay
+ * as they are. Reads the whole queue: for tests. Answers one row, `moved`: how many deliveries waited.
+ */
+export function makeRetriesDueSql(names: OutboxNames): string {
+  return `with reachable as (
+  update ${names.destination} set resume_at = clock_timestamp() where resume_at > clock_timestamp()
+), endpoints as (
+  update ${names.receiver} set resume_at = clock_timestamp() where resume_at > clock_timestamp()
+), due as (
+  update ${names.delivery} set available_at = clock_timestamp()
+  where status = ${PENDING} and available_at > clock_timestamp()
+  returning id
+)
+select count(*)::int as moved from due`;
+}
+
+/**
+ * Acts as if `maxOutageMs` had passed for every receiver whose circuit breaker bad events may have opened. Locks those rows: for
+ * tests. Zero rows mean that no destination is in that state.
+ */
+export function endOutageWaitsSql(names: OutboxNames): string {
+  const ended = "set failing_since = 'epoch' where failing_since is not null and failures > 0 and not is_down";
+  return `with endpoints as (update ${names.receiver} ${ended})
+update ${names.destination} ${ended}`;
+}
+
+/**
+ * Empties log, queue, archive, counters and the record of changes by hand; what is known of destinations and lanes stays, but no
+ * destination counts as unreachable any more. Locks what it deletes: for tests. Answers one row, `events`: how many there were.
+ */
+export function clearOutboxSql(names: OutboxNames): string {
+  return `with queue as (delete from ${names.delivery}),
+archive as (delete from ${names.archive}),
+counters as (delete from ${names.aggregate}),
+operations as (delete from ${names.operation}),
+receivers as (delete from ${names.receiver}),
+reachable as (update ${names.destination}
+  set failures = 0, resume_at = 'epoch', last_error = null, failing_since = null, failed_at = null, failed_count = 0,
+    only_failed_id = null, is_down = false, accepted_at = null, recovered_at = null
+  where failures > 0 or resume_at > now() or failed_at is not null),
+log as (delete from ${names.event} returning 1)
+select count(*)::int as events from log`;
+}
+
+/** As readEmittedEventsSql, for the events that are still scheduled, in the order in which they are due. */
+export function readScheduledEventsSql(names: OutboxNames): string {
+  return `select id::text, type, aggregatetype, aggregateid, payload::text, headers::text, version::text, null as sequence,
+  to_json(destinations)::text as destinations, to_json(created_at) #>> '{}' as created_at, to_json(due_at) #>> '{}' as deliver_at
+from ${names.scheduled} where $1::text is null or type = $1
+order by due_at, place`;
+}
+
+/**
+ * Moves all due times and the expiry of all dedupe keys $1 ms closer, which keeps their order. Leaves the locks of cancel
+ * keys alone. Returns one row with the number of events that are `due`.
+ */
+export function advanceScheduleSql(names: OutboxNames): string {
+  return `with moved as (
+  update ${names.scheduled} set due_at = due_at - $1::float8 * interval '1 millisecond' returning due_at
+), aged as (
+  update ${names.dedupe} set expires_at = expires_at - $1::float8 * interval '1 millisecond' where event_ids <> '{}'
+)
+select count(*)::int as due from moved where due_at <= statement_timestamp()`;
+}
+
+/** Deletes scheduled events and dedupe keys. Returns one row with the number of `events`. */
+export function clearScheduledSql(names: OutboxNames): string {
+  return `with keys as (delete from ${names.dedupe}), scheduled as (delete from ${names.scheduled} returning 1)
+select count(*)::int as events from scheduled`;
+}
