@@ -18,7 +18,7 @@ const OPERATIONS = Symbol('OutboxModule:operations');
 
 export const OPERATING_SERVICES = Object.values(OPERATOR_SERVICES);
 
-/** What the module has for its other providers, by the tokens that only it knows. */
+/** The private injection tokens of OutboxModule. */
 export interface ModuleTokens {
   readonly DATA_SOURCE: symbol;
   readonly OPTIONS: symbol;

@@ -15,19 +15,19 @@ export interface RecordedChangeOptions extends ChangeOptions {
 }
 
 /** What a command is about to do. */
-export interface Plan {
+interface Plan {
   /** A sentence: `Redrive 3 dead letters.` */
   readonly summary: string;
-  /** What people look at before they decide. */
+  /** Printed before the confirmation prompt. */
   readonly details?: string;
-  /** For machines, and what a dry run answers. */
+  /** The JSON output of a dry run. */
   readonly data: object;
 }
 
 /**
- * Says what would be done, and does it when somebody agrees: on a terminal, or beforehand with --yes.
+ * Performs a change once it is confirmed at the prompt or with --yes. A dry run returns only the plan.
  *
- * @throws UsageError when there is nobody to ask; Failure when the answer is no. Nothing was done then.
+ * @throws UsageError without a terminal or --yes; Failure if the operator declines. Nothing is changed in either case.
  */
 export async function runConfirmed(
   plan: Plan,

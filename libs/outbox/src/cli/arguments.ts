@@ -33,7 +33,7 @@ function optionParser<Value>(parse: (text: string) => Value): (text: string) => 
   };
 }
 
-/** For a command that changes something which is written down. */
+/** Adds the flags of a change that is recorded in the audit log. */
 export function withRecordedChange(command: Command): Command {
   return withChange(command)
     .option('--reason <text>', 'reason for the audit log')

@@ -1,4 +1,4 @@
-/** Ends the program with a sentence for people and an exit code for scripts. */
+/** Ends the program with a message and an exit code. */
 export class CliError extends Error {
   constructor(
     message: string,
@@ -10,14 +10,14 @@ export class CliError extends Error {
   }
 }
 
-/** The work could not be done, or there was none. */
+/** The command failed, or nothing matched. */
 export class Failure extends CliError {
   constructor(message: string, cause?: unknown) {
     super(message, 1, cause);
   }
 }
 
-/** The call itself is wrong; nothing was done. */
+/** The arguments or the configuration are invalid; nothing was changed. */
 export class UsageError extends CliError {
   constructor(message: string, cause?: unknown) {
     super(message, 2, cause);

@@ -4,12 +4,11 @@ import { toJson } from './print/format.js';
 import { type Access, type ConnectionOptions, Session } from './session.js';
 import type { Terminal } from './terminal.js';
 
-/** What a command found or did: once for machines, once for people. */
+/** The output of a command: `data` with --json, and otherwise `text`. */
 export interface CommandResult {
-  /** One JSON document. */
   readonly data: unknown;
   readonly text: string;
-  /** True when something is wrong with what was looked at: exit code 1. */
+  /** Makes the exit code 1. */
   readonly hasProblem?: boolean;
 }
 
@@ -18,28 +17,27 @@ interface OutputOptions {
   readonly verbose?: boolean;
 }
 
-export interface CommonOptions extends ConnectionOptions, OutputOptions {}
+interface CommonOptions extends ConnectionOptions, OutputOptions {}
 
-/** One call of a command. */
 export interface Invocation<Options> {
   readonly session: Session;
   readonly options: Options & CommonOptions;
-  /** What stands behind the command without a dash. */
+  /** The positional arguments. */
   readonly args: readonly string[];
   readonly terminal: Terminal;
 }
 
-export type CommandAction<Options> = (call: Invocation<Options>) => Promise<CommandResult>;
+type CommandAction<Options> = (call: Invocation<Options>) => Promise<CommandResult>;
 
-/** Where commands are added, and what they have in common. */
+/** The state that all commands of one run share. */
 export interface CommandContext {
   readonly program: Command;
   readonly terminal: Terminal;
-  /** Told when an answer says that something is wrong. */
+  /** Called when a command's result has `hasProblem`. */
   readonly onProblem: () => void;
 }
 
-/** Adds a command that answers, and lets go of its connection whatever happens. */
+/** Adds a command that uses the database. Its connection is closed even if it fails. */
 export function addCommand<Options>(
   cli: CommandContext,
   parent: Command,
@@ -79,7 +77,7 @@ function accessOf(command: Command): Access {
   return canWrite && command.getOptionValue('dryRun') !== true ? 'write' : 'read';
 }
 
-/** Adds a command that answers without a database. */
+/** Adds a command that needs no database. */
 export function addLocalCommand<Options>(
   { terminal, onProblem }: CommandContext,
   parent: Command,
@@ -93,7 +91,7 @@ export function addLocalCommand<Options>(
     .option('--json', 'print one JSON document')
     .option('--verbose', 'print stack traces')
     .action(async (...given: unknown[]) => {
-      // The parser hands the command over last; its arguments are text, or lists of text.
+      // Commander passes the command last. Its arguments are strings or arrays of strings.
       const command = given.at(-1) as Command;
       const options = command.opts<Options & OutputOptions>();
       const result = await action(options, terminal, (command.processedArgs as string[]).flat());

@@ -12,5 +12,5 @@ class StandardErrorLogger extends ConsoleLogger {
 
 Logger.overrideLogger(new StandardErrorLogger());
 const exitCode = await runProgram(process.argv.slice(2), processTerminal());
-// What a configuration file has opened must not keep the process; what was written goes out first.
+// Exit explicitly after flushing the output, because a configuration file may have left handles open.
 process.stdout.write('', () => process.exit(exitCode));

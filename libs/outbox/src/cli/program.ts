@@ -74,15 +74,15 @@ const COMMANDS: readonly ((cli: CommandContext) => void)[] = [
   addSql,
 ];
 
-export interface Explanation {
-  /** Undefined when it has been said. */
+interface Explanation {
+  /** Undefined if Commander has already printed it. */
   readonly message: string | undefined;
   readonly exitCode: 0 | 1 | 2;
 }
 
-/** Whatever ended a command, in one sentence. */
+/** Converts an error to a message and an exit code. */
 export function explain(error: unknown): Explanation {
-  // The parser has said what is wrong, or has shown the help that was asked for.
+  // Commander has already printed the error or the help.
   if (error instanceof CommanderError) return { message: undefined, exitCode: error.exitCode === 0 ? 0 : 2 };
   if (error instanceof CliError) return { message: error.message, exitCode: error.exitCode };
   if (error instanceof ConfigurationError) return { message: error.message, exitCode: 2 };

@@ -37,9 +37,9 @@ export function filterOf<Options extends object, Key extends ConditionKey>(
 }
 
 /**
- * Everything is asked for in so many words, or not at all.
+ * A change applies to everything only with an explicit --all.
  *
- * @throws UsageError when neither a condition nor --all is there, or both are.
+ * @throws UsageError unless there is either a filter or --all.
  */
 export function requireSelection(filter: object, isAll: boolean | undefined): void {
   const isEmpty = Object.keys(filter).length === 0;

@@ -35,7 +35,7 @@ export interface ConnectionOptions {
 /** Whether a command changes the database. */
 export type Access = 'read' | 'write';
 
-/** The configuration of one call, and the connection that it opens when it is first needed. */
+/** The configuration of one command, and its lazily opened connection. */
 export class Session {
   private opened: DataSource | undefined;
   private services: OutboxServices | undefined;
@@ -47,12 +47,12 @@ export class Session {
     private readonly access: Access,
   ) {}
 
-  /** @throws UsageError for a configuration file that is not there or wrong. */
+  /** @throws UsageError for a missing or invalid configuration file. */
   static async begin(given: ConnectionOptions, terminal: Terminal, access: Access): Promise<Session> {
     return new Session(await loadConfig(given, terminal.workingDirectory), given, terminal, access);
   }
 
-  /** @throws UsageError when nobody says where the database is. */
+  /** @throws UsageError if no database is configured. */
   get connectionOptions(): DataSourceOptions {
     const { configured } = this;
     if (this.given.url !== undefined) return withUrl(configured, this.given.url);
@@ -68,7 +68,7 @@ export class Session {
     );
   }
 
-  /** @throws Failure when the database does not answer, or is a standby and the command writes. */
+  /** @throws Failure when the database is unreachable, or is a standby and the command writes. */
   async dataSource(): Promise<DataSource> {
     if (this.opened !== undefined) return this.opened;
     this.opened = await connect(this.connectionOptions);
@@ -80,7 +80,7 @@ export class Session {
     return this.opened;
   }
 
-  /** Undefined without a configuration of the outbox. @throws ConfigurationError when it contradicts itself. */
+  /** Undefined without a configuration of the outbox. @throws ConfigurationError if it is invalid. */
   get outboxOptions(): ResolvedOptions | undefined {
     const { outbox } = this.config ?? {};
     return outbox && resolveOptions({ ...outbox, ...this.chosenSchema });
@@ -91,7 +91,7 @@ export class Session {
     return outboxNames(resolveSchema(this.given.schema ?? schema), resolveTables(tables));
   }
 
-  /** Undefined without a configuration of the inbox. @throws ConfigurationError when it contradicts itself. */
+  /** Undefined without a configuration of the inbox. @throws ConfigurationError if it is invalid. */
   get inboxOptions(): ResolvedInboxOptions | undefined {
     const { inbox } = this.config ?? {};
     return inbox && resolveInboxOptions({ ...inbox, ...this.chosenSchema });
@@ -103,7 +103,7 @@ export class Session {
     return inboxDatabaseOf(await this.dataSource(), place, { preparesStatements: false });
   }
 
-  /** @throws Failure when the tables are not those of this library. */
+  /** @throws Failure if the tables are missing or have an incompatible version. */
   async outbox(): Promise<OutboxServices> {
     if (this.services !== undefined) return this.services;
     if (this.config?.inbox !== undefined && this.config.outbox === undefined) {
@@ -116,7 +116,7 @@ export class Session {
     return this.services;
   }
 
-  /** @throws Failure when the table is not that of this library. */
+  /** @throws Failure if the tables are missing or have an incompatible version. */
   async inbox(): Promise<InboxDatabase> {
     const database = await this.inboxDatabase();
     await requireTables(await this.dataSource(), database.component);
@@ -178,7 +178,10 @@ async function requireTables(dataSource: DataSource, component: SchemaComponent)
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 
-/** Without a configuration, the tables decide. If there are none, reading the outbox reports that. */
+/**
+ * Without a configuration, looks for the tables. If there are none, it assumes an outbox, so that the command reports
+ * them missing.
+ */
 export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
   const { outbox, inbox } = session.config ?? {};
   if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
@@ -198,11 +201,11 @@ export interface OutboxServices extends OutboxOperations {
   vitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]>;
   readonly recovery: TableRecovery;
   readonly restoredEvents: RestoredEvents;
-  /** Resolves when the dispatchers have been told of what they have to do, or could not be. */
+  /** Notifies the dispatchers of new work. A failure is only logged. */
   wakeDispatchers(): Promise<void>;
 }
 
-export function outboxServices(
+function outboxServices(
   dataSource: DataSource,
   names: OutboxNames,
   options: ResolvedOptions | undefined,

@@ -1,19 +1,19 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
 
-/** Where the program talks: the answer goes to `out`, everything else to `say`. */
+/** The CLI's input and output. `out` writes results to standard output, and `log` writes to standard error. */
 export interface Terminal {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
-  /** Whether somebody is there who can answer. */
+  /** Whether the CLI can prompt for confirmation. */
   readonly isInteractive: boolean;
-  /** Whether somebody watches. */
+  /** Whether standard error is a TTY. */
   readonly showsProgress: boolean;
   /** Aborted by Ctrl-C. */
   readonly signal: AbortSignal;
   out(text: string): void;
   log(text: string): void;
-  /** Writes over the last one; an empty text ends it. */
+  /** Overwrites the progress line; an empty text clears it. */
   showProgress(text: string): void;
   /** True for yes. */
   ask(question: string): Promise<boolean>;
@@ -21,7 +21,7 @@ export interface Terminal {
 
 export function processTerminal(): Terminal {
   const stop = new AbortController();
-  // The second Ctrl-C ends the process as ever.
+  // A second Ctrl-C terminates the process.
   process.once('SIGINT', () => stop.abort());
   return {
     env: process.env,
@@ -58,7 +58,7 @@ export interface ProgressOptions {
   readonly progress?: boolean;
 }
 
-/** Says how far long work has come, where somebody watches or asked for it. `end` leaves the line clean. */
+/** Shows progress on a TTY or with --progress. `end` clears the line. */
 export function progressReporter(
   terminal: Terminal,
   { progress }: ProgressOptions,

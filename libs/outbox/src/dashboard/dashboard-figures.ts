@@ -30,7 +30,7 @@ export interface DestinationFigures {
   readonly pause: DestinationState['pause'];
 }
 
-/** Puts what is known of each destination, and what waits for it, together, and says in one word how it is. */
+/** Combines the state, backlog and health of each destination. */
 export class DashboardFigures {
   constructor(
     private readonly services: Pick<DashboardServices, 'destinations' | 'backlog' | 'health'>,
@@ -38,9 +38,9 @@ export class DashboardFigures {
   ) {}
 
   /**
-   * By name; those of the configuration too that nothing was ever sent to.
+   * Sorted by name. Includes configured destinations that have had no events.
    *
-   * @param options.maxAgeMs a count of the queue this old will do; default 0, because whoever has acted wants to see it.
+   * @param options.maxAgeMs maximum age of a cached count; default 0, so that an operator sees a change immediately.
    */
   async read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationFigures[]> {
     return (await this.readWithDatabase(options)).destinations;
@@ -90,10 +90,10 @@ export class DashboardFigures {
   }
 }
 
-export type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
+type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
 
 /** The label of a destination's card. */
-export function statusOf(health: DestinationHealth | undefined): DestinationStatus {
+function statusOf(health: DestinationHealth | undefined): DestinationStatus {
   if (health === undefined || health.status === 'up') return 'healthy';
   return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';
 }

@@ -9,10 +9,10 @@ import type { DashboardFigures, DestinationFigures } from './dashboard-figures.j
 /** A visible page requests samples every five seconds. */
 const IDLE_AFTER_MS = 12_000;
 const KEPT_MS = 3_600_000;
-/** The curves may show what an open page has counted a moment before. */
+/** A sample may reuse the count that an open page has just requested. */
 const MAX_CACHE_AGE_MS = 1000;
 
-/** One look at all destinations. */
+/** The chart values of all destinations at one time. */
 export interface Sample {
   readonly atMs: number;
   /** By destination: deliveries a second since the sample before (null when unknown), and the age of the oldest in ms. */
@@ -41,7 +41,7 @@ export class DashboardHistory implements OnApplicationShutdown {
     await this.running;
   }
 
-  /** Oldest first, those after a time. Starts or prolongs sampling. */
+  /** Returns the samples after a time, oldest first. Starts or prolongs sampling. */
   since(atMs: number): readonly Sample[] {
     this.requestedAtMs = wallClockMs();
     this.running ??= runDetached(() => this.run(this.stopping.signal));

@@ -55,7 +55,7 @@ export interface OutboxDashboardOptions {
   readonly stalledAfterMs?: number;
 }
 
-export const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
+const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
   path: true,
   guards: 'opaque',
   decorators: 'opaque',
@@ -81,7 +81,7 @@ export interface ResolvedDashboardOptions {
   readonly stalledAfterMs: number;
 }
 
-/** @throws ConfigurationError when the page would be open to everybody, or an option makes no sense. */
+/** @throws ConfigurationError for a missing guard or an invalid option. */
 export function resolveDashboardOptions(options: OutboxDashboardOptions): ResolvedDashboardOptions {
   warnAboutUnknownOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
   refuseWithoutGuard(options);
@@ -125,7 +125,7 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions): Resolv
   };
 }
 
-/** Nobody can tell later that a page was left open; so it is not there at all. */
+/** Fails at startup, because an unprotected dashboard could go unnoticed. */
 function refuseWithoutGuard({ guards = [], path }: OutboxDashboardOptions): void {
   const environment = process.env.NODE_ENV;
   if (guards.length > 0 || WITHOUT_GUARD.has(environment)) return;

@@ -2,7 +2,7 @@ import type { InboxBacklogService } from '../operations/health/inbox-backlog.ser
 import type { OutboxOperations } from '../operations/operations.js';
 import type { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
 
-/** What the dashboard shows and does is done by these; it has no way of its own to the tables. */
+/** The dashboard accesses the tables only through these services. */
 export interface DashboardServices extends OutboxOperations {
   /** Undefined in an application without an InboxModule. */
   readonly inbox:

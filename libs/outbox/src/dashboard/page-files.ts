@@ -9,12 +9,12 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml; charset=utf-8',
 };
 
-export interface Asset {
+interface Asset {
   readonly contentType: string;
   readonly text: string;
 }
 
-/** The files of the page, read once; what is not among them is not served, whatever a request names. */
+/** The page's files, loaded once. A request can never name another file on the disk. */
 export class PageFiles {
   private readonly html = readFileSync(new URL('index.html', FOLDER), 'utf8');
   private readonly assets = new Map<string, Asset>(

@@ -4,8 +4,8 @@ import { describeError } from '../core/support/errors/describe-error.js';
 import { runDetached } from '../core/support/runtime/detached.js';
 import type { ReplayFilter, ReplayService } from '../operations/replay/replay.service.js';
 
-/** A replay that somebody started from the page. */
-export interface ReplayProgress {
+/** The progress of a replay that was started from the dashboard. */
+interface ReplayProgress {
   readonly by: string;
   readonly reason: string;
   readonly queued: number;
@@ -15,8 +15,8 @@ export interface ReplayProgress {
 }
 
 /**
- * Replays longer than a request lasts, one at a time. It dies with the process; what was queued until then is sent, and the
- * record of the operation says how much that was.
+ * Runs one replay at a time in the background. If the process ends, the events queued so far are still sent, and the
+ * audit log has their number.
  */
 export class ReplayRun implements OnApplicationShutdown {
   private progress: ReplayProgress | undefined;
@@ -30,7 +30,7 @@ export class ReplayRun implements OnApplicationShutdown {
   }
 
   /**
-   * @returns as soon as the first part is queued.
+   * @returns as soon as the first batch is queued.
    * @throws ConflictException while another one runs; ConfigurationError as ReplayService does, and nothing is queued then.
    */
   async start(
@@ -45,7 +45,7 @@ export class ReplayRun implements OnApplicationShutdown {
     let progress: ReplayProgress = { ...change, queued: 0, total: 0, state: 'running', error: undefined };
     const update = (changes: Partial<ReplayProgress>): void => {
       progress = { ...progress, ...changes };
-      // One that selected nothing was none.
+      // A replay that matched nothing is not shown.
       if (progress.total > 0) this.progress = progress;
     };
     let onFirst: () => void = () => undefined;
@@ -59,7 +59,7 @@ export class ReplayRun implements OnApplicationShutdown {
     const replay = runDetached(() => this.replays.replay(filter, change, { ...limits, signal, onProgress })).then(
       (queued) => update({ queued, state: signal.aborted ? 'stopped' : 'done' }),
       (error: unknown) => {
-        // Before the first part it is the answer to the request.
+        // An error before the first batch fails the request.
         if (progress.queued === 0) throw error;
         update({ state: 'failed', error: describeError(error) });
       },
@@ -67,12 +67,12 @@ export class ReplayRun implements OnApplicationShutdown {
     this.running = replay.finally(() => {
       this.running = undefined;
     });
-    this.running.catch(() => undefined); // whoever waits for `replay` below gets it
+    this.running.catch(() => undefined); // the race below reports the rejection
     await Promise.race([first, replay]);
     return progress;
   }
 
-  /** Ends it after the part that is being queued. @returns false when none runs. */
+  /** Stops the replay after the current batch. @returns false if none is running. */
   stop(): boolean {
     this.stopping.abort();
     return this.running !== undefined;
@@ -80,7 +80,7 @@ export class ReplayRun implements OnApplicationShutdown {
 
   async onApplicationShutdown(): Promise<void> {
     this.stopping.abort();
-    // Its failure was told to whoever started it.
+    // `start()` has already reported a failure.
     await this.running?.catch(() => undefined);
   }
 }

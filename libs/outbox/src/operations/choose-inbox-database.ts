@@ -36,13 +36,13 @@ export interface InboxDatabase {
   readonly backlog: InboxBacklogStore;
   /** Undefined on SQLite, which has neither sequences nor row-level security. */
   readonly recovery?: TableRecovery;
-  /** Quoted name of the table, by which two inboxes are told apart. */
+  /** The quoted table name, which identifies the inbox. */
   readonly table: string;
 }
 
 const SQLITE_TYPES: ReadonlySet<string> = new Set(['better-sqlite3', 'sqlite', 'sqljs']);
 
-/** @throws ConfigurationError for a database that has no inbox yet, or an option that it has no use for. */
+/** @throws ConfigurationError for an unsupported database, or an option that does not apply to it. */
 export function inboxDatabaseOf(
   dataSource: DataSource,
   options: InboxSchemaOptions,

@@ -7,7 +7,7 @@ import { waitFor } from '../core/support/runtime/wait.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 import type { UnfinishedDelivery } from './test-store.js';
 
-/** Between two rounds of which the first could not do anything, in ms: a dispatcher leaves an unreachable destination alone. */
+/** The pause after a round that claimed nothing, as happens while a destination is unreachable. */
 const ROUND_WAIT_MS = 20;
 /** Most deliveries that a message lists. */
 const SHOWN_DELIVERIES = 20;
@@ -66,7 +66,7 @@ export async function drain(app: INestApplicationContext, options: DrainOptions 
   }
 }
 
-/** Of the others nothing becomes by itself. */
+/** Deliveries in other states do not advance when retries are made due. */
 function isRetried({ state }: UnfinishedDelivery): boolean {
   return state === 'waiting' || state === 'due' || state === 'unreachable';
 }

@@ -120,7 +120,7 @@ export async function emittedEvents(
  */
 export type PayloadMatch<T extends object> = { readonly [Property in keyof T]?: unknown };
 
-/** Whether `actual`, a JSON value, has at least what `expected` says. */
+/** Whether the JSON value `actual` has every property of `expected`. */
 export function matchesPayload(actual: unknown, expected: unknown): boolean {
   const wanted = asJson(expected);
   if (typeof wanted !== 'object' || wanted === null) return Object.is(actual, wanted);
@@ -132,7 +132,7 @@ export function matchesPayload(actual: unknown, expected: unknown): boolean {
   );
 }
 
-/** As JSON.stringify takes a value. */
+/** Applies `toJSON()`, as JSON.stringify does. */
 function asJson(value: unknown): unknown {
   const hasJson = typeof value === 'object' && value !== null && 'toJSON' in value;
   return hasJson && typeof value.toJSON === 'function' ? value.toJSON() : value;

@@ -98,7 +98,8 @@ export class FaultyTransport<T extends Transport> implements Transport {
     return batch.map((event, index) => {
       const planned = plan[index];
       const actual = outcomeByEvent.get(event);
-      // Only what the destination took has an acknowledgement to lose; what a transport left out is for the dispatcher to see.
+      // Only a delivered event has an acknowledgement to lose. A missing outcome is passed on for the dispatcher to
+      // detect.
       if (planned === undefined || (planned === LOST && actual?.kind !== 'delivered')) return actual as PublishOutcome;
       return planned;
     });
@@ -126,7 +127,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
     for (let added = 0; added < count; added += 1) this.#faults.push(fault);
   }
 
-  /** The outcome of each event that does not go its usual way. */
+  /** The injected outcome of each event; undefined if it is published normally. */
   #plan(batch: readonly OutgoingEvent[]): (PublishOutcome | undefined)[] {
     const failedKeys = new Set<string>();
     return batch.map(({ envelope }) => {

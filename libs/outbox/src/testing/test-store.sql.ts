@@ -39,8 +39,8 @@ order by d.id`;
 }
 
 /**
- * Ends every wait for a retry and every pause of a destination that could not be reached. Locks those rows; leases, ages and attempts stay
- * as they are. Reads the whole queue: for tests. Answers one row, `moved`: how many deliveries waited.
+ * Makes every retry and every circuit breaker's probe due. Leases, ages and attempts do not change. Reads the whole
+ * queue and locks the changed rows. Returns one row with the number of deliveries that were `moved`.
  */
 export function makeRetriesDueSql(names: OutboxNames): string {
   return `with reachable as (
@@ -66,8 +66,8 @@ update ${names.destination} ${ended}`;
 }
 
 /**
- * Empties log, queue, archive, counters and the record of changes by hand; what is known of destinations and lanes stays, but no
- * destination counts as unreachable any more. Locks what it deletes: for tests. Answers one row, `events`: how many there were.
+ * Empties the log, queue, archive, counters and audit log, and closes all circuit breakers. The rows of destinations
+ * and lanes stay. Locks what it deletes. Returns one row with the number of `events`.
  */
 export function clearOutboxSql(names: OutboxNames): string {
   return `with queue as (delete from ${names.delivery}),

@@ -56,7 +56,7 @@ interface EventRow {
   readonly deliver_at?: string;
 }
 
-/** What tests of applications see of their outbox and change in it. */
+/** The database access of the test helpers. */
 export class PostgresTestStore {
   constructor(
     private readonly client: SqlClient,

@@ -92,7 +92,7 @@ async function discard(call: Invocation<Change>): Promise<CommandResult> {
   });
 }
 
-/** @throws UsageError when that would be everything; Failure when it is nothing. */
+/** @throws UsageError without a filter or --all; Failure if nothing matches. */
 async function selectForChange({ session, options, args }: Invocation<Change>): Promise<{
   readonly filter: DeadLetterFilter;
   readonly confirmedIds: readonly string[];
@@ -109,7 +109,7 @@ async function selectForChange({ session, options, args }: Invocation<Change>): 
   return { filter, confirmedIds, deadLetters: services.deadLetters };
 }
 
-export function deadLetterTable(letters: readonly DeadLetter[], total: number): string {
+function deadLetterTable(letters: readonly DeadLetter[], total: number): string {
   if (letters.length === 0) return 'No dead letters.';
   const shown = table(letters, [
     ['id', ({ id }) => id],
@@ -131,7 +131,7 @@ export function deadLetterTable(letters: readonly DeadLetter[], total: number): 
 
 type Details = Omit<DeadLetterDetails, 'headers' | 'payload'> & Partial<Pick<DeadLetterDetails, 'headers' | 'payload'>>;
 
-export function deadLetterDetails(letter: Details): string {
+function deadLetterDetails(letter: Details): string {
   const { headers, payload, history } = letter;
   const shown = keyValueList([
     ['id', letter.id],

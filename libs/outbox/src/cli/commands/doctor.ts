@@ -47,7 +47,7 @@ async function runDoctor({ session, options }: Invocation<DoctorOptions>): Promi
   return { data: { isWrong: hasProblem, findings }, text: formatFindings(findings), hasProblem };
 }
 
-/** A configuration that contradicts itself is a finding too; the checks go on with what the database says alone. */
+/** An invalid configuration becomes a finding, and the checks continue with the database alone. */
 async function findingsOf(session: Session, debezium?: DebeziumSettings): Promise<readonly Finding[]> {
   const configurationProblems: Finding[] = [];
   const resolveOrReport = <T>(read: () => T): T | undefined => {
@@ -83,7 +83,7 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     inboxOptions && examinedInbox(await session.inboxDatabase(), inboxOptions),
     debezium,
   );
-  // Of the application, not of this command.
+  // Check the application's pool size, not that of the CLI's connection.
   const checked = await diagnose({
     ...examined,
     applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),

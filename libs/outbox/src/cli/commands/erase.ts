@@ -18,7 +18,7 @@ interface EraseOptions extends RecordedChangeOptions {
   readonly includeCaused?: boolean;
 }
 
-/** A side is undefined if the database or the configuration does not have it. */
+/** The outbox or inbox is undefined if the database or the configuration does not have it. */
 interface Erased {
   readonly outbox: ErasedEvents | undefined;
   readonly inbox: InboxErasureResult | undefined;

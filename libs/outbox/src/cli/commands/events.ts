@@ -114,12 +114,7 @@ type DiscardOptions = Omit<PendingFilter, 'eventIds'> & RecordedChangeOptions;
 const IN_FLIGHT_ADVICE = 'Run the command again after the attempt, or pause the destination first.';
 
 /** `outbox events discard`. It discards only the events that were counted for the prompt. */
-export async function discardEvents({
-  session,
-  options,
-  args,
-  terminal,
-}: Invocation<DiscardOptions>): Promise<CommandResult> {
+async function discardEvents({ session, options, args, terminal }: Invocation<DiscardOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const filter = filterOf(PENDING_FILTER, options, args);
   if (Object.keys(filter).length === 0) {

@@ -36,7 +36,7 @@ async function parked({
   const { failed } = await session.inbox();
   const messages = await failed.list(filterOf(PARKED_FILTER, options), options.limit);
   return {
-    // The message itself may be confidential, and is in the table.
+    // Omit the body and headers, which may be confidential.
     data: { parked: messages.map(({ body, headers, ...rest }) => ({ ...rest, bytes: body.length })) },
     text: messages.length === 0 ? 'No parked messages.' : parkedTable(messages),
   };
@@ -90,7 +90,7 @@ async function discard(call: Invocation<InboxChange>): Promise<CommandResult> {
   });
 }
 
-/** @throws UsageError when that would be everything; Failure when it is nothing. */
+/** @throws UsageError without a filter or --all; Failure if nothing matches. */
 async function selectForChange({ session, options, args }: Invocation<InboxChange>): Promise<{
   readonly filter: ParkedMessageFilter;
   readonly messages: readonly ParkedMessage[];
@@ -100,7 +100,7 @@ async function selectForChange({ session, options, args }: Invocation<InboxChang
   const { failed } = await session.inbox();
   const messages = await failed.list(given, MAX_SELECTED);
   if (messages.length === 0) throw new Failure('no parked message matches. Nothing was changed.');
-  // Those that were counted, and none that is parked while somebody thinks about the answer.
+  // Select by id, so that messages parked during the prompt are not changed.
   return { filter: { ids: messages.map(({ id }) => id) }, messages };
 }
 

@@ -7,7 +7,7 @@ import { addCommand, type CommandContext, type CommandResult, type Invocation } 
 import { formatTime, pluralize, table } from '../print/format.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 
-/** As many as the service shows at once. */
+/** The largest limit that `BlockedKeyService.list()` accepts. */
 const MAX_SELECTED = 10_000;
 
 export function addKeys(cli: CommandContext): void {

@@ -85,7 +85,7 @@ function databaseProblem(database: string): CommandResult {
   return { data, text: `Events cannot be delivered: ${database}`, hasProblem: true };
 }
 
-/** Undefined while events are polled, and nothing is left that holds WAL back. */
+/** Undefined in `poll` mode, unless a replication slot still retains WAL. */
 function activeRelayHealth(state: RelayState): RelayHealth | undefined {
   return state.relay === 'poll' && state.slot === undefined ? undefined : relayHealthOf(state);
 }
@@ -146,7 +146,7 @@ function formatStatus(rows: readonly DestinationStatus[]): string {
   return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(printable).join('\n')}`;
 }
 
-/** What the table has no room for. */
+/** The details that are printed below the table. */
 function remarksOn({ destination, pause, conditions, reasons, lastError }: DestinationStatus): string[] {
   const failing = reasons[conditions.indexOf('undecided')] ?? reasons[conditions.indexOf('failing')];
   const endpoints = reasons[conditions.indexOf('endpoints')];

@@ -9,10 +9,9 @@ const POOL_SIZE = 2;
 const ADDRESS = new Set(['replication', 'connectionString', 'stream', 'host', 'port', 'database']);
 
 /**
- * A connection of the command line's own, to where the application connects. What an application may do at its start,
- * synchronising and migrating, is switched off: `outbox status` changes nothing.
+ * Connects to the application's database without synchronizing or migrating it.
  *
- * @throws Failure when the database does not answer.
+ * @throws Failure if the database is unreachable.
  */
 export async function connect(options: DataSourceOptions): Promise<DataSource> {
   const isPostgres = options.type === 'postgres';
@@ -32,7 +31,7 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
       connectTimeoutMS: options.connectTimeoutMS ?? CONNECT_TIMEOUT_MS,
       installExtensions: false,
     }),
-  } as DataSourceOptions); // the options of one kind of database, with what all kinds have set anew
+  } as DataSourceOptions); // the overrides are valid for every database type
   try {
     return await dataSource.initialize();
   } catch (error) {
@@ -43,7 +42,7 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
   }
 }
 
-/** Where that is, without user and password. */
+/** Omits the user and the password. */
 function describeAddress(options: DataSourceOptions): string {
   if (options.type !== 'postgres') return `the database (${options.type})`;
   const { url, host = 'localhost', port = 5432, database } = options;
@@ -52,7 +51,7 @@ function describeAddress(options: DataSourceOptions): string {
     const { host: place, pathname } = new URL(url);
     return `PostgreSQL at ${place}, database ${JSON.stringify(decodeURIComponent(pathname.slice(1)))},`;
   } catch {
-    return 'PostgreSQL'; // no URL: pg has said so
+    return 'PostgreSQL'; // the error from pg already reports the invalid URL
   }
 }
 

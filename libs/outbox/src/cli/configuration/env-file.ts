@@ -5,7 +5,7 @@ import type { DataSourceOptions } from 'typeorm';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { UsageError } from '../cli-error.js';
 
-export type Variables = Readonly<Record<string, string | undefined>>;
+type Variables = Readonly<Record<string, string | undefined>>;
 
 /** The variables of `file`, or of `.env` if it exists. @throws UsageError when the file cannot be read. */
 export function readEnvFile(file: string | undefined, workingDirectory: string): Variables {

@@ -17,7 +17,7 @@ const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
 /**
  * The configuration of the file, or of `outbox.config.{js,mjs,cjs}` in the working directory; undefined when there is none.
  *
- * @throws UsageError for a file that is not there, does not load, or says something else.
+ * @throws UsageError for a file that is missing, fails to load or has invalid exports.
  */
 export async function loadConfig(
   { config: file, dotenv }: { readonly config?: string; readonly dotenv?: string },
@@ -105,7 +105,7 @@ function checked(given: unknown, path: string): OutboxConfig {
 type Exports = Readonly<Record<string, unknown>>;
 
 /** Imports JavaScript, or TypeScript with decorators and the path aliases of its `tsconfig.json`. */
-export async function importFile(path: string, query = ''): Promise<Exports> {
+async function importFile(path: string, query = ''): Promise<Exports> {
   if (!/\.[cm]?ts$/.test(path)) return import(pathToFileURL(path).href + query);
   const { createJiti } = await import('jiti');
   const options = { fsCache: false, interopDefault: false, tsconfigPaths: true };
@@ -131,7 +131,7 @@ function compileDecorators(source: string, directory: string): string {
 }
 
 /** Evaluates the file again, with the CommonJS and TypeScript modules of the project. Node cannot reload other ES modules. */
-export function importFileAgain(path: string): Promise<Exports> {
+function importFileAgain(path: string): Promise<Exports> {
   const { cache } = createRequire(path);
   for (const name of Object.keys(cache)) if (!name.includes('node_modules')) delete cache[name];
   return importFile(path, `?${randomUUID()}`);

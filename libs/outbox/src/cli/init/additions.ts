@@ -49,8 +49,8 @@ export function addToList(
 }
 
 /**
- * What stood on one line gets one line for each. Only the space between the elements is written anew: comments stay, and
- * what is inside of an element may be edited, too.
+ * Puts each element of a single-line list on its own line. Only the whitespace between elements is replaced, so
+ * comments and edits inside an element are preserved.
  */
 function spread(source: SourceText, list: ts.Node, elements: ts.NodeArray<ts.Node>, items: readonly string[]): void {
   const enclosing = [...source.spreadLists].filter(({ pos, end }) => pos < list.pos && list.end < end);

@@ -3,14 +3,14 @@ import { descendants, type SourceText } from './source-text.js';
 import type { Sources } from './sources.js';
 import { CannotEdit } from './steps.js';
 
-/** Options of a DataSource, as they stand in a source file. */
+/** The object literal with the options of a DataSource. */
 export interface DataSourceLiteral {
   readonly source: SourceText;
   readonly options: ts.ObjectLiteralExpression;
   readonly hasMigrations: boolean;
   /** Undefined also when the list is not an array literal of this file. */
   readonly migrations: ts.ArrayLiteralExpression | undefined;
-  /** Source text of `migrationsRun`; undefined when nothing is said. */
+  /** The source text of `migrationsRun`, if the option is set. */
   readonly migrationsRun: string | undefined;
 }
 

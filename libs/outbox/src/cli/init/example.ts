@@ -2,7 +2,7 @@ import type { Project } from './project.js';
 
 export const EXAMPLE_FOLDER = 'outbox-example';
 
-/** Source text of each file of the example, by its name: one fact, who states it, and who hears of it. */
+/** The example's source files by name: an event, a controller that emits it, a listener and their module. */
 export function exampleFiles({ isEsm }: Project): ReadonlyMap<string, string> {
   const extension = isEsm ? '.js' : '';
   return new Map(

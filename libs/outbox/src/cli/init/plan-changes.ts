@@ -9,18 +9,17 @@ import { importerOf, setUpModules } from './set-up-modules.js';
 import { readSources } from './sources.js';
 import { CannotEdit, type Step } from './steps.js';
 
-/** One file that is written. */
 export interface FileChange {
-  /** From the working directory. */
+  /** Relative to the working directory. */
   readonly path: string;
   /** Undefined for a new file. */
   readonly before: string | undefined;
   readonly after: string;
 }
 
-export interface PlannedChanges {
+interface PlannedChanges {
   readonly files: readonly FileChange[];
-  /** What is left to the user. */
+  /** The manual steps that remain. */
   readonly steps: readonly Step[];
   readonly migratedBy: MigrationSetup['migratedBy'];
   /** OutboxModule is added without retention. */
@@ -34,9 +33,9 @@ interface InitChoices {
 }
 
 /**
- * What makes an application of NestJS and TypeORM one with an outbox, as text. Nothing is written.
+ * Plans the edits that add an outbox to the application, without writing them.
  *
- * @throws UsageError or CannotEdit when it cannot be told where it belongs.
+ * @throws UsageError or CannotEdit if the code to edit cannot be identified.
  */
 export function planChanges(project: Project, { modulePath, example, retention }: InitChoices): PlannedChanges {
   const sources = readSources(loadTypeScript(project.directory), project, modulePath);

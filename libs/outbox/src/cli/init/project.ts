@@ -15,7 +15,7 @@ export interface Project {
   readonly scripts: readonly string[];
 }
 
-/** @throws UsageError when this is no NestJS application with TypeORM on PostgreSQL. */
+/** @throws UsageError unless this is a NestJS application with TypeORM on PostgreSQL. */
 export function readProject(directory: string): Project {
   const path = join(directory, 'package.json');
   if (!existsSync(path)) {
@@ -49,7 +49,7 @@ interface Manifest {
 
 function parsed(path: string): Manifest {
   try {
-    return JSON.parse(readFileSync(path, 'utf8')) as Manifest; // npm has read it before
+    return JSON.parse(readFileSync(path, 'utf8')) as Manifest; // npm has validated it
   } catch (error) {
     throw new UsageError(`${path} is not valid JSON. Fix it first.`, error);
   }
@@ -84,7 +84,7 @@ function ofOtherPackage(from: NodeJS.Require, name: string): NodeJS.Require | un
 function required(from: NodeJS.Require | undefined, name: string): TypeScript | undefined {
   try {
     const found = from?.(name) as Partial<TypeScript> | undefined;
-    return typeof found?.createSourceFile === 'function' ? (found as TypeScript) : undefined; // the compiler's own name
+    return typeof found?.createSourceFile === 'function' ? (found as TypeScript) : undefined; // only the compiler API has this function
   } catch {
     return undefined; // not installed
   }

@@ -6,7 +6,7 @@ import type { Setup, Step } from './steps.js';
 const FUNCTIONS = ['inboxMigrations', 'outboxMigrations'];
 
 export interface MigrationSetup extends Setup {
-  /** Who applies the migrations that are added; undefined when none are. */
+  /** Whether the added migrations run at startup or through TypeORM's CLI; undefined if none are added. */
   readonly migratedBy: 'start' | 'command' | undefined;
 }
 

@@ -125,13 +125,13 @@ function optional(instruction: string, code: string): Step {
 }
 
 /** `imports: [ … ]` of the root module; undefined when it has none yet. */
-export interface RootModule {
+interface RootModule {
   readonly options: ts.ObjectLiteralExpression;
   readonly imports: ts.ArrayLiteralExpression | undefined;
 }
 
 /** @throws CannotEdit unless the file has one module with a literal of options. */
-export function findRootModule(source: SourceText): RootModule {
+function findRootModule(source: SourceText): RootModule {
   const { compiler, tree, path } = source;
   const modules = tree.statements.filter(compiler.isClassDeclaration).flatMap((statement) => {
     const decorator = moduleDecorator(source, statement);
@@ -174,14 +174,14 @@ function importsOf(
 }
 
 /** The `currentManager` option for a transaction library. */
-export interface CurrentManagerOption extends Addition {
+interface CurrentManagerOption extends Addition {
   readonly library: string;
   /** What the user must check first. Undefined if the option can be written as it is. */
   readonly condition?: string;
 }
 
 /** One option for each transaction library of the project. */
-export function currentManagerOptions(project: Project, sources: readonly SourceText[]): CurrentManagerOption[] {
+function currentManagerOptions(project: Project, sources: readonly SourceText[]): CurrentManagerOption[] {
   const options: CurrentManagerOption[] = [];
   if (project.dependencies.has('typeorm-transactional')) {
     options.push({

@@ -2,7 +2,7 @@ import type ts from 'typescript';
 import type { TypeScript } from './project.js';
 import { CannotEdit } from './steps.js';
 
-/** One source file and what is to become of it. What is not edited stays as it is, to the byte. */
+/** A source file and its pending edits. All other text is preserved byte for byte. */
 export class SourceText {
   readonly tree: ts.SourceFile;
   readonly style: Style;
@@ -25,7 +25,7 @@ export class SourceText {
     this.refuseSyntaxErrors(this.before, 'cannot be read');
   }
 
-  /** Puts text, written in the style of this library, in the place of what stands there. */
+  /** Replaces a range. The new text is converted to the file's style. */
   replace(from: number, to: number, text: string): void {
     this.edits.push({ from, to, text });
   }
@@ -34,7 +34,7 @@ export class SourceText {
     this.edits.push(insertion(at, text));
   }
 
-  /** Names that the file needs from a module; those it has already are left alone. */
+  /** Names that the file already imports are skipped. */
   addImport(names: readonly string[], module: string): void {
     this.imports.set(module, [...new Set([...(this.imports.get(module) ?? []), ...names])]);
   }
@@ -53,7 +53,7 @@ export class SourceText {
     return text;
   }
 
-  /** Text of the line up to its first word. */
+  /** The indentation of the line that contains this position. */
   indentAt(position: number): string {
     const lineStart = this.before.lastIndexOf('\n', position - 1) + 1;
     return /^[ \t]*/.exec(this.before.slice(lineStart))?.[0] ?? '';
@@ -72,25 +72,25 @@ export class SourceText {
   }
 }
 
-/** Puts a text in the place of what stands there. */
-export interface Edit {
+/** Replaces a range of the source text. */
+interface Edit {
   readonly from: number;
   readonly to: number;
   readonly text: string;
 }
 
-export function insertion(at: number, text: string): Edit {
+function insertion(at: number, text: string): Edit {
   return { from: at, to: at, text };
 }
 
-/** How a file is written, so that what is added to it does not stand out. */
-export interface Style {
+/** The formatting of a file, which added code follows. */
+interface Style {
   readonly indent: string;
-  /** Rewrites text with two spaces, single quotes, semicolons and line feeds. */
+  /** Converts single quotes, semicolons and line feeds to the file's conventions. */
   write(text: string): string;
 }
 
-export function styleOf(source: string): Style {
+function styleOf(source: string): Style {
   const indent = /^(\t+| +)\S/m.exec(source)?.[1] ?? '  ';
   const [firstImport = ''] = /^import .*$/m.exec(source) ?? [];
   const quote = firstImport.includes('"') ? '"' : "'";
@@ -104,11 +104,11 @@ export function styleOf(source: string): Style {
 }
 
 /**
- * Imports these names, unless they are; into the import of the same module where there is one.
+ * Imports the names that are missing, extending an existing import of the module if there is one.
  *
- * @throws CannotEdit when the file has a name for something else.
+ * @throws CannotEdit if the file already uses one of the names.
  */
-export function importEdit(file: SourceText, names: readonly string[], module: string): Edit | undefined {
+function importEdit(file: SourceText, names: readonly string[], module: string): Edit | undefined {
   const { compiler, tree, path } = file;
   const imports = tree.statements.filter(compiler.isImportDeclaration);
   const bindings = imports.flatMap((statement) => namedBindings(file, statement, module) ?? [])[0];

@@ -15,7 +15,7 @@ const DATA_SOURCE_ARGUMENT = /(?:^|\s)(?:-d|--dataSource)[\s=]+["']?([^\s"']+)/g
 
 export interface Sources {
   readonly rootModule: SourceText;
-  /** All that may have to do with the outbox or a DataSource, the root module among them. */
+  /** The files that may concern the outbox or a DataSource, including the root module. */
   readonly all: readonly SourceText[];
   /** Those of `all` that are outside the root module's folder, where TypeORM's CLI may have its DataSource. */
   readonly outside: readonly SourceText[];

@@ -5,7 +5,7 @@ interface Line {
   readonly text: string;
 }
 
-/** What becomes of a text, line by line, with two lines around each change. A new file is all plus. */
+/** A line diff with two lines of context. Every line of a new file is an addition. */
 export function diff(path: string, before: string | undefined, after: string): string {
   const lines =
     before === undefined ? linesOf(after).map((text) => plus(text)) : compare(linesOf(before), linesOf(after));

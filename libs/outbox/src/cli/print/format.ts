@@ -1,10 +1,9 @@
-/** One column: its title, and its text of each row. */
 export type Column<Row> = readonly [title: string, cell: (row: Row) => string | number | undefined];
 
 const MAX_CELL_WIDTH = 60;
 const CONTROL = /\p{Cc}+/gu;
 
-/** Columns as wide as what is in them; a long text is cut, and control characters, which a terminal would obey, are blanks. */
+/** Aligns the columns, truncates long cells and replaces control characters. */
 export function table<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string {
   const cells = rows.map((row) => columns.map(([, cell]) => cellText(cell(row))));
   const lines = [columns.map(([title]) => title), ...cells];
@@ -25,7 +24,7 @@ export function unlessEmpty<Row>(rows: readonly Row[], column: Column<Row>): Col
   return rows.some((row) => cell(row) !== undefined) ? [column] : [];
 }
 
-/** Names and values below each other, the names as wide as the widest. */
+/** One aligned line for each entry that has a value. */
 export function keyValueList(
   entries: readonly (readonly [name: string, value: string | number | undefined])[],
 ): string {
@@ -34,7 +33,7 @@ export function keyValueList(
   return shown.map(([name, value]) => `${name.padEnd(width)}  ${printable(String(value))}`).join('\n');
 }
 
-/** Text of others, fit for a terminal. */
+/** Replaces control characters, so that untrusted text cannot send commands to the terminal. */
 export function printable(text: string): string {
   return text.replaceAll(CONTROL, ' ');
 }
@@ -57,7 +56,7 @@ export function formatTime(moment: Date | undefined): string | undefined {
     .replace(/\.\d+Z$/, 'Z');
 }
 
-/** One document; times as ISO 8601, whole numbers beyond 2^53 as text, a Map as an object. */
+/** Serializes a Date as ISO 8601, a bigint as a string and a Map as an object. */
 export function toJson(data: unknown): string {
   return `${JSON.stringify(data, jsonReplacer, 2)}\n`;
 }

@@ -2,7 +2,7 @@ import { parseTimestamp } from '../event/declared-dates.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { CONDITIONS, ConditionType } from './filters.js';
 
-export const ROW_ID = /^\d{1,19}$/;
+const ROW_ID = /^\d{1,19}$/;
 export const EVENT_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 interface ValueType {

@@ -1,6 +1,6 @@
 export type ConditionType = 'text' | 'time' | 'eventId' | 'eventIds' | 'rowIds';
 
-export interface Condition {
+interface Condition {
   readonly type: ConditionType;
   /** A column of the delivery `d` or the event `e`. Without one, the statement supplies the predicate. */
   readonly column?: string;

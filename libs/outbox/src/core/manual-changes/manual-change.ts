@@ -27,17 +27,17 @@ export interface ChangedDeliveries {
   readonly destinations: readonly string[];
 }
 
-/** What the reader of the WAL does without being asked. */
+/** Attributes an automatic change to the WAL relay. */
 export function byTheRelay(reason: string): ManualChange {
   return { by: 'the relay', reason };
 }
 
-/** The values of `record-operation`: who, why, and what was asked for. */
+/** The actor, reason and details of an audit entry, as positional values. */
 export function operationValues({ by, reason }: ManualChange, details: object): readonly [string, string, string] {
   return [by, reason, JSON.stringify(details)];
 }
 
-/** From rows of a destination and its count each. */
+/** Sums rows that each have a `destination` and a `count`. */
 export function changedIn(rows: readonly { readonly [column: string]: unknown }[]): ChangedDeliveries {
   return {
     count: rows.reduce((sum, { count }) => sum + Number(count), 0),
@@ -45,7 +45,7 @@ export function changedIn(rows: readonly { readonly [column: string]: unknown }[
   };
 }
 
-/** @throws ConfigurationError when nobody could tell later who changed something, and why. */
+/** @throws ConfigurationError unless the change has an operator and a reason for the audit log. */
 export function checkChange(action: string, change: ManualChange): void {
   checkText(action, 'by', 'who makes the change', change?.by, LONGEST_NAME);
   checkText(action, 'reason', 'why the change is made', change?.reason, LONGEST_REASON);

@@ -6,7 +6,7 @@ import { Replies } from './replies.js';
 
 const LONGEST_LIST = 100;
 
-/** Aggregates that wait, and letting them go on. */
+/** Lists and releases blocked aggregates. */
 export class BlockedKeyController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,

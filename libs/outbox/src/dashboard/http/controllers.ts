@@ -40,7 +40,7 @@ const ENHANCERS: readonly unknown[] = [GUARDS_METADATA, INTERCEPTORS_METADATA, P
 
 type Guards = readonly (Type<CanActivate> | CanActivate)[];
 
-/** Classes of their own for each mount, because the path and the guards of a controller are written on its class. */
+/** Creates subclasses for each mount, because Nest stores a controller's path and guards on its class. */
 export function controllersAt(path: string, guards: Guards, decorators: readonly ClassDecorator[]): Type[] {
   return [
     // A link to the page may be followed from anywhere.
@@ -64,7 +64,7 @@ function mounted(base: Type, path: string, guards: Guards, decorators: readonly 
 }
 
 /** Decorates a new subclass and copies the metadata to its routes, because many guards read only the method's. */
-export function decorateController(controller: Type, decorators: readonly ClassDecorator[]): void {
+function decorateController(controller: Type, decorators: readonly ClassDecorator[]): void {
   for (const decorate of decorators) decorate(controller);
   const keys = Reflect.getOwnMetadataKeys(controller).filter((key) => !ENHANCERS.includes(key));
   const base = Object.getPrototypeOf(controller.prototype);
@@ -86,8 +86,8 @@ function copyMetadata(keys: readonly unknown[], from: object, to: object): void 
   for (const key of keys) Reflect.defineMetadata(key, Reflect.getMetadata(key, from), to);
 }
 
-/** What a service refuses to do is the request's fault here, and its reason is for whoever sits before the page. */
-export class HttpErrorInterceptor implements NestInterceptor {
+/** Converts a service's validation error to status 400, and a read-only database to 503. */
+class HttpErrorInterceptor implements NestInterceptor {
   intercept(_context: ExecutionContext, next: CallHandler): Observable<unknown> {
     return next.handle().pipe(catchError((error: unknown) => throwError(() => asResponse(error))));
   }

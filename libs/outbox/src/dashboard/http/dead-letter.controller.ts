@@ -12,7 +12,7 @@ const PAGE_SIZE = 50;
 const LARGEST_PAGE = 200;
 const MAX_CHANGED = 1_000_000_000;
 
-/** What was given up. A list holds no payloads; one is sent when it is asked for by its id. */
+/** Lists, redrives and discards dead letters. A payload is sent only when it is requested by id. */
 export class DeadLetterController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,
@@ -30,7 +30,7 @@ export class DeadLetterController {
     this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
   }
 
-  /** What a change with this filter would reach. A body, because a list of ids has no room in an address. */
+  /** Previews a change. It is a POST because a list of ids may not fit in a URL. */
   @Post('count')
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = Fields.ofFilter(body, DEAD_LETTER_FILTER).filter(DEAD_LETTER_FILTER);

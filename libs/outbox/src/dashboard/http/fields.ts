@@ -14,16 +14,16 @@ import { OPTIONS } from '../dashboard-services.js';
 const LONGEST_TEXT = 255;
 const MOST_IDS = 1000;
 
-/** The fields of every change; `by` only where the application does not know who asks. */
+/** The fields of every change. `by` is used only without the `operator` option. */
 export const CHANGE = ['by', 'reason'] as const;
 
 type AnyFilter = DeadLetterFilter & EventFilter & ReplayFilter & ParkedMessageFilter;
 
-/** The fields of a body or query that was sent; each is read once, as what it must be. */
+/** Validates and reads the fields of a request body or query string. */
 export class Fields {
   private constructor(private readonly values: Readonly<Record<string, unknown>>) {}
 
-  /** @throws BadRequestException for what is no object, and for a field that is not known: a typing error must not widen a filter. */
+  /** @throws BadRequestException for a non-object or an unknown field, because a typo must not widen a filter. */
   static of(given: unknown, known: readonly string[]): Fields {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {
       throw new BadRequestException('Send a JSON object, with content-type application/json.');
@@ -45,7 +45,7 @@ export class Fields {
     return fields;
   }
 
-  /** A text, without blanks around it; undefined when it is missing or empty. */
+  /** Returns the trimmed text, or undefined if it is missing or empty. */
   text(name: string, longest = LONGEST_TEXT): string | undefined {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
@@ -72,7 +72,7 @@ export class Fields {
     return ids;
   }
 
-  /** Also from a query, where a number is text. */
+  /** Also accepts a string, as sent in a query. */
   wholeNumber(name: string, min: number, max: number): number | undefined {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
@@ -120,12 +120,12 @@ function parsed<Value>(name: string, parse: () => Value): Value {
   }
 }
 
-/** Says who changes something, and why. */
+/** Determines the operator and reason for the audit log. */
 @Injectable()
 export class Operator {
   constructor(@Inject(OPTIONS) private readonly options: ResolvedDashboardOptions) {}
 
-  /** The name by which this request is known; undefined where the page has to ask. */
+  /** Undefined without the `operator` option; the page then prompts for a name. */
   nameOf(request: unknown): string | undefined {
     const { operator } = this.options;
     if (operator === undefined) return undefined;

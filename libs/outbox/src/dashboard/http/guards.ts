@@ -12,16 +12,15 @@ import { OPTIONS } from '../dashboard-services.js';
 import { PageController } from './page.controller.js';
 import type { Replies } from './replies.js';
 
-/** The part of a request that both platforms have. */
+/** The part of a request that Express and Fastify share. */
 interface Incoming {
   readonly method: string;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
 }
 
 /**
- * Lets the page's own requests through only: a browser takes the cookies or the password of whoever is on call to any request
- * that another site makes. No form can set the header or the content type, and a script of another origin that sets them is
- * told apart by what the browser says of it, even where the application answers its preflight.
+ * Prevents cross-site request forgery. A form cannot set the required header or content type. A cross-origin script
+ * that sets them is recognized by Sec-Fetch-Site or Origin, even if the application allows its preflight.
  */
 @Injectable()
 export class SameOriginGuard implements CanActivate {

@@ -9,7 +9,7 @@ import { ReplayRun } from '../replay-run.js';
 import { Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
-/** What is read again and again while the page is open. */
+/** The routes that an open page polls. */
 export class OverviewController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,

@@ -5,7 +5,7 @@ import { OPTIONS } from '../dashboard-services.js';
 import { PageFiles } from '../page-files.js';
 import { Replies } from './replies.js';
 
-/** The page and its files. They hold no data, but whoever may not see the data need not see the page either. */
+/** Serves the page and its assets. They contain no data, but have the application's guards too. */
 export class PageController {
   constructor(
     @Inject(PageFiles) private readonly files: PageFiles,

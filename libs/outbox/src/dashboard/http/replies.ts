@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 
-/** Own files only, no inline code, no frame around it, nowhere to send anything. */
+/** Allows only the dashboard's own files and API, and forbids inline code, framing and form submission. */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -22,8 +22,8 @@ const HEADERS = {
 } as const;
 
 /**
- * Sends answers through the platform's adapter, so that an interceptor of the application which wraps every answer does not
- * take the page apart. Guards, pipes, filters and interceptors run all the same.
+ * Responds through the HTTP adapter, so that an application interceptor that wraps every response cannot break the
+ * page. Guards, pipes, filters and interceptors still run.
  */
 @Injectable()
 export class Replies {

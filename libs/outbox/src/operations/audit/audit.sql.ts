@@ -1,7 +1,7 @@
 import { APPLICATION_CANCEL } from '../../core/database/cancellations.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
-/** The newest changes by hand, at most $1. Locks nothing. */
+/** The newest $1 operator actions. Locks nothing. */
 export function listOperationsSql(names: OutboxNames): string {
   return `select id, at, action, reason, details, affected, actor as by from ${names.operation}
 where action <> ${APPLICATION_CANCEL} order by id desc limit $1`;
@@ -12,7 +12,7 @@ export function listInboxOperationsSql({ audit }: InboxNames): string {
   return `select id, at, actor, action, reason, details, affected from ${audit} order by id desc limit $1`;
 }
 
-/** Records a change that is about to start: $1 who, $2 why, $3 action, $4 details. One row. */
+/** Records a change that is about to start: $1 actor, $2 reason, $3 action, $4 details. One row. */
 export function beginInboxOperationSql({ audit }: InboxNames): string {
   return `insert into ${audit} (actor, reason, action, details, affected) values ($1, $2, $3, $4, 0) returning id`;
 }

@@ -14,7 +14,7 @@ interface InboxChange extends Partial<ManualChange> {
 
 type Warn = (text: string) => void;
 
-/** No such table, no grant. */
+/** The SQLSTATEs undefined_table and insufficient_privilege. */
 const UNAVAILABLE: ReadonlySet<string | undefined> = new Set(['42P01', '42501']);
 
 /** Redrives and discards of parked messages. A missing table or grant causes a warning and blocks nothing. */

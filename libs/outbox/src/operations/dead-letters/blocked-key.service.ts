@@ -43,7 +43,7 @@ export class BlockedKeyService {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    /** Told the name of a destination that has work again. */
+    /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {}
 

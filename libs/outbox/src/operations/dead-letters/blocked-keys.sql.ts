@@ -11,7 +11,7 @@ const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
 
 /**
  * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
- * one. Rides `…_holding` and `…_lane`. Locks nothing.
+ * one. Uses `…_holding` and `…_lane`. Locks nothing.
  */
 export function listBlockedKeysSql(names: OutboxNames): string {
   const p = LIST_BLOCKED.placeholders;

@@ -17,7 +17,7 @@ import {
 } from './dead-letter-store.js';
 
 const MAX_LISTED = 10_000;
-/** PostgreSQL's largest integer: no limit. */
+/** PostgreSQL's largest integer. */
 const NO_LIMIT = 2_147_483_647;
 
 /** Limits the size and rate of a redrive. */
@@ -32,7 +32,7 @@ export interface RedriveOptions extends Confirmed {
 export class DeadLetterService {
   constructor(
     private readonly store: PostgresDeadLetterStore,
-    /** Told the name of a destination that has work again. */
+    /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {}
 

@@ -34,20 +34,20 @@ from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}`;
 }
 
-/** Their ids, oldest first. Locks nothing. */
+/** The ids of the matching dead letters, oldest first. Locks nothing. */
 export function listDeadLetterIdsSql(names: OutboxNames): string {
   return `select d.id::text from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED} order by d.id`;
 }
 
-/** When the oldest of their events was emitted; null if there is none. Locks nothing. */
+/** The earliest emit time of the matching dead letters; null if there are none. Locks nothing. */
 export function oldestDeadLetterSql(names: OutboxNames): string {
   return `select min(least(e.created_at, d.created_at)) as oldest
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}`;
 }
 
-/** Dead letter $1 with its event and what was tried. Locks nothing; zero rows mean that it is none, or none any more. */
+/** Dead letter $1 with its event and history. Locks nothing; zero rows mean that it does not exist. */
 export function showDeadLetterSql(names: OutboxNames): string {
   return `select ${COLUMNS}, d.history, d.redrives,
   (select count(*) from ${names.delivery} f

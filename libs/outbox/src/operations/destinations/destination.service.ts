@@ -56,9 +56,9 @@ export class DestinationService {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    /** Names from the configuration of this application. */
+    /** The destinations that this application configures. */
     private readonly configured: readonly string[],
-    /** Told the name of a destination that has work again. */
+    /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {}
 

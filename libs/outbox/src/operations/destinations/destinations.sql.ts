@@ -5,7 +5,7 @@ import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-opera
 
 export const PAUSE_OR_RESUME = namedParameters({ destination: 'text', ...AUDIT_TYPES });
 
-/** What is known of each destination. Locks nothing. */
+/** The circuit breaker, progress and pause of each destination. Locks nothing. */
 export function listDestinationsSql(names: OutboxNames): string {
   return `select destination, failures, case when failures > 0 then last_error end as error, failing_since,
   case when failures > 0 and resume_at > clock_timestamp() then resume_at end as resume_at,

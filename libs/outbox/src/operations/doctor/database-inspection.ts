@@ -26,33 +26,33 @@ import {
 } from './inspection.sql.js';
 import { readRelaySurroundingsSql } from './replication.sql.js';
 
-export interface IndexState {
+interface IndexState {
   readonly name: string;
   readonly isPresent: boolean;
   readonly isUsable: boolean;
 }
 
 /** `role` can use `relation` because of a grant to `grantee`. Relation and grantee are quoted for SQL. */
-export interface Grant {
+interface Grant {
   readonly relation: string;
   readonly role: string;
   readonly grantee: string;
 }
 
-/** What reading the WAL depends on. */
+/** The server settings, slot and publication that the WAL relay depends on. */
 export interface Replication {
-  /** The name that the slot and the publication of this outbox have, whether they are there or not. */
+  /** The name of this outbox's slot and publication, even if they do not exist. */
   readonly slot: string;
   readonly walLevel: string;
   readonly maxSlots: number;
-  /** Those of all databases. */
+  /** The number of slots on the whole server. */
   readonly slots: number;
   readonly mayReplicate: boolean;
   /** Most WAL that the server keeps for a slot; undefined without a limit. */
   readonly keptBytes: number | undefined;
-  /** After so long without a reader the server gives a slot up; undefined without a limit. */
+  /** The idle time after which PostgreSQL invalidates a slot; undefined without a limit. */
   readonly idleTimeoutMs: number | undefined;
-  /** A slot by that name is there that the tables do not know. */
+  /** The slot exists, but the relay table does not refer to it. */
   readonly isLeftOver: boolean;
   readonly isLogPartitioned: boolean;
   readonly publication:
@@ -66,7 +66,7 @@ export interface Replication {
     | undefined;
 }
 
-/** What PostgreSQL says of itself and of the tables. Reads only, and writes down nothing. */
+/** Reads the server's settings and statistics, and the state of the tables. */
 export class DatabaseInspection {
   private readonly client: DataSourceClient;
 
@@ -108,7 +108,7 @@ export class DatabaseInspection {
     return rows.map(({ statement }) => statement);
   }
 
-  /** `used` counts those of all databases. */
+  /** `used` counts the connections to all databases. */
   connections(): Promise<{ readonly allowed: number; readonly used: number; readonly listening: number }> {
     return this.one(readConnectionsSql());
   }
@@ -136,18 +136,18 @@ export class DatabaseInspection {
     readonly isOn: boolean;
     readonly deadRows: number;
     readonly liveRows: number;
-    /** 0 without one. */
+    /** 0 if no other transaction is open. */
     readonly oldestTransactionMs: number;
   }> {
     return this.one(readVacuumSql(names));
   }
 
-  /** Ages in ms; undefined without one. */
+  /** An age is undefined if there is no event or no dead letter. */
   ages(names: OutboxNames): Promise<{ readonly oldestEventMs?: number; readonly oldestDeadMs?: number }> {
     return this.one(readAgesSql(names));
   }
 
-  /** Destinations for which something waits or is dead. */
+  /** The destinations with pending deliveries or dead letters. */
   async queuedDestinations(names: OutboxNames): Promise<readonly string[]> {
     const rows = await this.all<{ destination: string }>(queuedDestinationsSql(names));
     return rows.map(({ destination }) => destination);
@@ -171,7 +171,7 @@ export class DatabaseInspection {
     return { slot, ...(await this.one<Omit<Replication, 'slot'>>(readRelaySurroundingsSql(names), [slot])) };
   }
 
-  /** Whether a pooler answers in the place of PostgreSQL. */
+  /** Whether connections go through a pooler. */
   async isPooled(): Promise<boolean> {
     return withConnection(this.dataSource, async (runner) => detectPooler(await runner.connect()));
   }

@@ -2,10 +2,10 @@ import { ExaminedDebezium } from './examined.js';
 import { type Check, CheckResult, ok, problem, warning } from './finding.js';
 import { bytesInWords, durationInWords, namesInWords } from './in-words.js';
 
-/** What the Event Router cannot do without, while no option names another column. */
+/** The columns that Debezium's Event Router reads by default. */
 const ROUTED_COLUMNS: readonly string[] = ['id', 'aggregatetype', 'aggregateid', 'payload'];
 
-/** More than a reader that keeps pace leaves. */
+/** A connector that keeps up retains less WAL than this. */
 const LARGE_BYTES = 1024 ** 3;
 
 /** These run only with `--debezium`. */
@@ -24,7 +24,7 @@ export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
   inspect: ({ debezium, outbox }) => debezium && outbox && check(debezium, outbox.names.event),
 }));
 
-/** What only a restart of the server changes, so it is better known before the day of the cut-over. */
+/** Changing these settings needs a server restart, so they should be checked before the cut-over. */
 async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
   const { walLevel, slotsAllowed, slotsUsed, sendersAllowed, sendersUsed } = await debezium.replication.settings();
   const slot = await debezium.replication.slot(debezium.slot);
@@ -51,7 +51,7 @@ async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
   );
 }
 
-/** What it lacks is not in the stream of the slot, and nobody hears of it. */
+/** PostgreSQL silently omits from the stream what the publication does not include. */
 async function checkPublication(debezium: ExaminedDebezium, log: string): Promise<CheckResult> {
   const { replication, publication: name } = debezium;
   const table = await replication.table(log);
@@ -104,7 +104,7 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   return ok(`"${name}" publishes inserts into the event log`);
 }
 
-/** The Event Router drops them, after they have come all the way; retention deletes each event once. */
+/** Debezium's Event Router drops all but inserts, so publishing retention's deletes only adds traffic. */
 async function checkOperations(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
   const publication = await debezium.replication.publication(debezium.publication, log);
   if (publication === undefined) return undefined;
@@ -119,7 +119,7 @@ async function checkOperations(debezium: ExaminedDebezium, log: string): Promise
   );
 }
 
-/** How a row that retention deletes is named in the WAL. */
+/** The replica identity determines what is written to the WAL when retention deletes an event. */
 async function checkIdentity(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
   const { replication, publication: name } = debezium;
   const table = await replication.table(log);
@@ -140,7 +140,7 @@ async function checkIdentity(debezium: ExaminedDebezium, log: string): Promise<C
   return ok('the replica identity is the event id');
 }
 
-/** Debezium gets what is committed while there is a slot, and nothing else. */
+/** Debezium streams only the events that are committed while its slot exists. */
 async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
   const { slot: name } = debezium;
   const slot = await debezium.replication.slot(name);
@@ -182,7 +182,7 @@ async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
   return ok(`"${name}" is active; its reader is ${bytesInWords(slot.behindBytes ?? 0)} of WAL behind`);
 }
 
-/** A slot keeps WAL for a reader that is slow or away, to the end of the disk or to a limit at which events are lost. */
+/** A slot retains WAL for a slow or stopped connector until the disk is full, or until the slot's limit invalidates it. */
 async function checkGrowth(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
   const slot = await debezium.replication.slot(debezium.slot);
   if (slot?.keptBytes === undefined) return undefined;
@@ -204,7 +204,7 @@ async function checkGrowth(debezium: ExaminedDebezium): Promise<CheckResult | un
   return ok(`${kept}, ${limit}`);
 }
 
-/** A standby that takes over has no slot of its own accord: Debezium would go on with what comes after. */
+/** A promoted standby has the slot only if it was synchronized. Without it, Debezium skips the unread events. */
 async function checkFailover(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
   const slot = await debezium.replication.slot(debezium.slot);
   const { physicalSlots } = await debezium.replication.settings();

@@ -1,10 +1,10 @@
 import { type Check, ok, problem, warning } from './finding.js';
 import { durationInWords, namesInWords } from './in-words.js';
 
-/** Time for what comes after the last moment of a publish: the answer, the way to PostgreSQL, and its commit. */
+/** The time needed to receive the response of a slow publish and commit its outcome. */
 const LEAST_MARGIN_MS = 1000;
 
-/** That a lease is longer than a publish at all is refused by the options themselves. */
+/** Checks only the margin: option validation already requires the lease to exceed the publish timeout. */
 export const leaseCheck: Check = {
   name: 'lease',
   runsAtStartup: true,
@@ -24,7 +24,7 @@ export const leaseCheck: Check = {
   },
 };
 
-/** A dispatcher writes down a destination when it begins to serve it. */
+/** A dispatcher registers each destination that it serves, so one without a row has never been served. */
 export const servedRoutesCheck: Check = {
   name: 'served destinations',
   runsAtStartup: false,
@@ -45,7 +45,7 @@ export const servedRoutesCheck: Check = {
   },
 };
 
-/** Dispatchers serve what their configuration names, and nothing else. */
+/** Finds events for destinations that are not configured, which no dispatcher claims. */
 export const orphansCheck: Check = {
   name: 'orphans',
   runsAtStartup: true,

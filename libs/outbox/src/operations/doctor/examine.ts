@@ -27,10 +27,10 @@ import {
 } from './schema-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
-export const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCheck];
+const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCheck];
 
-/** Of tables that are there, in the order in which they are worth reading. */
-export const TABLE_CHECKS: readonly Check[] = [
+/** The checks that need migrated tables, in the order of the report. */
+const TABLE_CHECKS: readonly Check[] = [
   defaultSchemaCheck,
   apiRolesCheck,
   indexesCheck,
@@ -55,10 +55,10 @@ export const TABLE_CHECKS: readonly Check[] = [
   ...DEBEZIUM_CHECKS,
 ];
 
-export const START_UP_CHECKS: readonly Check[] = TABLE_CHECKS.filter(({ runsAtStartup }) => runsAtStartup);
+const START_UP_CHECKS: readonly Check[] = TABLE_CHECKS.filter(({ runsAtStartup }) => runsAtStartup);
 
-/** Asks one after the other, on one connection of the pool at a time; a check that fails is a finding, not an end. */
-export async function examine(examined: Examined, checks: readonly Check[]): Promise<readonly Finding[]> {
+/** Runs the checks in sequence, so that they use one connection at a time. A check that throws yields a warning. */
+async function examine(examined: Examined, checks: readonly Check[]): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
   for (const check of checks) {
     const result = await runCheck(check, examined);
@@ -67,7 +67,7 @@ export async function examine(examined: Examined, checks: readonly Check[]): Pro
   return findings;
 }
 
-/** What could be asked of tables that are missing would only say so again. */
+/** Runs all checks of `outbox doctor`. Missing tables are reported once, and their other checks are skipped. */
 export async function diagnose(examined: Examined): Promise<readonly Finding[]> {
   const { outbox, inbox, versionOf } = examined;
   const isMigrated = async (component: SchemaComponent | undefined): Promise<boolean> =>
@@ -101,9 +101,9 @@ async function runCheck({ inspect }: Check, examined: Examined): Promise<CheckRe
 }
 
 /**
- * Says at start what is wrong with this configuration on this database.
+ * Runs the startup checks and logs their findings.
  *
- * @throws ConfigurationError for a problem, when they are to be refused.
+ * @throws ConfigurationError for a problem, if `startUpChecks` is `refuse`.
  */
 export async function checkAtStart(
   examined: Examined,

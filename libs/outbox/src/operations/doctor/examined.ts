@@ -20,9 +20,8 @@ export interface Examined {
   readonly database: DatabaseInspection;
   readonly outbox?: ExaminedOutbox;
   readonly inbox?: ExaminedInbox;
-  /** Whether Debezium can read the event log is asked only where this is given. */
+  /** Enables the Debezium checks. */
   readonly debezium?: ExaminedDebezium;
-  /** Most connections of the application's own pool. */
   readonly applicationPoolSize: number | undefined;
   versionOf(component: SchemaComponent): Promise<SchemaVersion>;
 }
@@ -53,7 +52,7 @@ export interface ExaminedInbox {
   readonly longestRedeliveryMs: number;
 }
 
-/** What the connector is told, by its options of these names. */
+/** The settings of the Debezium connector. */
 export interface ExaminedDebezium {
   readonly replication: ReplicationInspection;
   /** `slot.name` */
@@ -64,7 +63,7 @@ export interface ExaminedDebezium {
   readonly role: string | undefined;
 }
 
-export interface OutboxLocation {
+interface OutboxLocation {
   readonly names: OutboxNames;
   readonly options?: ResolvedOptions;
 }

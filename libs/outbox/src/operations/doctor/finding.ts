@@ -1,8 +1,8 @@
 import type { Examined } from './examined.js';
 
-export type FindingStatus = 'ok' | 'warning' | 'problem';
+type FindingStatus = 'ok' | 'warning' | 'problem';
 
-/** What a check says. `advice` is what to do about it, undefined when all is well. */
+/** `advice` is undefined if the status is `ok`. */
 export interface CheckResult {
   readonly status: FindingStatus;
   readonly found: string;
@@ -14,14 +14,14 @@ export interface Finding extends CheckResult {
   readonly check: string;
 }
 
-/** One question to the configuration and the live database. It changes nothing. */
+/** A read-only check of the configuration and the live database. */
 export interface Check {
   readonly name: string;
-  /** Whether it is asked at every start: then it takes a millisecond, whatever the tables hold. */
+  /** A startup check must take about a millisecond, whatever the size of the tables. */
   readonly runsAtStartup: boolean;
   /** True if it reads settings, statistics or slots that a standby does not share with its primary. */
   readonly needsPrimary?: boolean;
-  /** Undefined when the question does not arise. */
+  /** Returns undefined if the check does not apply. */
   readonly inspect: (examined: Examined) => CheckResult | undefined | Promise<CheckResult | undefined>;
 }
 
@@ -29,12 +29,12 @@ export function ok(found: string): CheckResult {
   return { status: 'ok', found };
 }
 
-/** It works, and will not for ever, or not in the case of need. */
+/** Delivery works now, but may fail later or during an incident. */
 export function warning(found: string, advice: string): CheckResult {
   return { status: 'warning', found, advice };
 }
 
-/** Events are lost, doubled or kept back, or will be. */
+/** Events are, or will be, lost, duplicated or held back. */
 export function problem(found: string, advice: string): CheckResult {
   return { status: 'problem', found, advice };
 }

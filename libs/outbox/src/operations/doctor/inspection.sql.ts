@@ -5,14 +5,14 @@ import { literal, type OutboxNames } from '../../core/database/table-names.js';
 export const READ_SESSION_SQL = `select current_schema() as schema, pg_is_in_recovery() as is_standby,
   format('%s/%s', extract(epoch from pg_postmaster_start_time()), current_database()) as identity`;
 
-/** What time it is for leases, retries and retention. Locks nothing. */
+/** The database's time, which leases, retries and retention use. Locks nothing. */
 export function readClockSql(): string {
   return 'select clock_timestamp() as now';
 }
 
 /**
- * How many connections the server takes, how many there are, and how many dispatchers listen in this database: each process
- * with a running dispatcher does, on one connection. Locks nothing.
+ * The connection limit, the connections in use, and the number of dispatcher processes, each of which has one LISTEN
+ * connection. Locks nothing.
  */
 export function readConnectionsSql(): string {
   return `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int as allowed,
@@ -35,8 +35,8 @@ left join pg_index i on i.indexrelid = to_regclass(wanted.name)`;
 }
 
 /**
- * Whether dead rows of the queue are cleared away, and what keeps them: the age in ms of the oldest transaction of this
- * database, of those that this role may see. Locks nothing.
+ * The queue's autovacuum state, and the age of the oldest transaction visible to this role, which holds vacuum back.
+ * Locks nothing.
  */
 export function readVacuumSql(names: OutboxNames): string {
   return `select current_setting('autovacuum')::bool and current_setting('track_counts')::bool
@@ -67,8 +67,8 @@ const QUEUES = {
 } as const;
 
 /**
- * The destinations for which something waits or is dead. Locks nothing; jumps from one to the next along the indexes of the
- * queue, so that a million rows of one destination are one step.
+ * The destinations with pending deliveries or dead letters. Locks nothing. Skips through the queue's indexes, so the
+ * cost depends only on the number of destinations.
  */
 export function queuedDestinationsSql(names: OutboxNames): string {
   const next = (condition: string, after: string): string =>

@@ -9,13 +9,13 @@ import {
   READ_REPLICATION_SLOT_SQL,
 } from './replication.sql.js';
 
-export interface ReplicationSettings {
+interface ReplicationSettings {
   /** `logical` is what slots with an output plugin need. */
   readonly walLevel: string;
   readonly slotsAllowed: number;
-  /** Of all databases, as are the others. */
+  /** Slots and senders are counted for the whole server. */
   readonly slotsUsed: number;
-  /** As standbys have them. */
+  /** Physical slots indicate standbys. */
   readonly physicalSlots: number;
   readonly sendersAllowed: number;
   readonly sendersUsed: number;
@@ -23,30 +23,29 @@ export interface ReplicationSettings {
   readonly slotLimitMb: number | undefined;
 }
 
-export interface SlotState {
+interface SlotState {
   /** Output plugin of a logical slot. */
   readonly plugin: string | undefined;
   readonly database: string | undefined;
   readonly isOfThisDatabase: boolean;
-  /** It goes with the session that made it. */
   readonly isTemporary: boolean;
-  /** Somebody reads it at this moment. */
+  /** A reader is connected. */
   readonly isActive: boolean;
-  /** What of its WAL is on the disk; `undefined` where it keeps none. */
+  /** The availability of the slot's WAL; undefined if it retains none. */
   readonly walStatus: 'reserved' | 'extended' | 'unreserved' | 'lost' | undefined;
-  /** Why it cannot be read any more; PostgreSQL 17 says the reason, 16 `conflict`, and 14 and 15 only `walStatus: 'lost'`. */
+  /** Why the slot was invalidated. PostgreSQL 16 reports only `conflict`, and 14 and 15 only `walStatus: 'lost'`. */
   readonly invalidated: string | undefined;
   /** Whether standbys keep a copy; undefined before PostgreSQL 17. */
   readonly isKeptInFailover: boolean | undefined;
-  /** Since when nobody reads it, in ms; undefined before PostgreSQL 17, and while somebody does. */
+  /** Undefined while the slot is active, and before PostgreSQL 17. */
   readonly inactiveMs: number | undefined;
 
-  /** WAL that is kept for it, and WAL that was written since what its reader confirmed. */
+  /** The WAL that the slot retains, and the WAL that its reader has not confirmed. */
   readonly keptBytes: number | undefined;
   readonly behindBytes: number | undefined;
 }
 
-export interface PublicationState {
+interface PublicationState {
   readonly hasInserts: boolean;
   readonly hasUpdates: boolean;
   readonly hasDeletes: boolean;
@@ -63,7 +62,7 @@ export interface PublicationState {
   readonly leftOut: readonly string[];
 }
 
-export interface ReplicatedTable {
+interface ReplicatedTable {
   readonly isPartitioned: boolean;
   readonly owner: string;
   /** The table or its partitions, by bare name, where a published update or delete fails. */
@@ -72,7 +71,7 @@ export interface ReplicatedTable {
   readonly withFullIdentity: readonly string[];
 }
 
-export interface ReplicationRole {
+interface ReplicationRole {
   readonly name: string;
   readonly mayLogIn: boolean;
   readonly mayReplicate: boolean;
@@ -80,7 +79,7 @@ export interface ReplicationRole {
   readonly mayRead: boolean;
 }
 
-/** What PostgreSQL 14 or newer says of logical replication. Reads only, and needs no rights. */
+/** Reads the state of logical replication on PostgreSQL 14 or later. Needs no privileges. */
 export class ReplicationInspection {
   constructor(private readonly client: SqlClient) {}
 
@@ -112,7 +111,7 @@ export class ReplicationInspection {
   /**
    * Undefined: there is no such role.
    *
-   * @param name undefined: who asks.
+   * @param name undefined for the current role.
    * @param table quoted and qualified.
    */
   async role(name: string | undefined, table: string): Promise<ReplicationRole | undefined> {

@@ -1,8 +1,8 @@
 import { MAY_REPLICATE } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
-// What PostgreSQL says of logical replication, to everybody who may connect. Locks nothing. Columns which only newer
-// versions than 14 have are read through `to_jsonb`, where one that is not there is null.
+// These statements need no privileges and lock nothing. Columns added after PostgreSQL 14 are read through `to_jsonb`,
+// which yields null for a missing one.
 
 /**
  * One row, whatever the server. `slot_limit_mb` is null if a slot keeps WAL without a limit.
@@ -17,9 +17,9 @@ export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level'
   (select nullif(setting::int, -1) from pg_settings where name = 'max_slot_wal_keep_size') as slot_limit_mb`;
 
 /**
- * The slot $1. Zero rows: there is none. `kept_bytes` of WAL are on the disk for it, and `behind_bytes` were written since what its reader
- * confirmed last; null for a slot that has lost its place, the second one also for a physical slot.
- * On a standby, "now" is what it has replayed. Without a slot no WAL function is called, because Aurora may reject it.
+ * The slot $1, or zero rows. `kept_bytes` is the WAL that it retains, and `behind_bytes` the WAL that its reader has
+ * not confirmed. Both are null for an invalidated slot, and `behind_bytes` also for a physical one. A standby measures
+ * up to its replay position. Without a slot no WAL function is called, because Aurora may reject it.
  */
 export const READ_REPLICATION_SLOT_SQL = `select s.plugin, s.database,
   coalesce(s.database = current_database(), false) as is_of_this_database,
@@ -66,8 +66,8 @@ from pg_publication p
 where p.pubname = $1::text`;
 
 /**
- * The table $1 (quoted, qualified) and its partitions: which of them, by bare name, are without an identity (a published
- * update or delete fails there), and which have all columns as theirs. Zero rows: there is no such table.
+ * Lists which of the table $1 (quoted, qualified) and its partitions have no replica identity, and which have a full
+ * one. Zero rows: there is no such table.
  */
 export const READ_REPLICATED_TABLE_SQL = `select r.relkind = 'p' as is_partitioned, pg_get_userbyid(r.relowner) as owner,
   coalesce(array_agg(c.relname::text order by c.relname) filter (where c.relreplident = 'n' or c.relreplident = 'd'
@@ -78,9 +78,7 @@ join pg_class c on c.oid = r.oid or c.oid in (select relid from pg_partition_tre
 where r.oid = to_regclass($1::text)
 group by r.oid, r.relkind, r.relowner`;
 
-/**
- * The role $1, or who asks when it is null, and the table $2 (quoted, qualified). Zero rows: there is no such role.
- */
+/** The privileges of role $1 (null for the current role), including those on table $2. Zero rows: there is no such role. */
 export const READ_REPLICATION_ROLE_SQL = `select r.rolname as name, r.rolcanlogin as may_log_in,
   ${MAY_REPLICATE} as may_replicate,
   coalesce(has_schema_privilege(r.oid, c.relnamespace, 'usage') and has_table_privilege(r.oid, c.oid, 'select'), false) as may_read
@@ -89,8 +87,8 @@ left join pg_class c on c.oid = to_regclass($2::text)
 where r.rolname = coalesce($1::text, current_user)`;
 
 /**
- * What reading the WAL by the slot $1 depends on; one row. `publication` is null without one by that name. Sizes in bytes,
- * times in ms, null where there is no limit. Locks nothing, reads catalogs only.
+ * The settings and publication that the WAL relay with slot $1 depends on. One row, with null for a missing publication
+ * or limit. Reads only catalogs.
  */
 export function readRelaySurroundingsSql(names: OutboxNames): string {
   const log = `to_regclass('${names.event.replaceAll("'", "''")}')`;

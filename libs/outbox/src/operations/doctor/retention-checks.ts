@@ -6,7 +6,7 @@ import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
 import { type Check, type CheckResult, ok, problem, warning } from './finding.js';
 import { durationInWords as words } from './in-words.js';
 
-/** An event that comes again after its record is gone is applied twice. */
+/** An event that is redelivered after its inbox record was pruned is applied twice. */
 export const dedupeWindowCheck: Check = {
   name: 'dedupe window',
   runsAtStartup: false,
@@ -42,7 +42,7 @@ async function checkInboxWindow(
   return ok(`the dedupe window is ${words(dedupeWindowMs)}; the longest redelivery is ${words(redeliveryMs)}`);
 }
 
-/** The consumers are elsewhere: nothing but what they must bear is known. */
+/** The consumers' settings are unknown here, so this reports the dedupe window that they need. */
 function checkRemoteWindow(outbox: ExaminedOutbox, deadMs: number | undefined): CheckResult | undefined {
   if (outbox.options === undefined) return undefined;
   const sentMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));
@@ -64,10 +64,13 @@ async function oldestParkedMs({ failed }: ExaminedInbox): Promise<number | undef
   return oldest && wallClockMs() - oldest.parkedAt.getTime();
 }
 
-/** Events of the log that are older are not there by intent any more. */
+/** An event older than this suggests that retention does not run. */
 const SUSPICIOUS_AGE_MS = 90 * 86_400_000;
 
-/** Undelivered events and dead letters are never removed by age; what a person could still want to look at or replay may be. */
+/**
+ * Retention never removes undelivered events, but a short period removes those that an operator may need to inspect or
+ * replay.
+ */
 export const retentionCheck: Check = {
   name: 'retention',
   runsAtStartup: false,
@@ -107,7 +110,7 @@ export const retentionCheck: Check = {
 
 const AHEAD_DAYS = 2;
 
-/** Rows for which no partition is there go into the default one, which cannot be dropped by day. */
+/** Events without a daily partition go to the default partition, which retention cannot drop. */
 export const partitionsCheck: Check = {
   name: 'partitions',
   runsAtStartup: true,
@@ -134,10 +137,10 @@ export const partitionsCheck: Check = {
 };
 
 /**
- * The longest time in ms after which a destination that can be reached still gets an event: every attempt and every wait as
- * long as they may be, or deferred until its age limit. A dead letter that somebody redrives comes later still.
+ * The longest time until a reachable destination receives an event: all attempts with maximum timeouts and backoff, or
+ * the limit for deferrals. A redrive can come later still.
  */
-export function longestRedeliveryMs(destination: ResolvedDestination): number {
+function longestRedeliveryMs(destination: ResolvedDestination): number {
   const { maxAttempts, publishTimeoutMs, maxDeferAgeMs } = destination;
   let retriesMs = maxAttempts * publishTimeoutMs;
   for (let attempt = 1; attempt < maxAttempts; attempt += 1) {

@@ -4,7 +4,7 @@ import { type Obstacle, obstaclesOf, REPAIR_ADVICE } from '../recovery/obstacles
 import { type Check, type CheckResult, ok, problem, warning } from './finding.js';
 import { namesInWords } from './in-words.js';
 
-/** At start the schema guard asks this, and refuses. */
+/** Not run at startup, where the schema guard makes the same check. */
 export const outboxSchemaCheck: Check = {
   name: 'outbox tables',
   runsAtStartup: false,
@@ -12,7 +12,7 @@ export const outboxSchemaCheck: Check = {
     outbox && checkSchemaVersion(outbox.component, await versionOf(outbox.component)),
 };
 
-/** At start the schema guard asks this, and refuses. */
+/** Not run at startup, where the schema guard makes the same check. */
 export const inboxSchemaCheck: Check = {
   name: 'inbox tables',
   runsAtStartup: false,
@@ -95,7 +95,7 @@ function distinct(values: readonly string[]): string[] {
   return [...new Set(values)];
 }
 
-/** Without one of them the statements still answer, after reading the whole table each time. */
+/** A missing index causes no error, only full table scans. */
 export const indexesCheck: Check = {
   name: 'indexes',
   runsAtStartup: true,

@@ -29,13 +29,13 @@ export const poolShareCheck: Check = {
   },
 };
 
-/** Its own pool, and one to listen. */
+/** The dispatcher's pool, plus its LISTEN connection. */
 function connectionsOf({ enabled, poolSize, wakeUp, schedule }: ResolvedDispatcher): number {
   if (!enabled) return 0;
   return poolSize + (wakeUp && schedule === 'loop' ? 1 : 0);
 }
 
-/** At start the dispatcher finds out by itself, by a probe. */
+/** Not run at startup, where the dispatcher detects a pooler itself. */
 export const poolerCheck: Check = {
   name: 'pooler',
   runsAtStartup: false,
@@ -51,7 +51,7 @@ export const poolerCheck: Check = {
   },
 };
 
-/** Leases are by the database's clock alone; ids of events, signatures and what people read are not. */
+/** Leases use the database's clock, but event ids, signatures and logs use this machine's. */
 const MAX_CLOCK_SKEW_MS = 2000;
 
 export const clockCheck: Check = {
@@ -76,7 +76,7 @@ export const clockCheck: Check = {
 const MANY_DEAD_ROWS = 100_000;
 const LONG_TRANSACTION_MS = 3_600_000;
 
-/** Rows of the queue live for milliseconds; dead ones that nobody clears away make every claim slower. */
+/** Queue rows are deleted within milliseconds, and dead rows slow every claim until they are vacuumed. */
 export const vacuumCheck: Check = {
   name: 'vacuum',
   runsAtStartup: true,
@@ -104,7 +104,7 @@ export const vacuumCheck: Check = {
   },
 };
 
-/** A property of the server, which no release of the application changes: not asked at every start. */
+/** Not run at startup, because a deployment of the application does not change these server settings. */
 export const durabilityCheck: Check = {
   name: 'durability',
   runsAtStartup: false,

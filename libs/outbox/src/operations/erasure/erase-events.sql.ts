@@ -25,7 +25,7 @@ function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string)
 }
 
 /**
- * The same for events of background routes (inbox/core/stored-event.ts). One that is stored as text is returned in
+ * The same for events of background routes (see stored-event.ts). One that is stored as text is returned in
  * `json` if it contains $3, and the caller decides: PostgreSQL may be unable to parse it. Reads the whole log.
  */
 export function findReceivedSql(names: OutboxNames): string {
@@ -200,7 +200,7 @@ where ${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${
   or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0)`;
 }
 
-/** Records an erasure: $1 who, $2 why, $3 details, $4 number of events. Returns no rows. */
+/** Records an erasure: $1 actor, $2 reason, $3 details, $4 number of events. Returns no rows. */
 export function recordErasureSql(names: OutboxNames): string {
   return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'erase', $2, $3, $4)`;
 }

@@ -47,7 +47,7 @@ export function eraseOperationSql({ audit }: InboxNames): string {
   return `update ${audit} set reason = '${ERASED}', details = '{}' where id = $1 returning id`;
 }
 
-/** Records an erasure: $1 who, $2 why, $3 details, $4 number of rows. One row. */
+/** Records an erasure: $1 actor, $2 reason, $3 details, $4 number of rows. One row. */
 export function recordInboxErasureSql({ audit }: InboxNames): string {
   return `insert into ${audit} (actor, action, reason, details, affected) values ($1, 'inbox-erase', $2, $3, $4) returning id`;
 }

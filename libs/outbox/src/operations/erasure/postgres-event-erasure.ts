@@ -117,14 +117,14 @@ function columnOf(rows: readonly SqlRow[], column: string): string[] {
   return [...new Set(rows.flatMap((row) => (row[column] === null ? [] : [String(row[column])])))];
 }
 
-/** The events to erase, and what the result says about other events. */
-export interface Selection {
+/** The events to erase, and the counts of related events for the result. */
+interface Selection {
   readonly ids: string[];
   readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'unattributed'>;
 }
 
 /**
- * Adds what the aggregate's `own` events caused, if the request says so, and otherwise only counts it.
+ * Adds what the aggregate's `own` events caused, with `includeCaused`, and otherwise only counts it.
  *
  * @param causedBy returns the events whose causation id is one of the given ids.
  */

@@ -24,9 +24,9 @@ export interface DestinationBacklog {
 
 /** The queue at one moment. */
 export interface Backlog {
-  /** Those for which something waits or is dead. */
+  /** The destinations with pending deliveries or dead letters. */
   readonly destinations: readonly DestinationBacklog[];
-  /** Whether events come into it by the WAL. */
+  /** Whether the WAL relay fills the queue. */
   readonly isReadFromWal: boolean;
 }
 
@@ -67,7 +67,7 @@ export class BacklogService {
     };
     this.last = reading;
     reading.result.catch(() => {
-      // Whoever asked is told; the next one asks anew.
+      // The caller receives the rejection. A failed read is not cached.
       if (this.last === reading) this.last = undefined;
     });
     return reading.result;

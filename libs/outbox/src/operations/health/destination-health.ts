@@ -69,7 +69,7 @@ export interface AssessedHealth extends DestinationHealth {
   readonly conditions: readonly DestinationCondition[];
 }
 
-/** The verdict behind the health check, the dashboard and `outbox status`. Exact counts replace the sampled ones. */
+/** The assessment behind the health check, the dashboard and `outbox status`. Exact counts replace the sampled ones. */
 export function assessDestination(
   signs: VitalSigns,
   { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
@@ -113,7 +113,7 @@ export function assessDestination(
   };
 }
 
-/** A released dispatcher opens the circuit breaker without evidence. After `maxOutageMs`, it stays closed in an outage. */
+/** An older dispatcher opens the circuit breaker without evidence. After `maxOutageMs`, it stays closed in an outage. */
 function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
   if (failures > 0) return isDown || failingMs === undefined;
   return isDown && failingMs !== undefined && oldestMs !== undefined;

@@ -41,9 +41,9 @@ export class OutboxHealthService {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    /** Names from the configuration of this application. */
+    /** The destinations that this application configures. */
     private readonly configured: readonly string[],
-    /** Asked only when events come by the WAL. */
+    /** Read only while the WAL relay is active. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly findObstacles: () => Promise<readonly Obstacle[]>,
   ) {}

@@ -6,18 +6,17 @@ import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
 
-/** Failing endpoints and hosts are counted up to here. */
+/** Failing endpoints and hosts are counted up to this limit. */
 export const MOST_ENDPOINTS_COUNTED = 1000;
 
-/** Dead letters are counted up to here. */
+/** Dead letters are counted up to this limit. */
 const MOST_DEAD_COUNTED = 1000;
 /** A failed delivery is rescheduled behind the untried ones, so these are near the front of the queue. */
 const MOST_EXAMINED = 100;
 
 /**
- * Of the destinations $1, and of those that dispatchers have served: since when there is work that a dispatcher could take, how
- * old the oldest work is, when something was last delivered, and whether it can be reached; and whether events come by the WAL. Looks at the ends of indexes
- * only, however long the queue is: `…_unordered`, `…_lane` for each lane, `…_ready`, `…_key`, `…_dead` and `…_by_receiver`. Locks nothing.
+ * The `VitalSigns` of the destinations $1 and of those that dispatchers have served. Reads only the ends of the indexes
+ * `…_unordered`, `…_lane`, `…_ready`, `…_key`, `…_dead` and `…_by_receiver`. Locks nothing.
  *
  * In a long queue, a retrying event in the middle of an index may be older than the reported oldest. Nothing is due
  * while a destination waits for its rate limit.
@@ -81,7 +80,7 @@ function untriedDueSince(names: OutboxNames): string {
 }
 
 const ROWS_PER_END = 10;
-/** Enough for the verdict, even if only one event fails. */
+/** Enough to reach `FAILING_AFTER`, even if only one event fails. */
 const ATTEMPTS_PER_ROW = 3;
 
 /**
@@ -133,9 +132,8 @@ function failingEndpoints(names: OutboxNames): string {
 }
 
 /**
- * State, lease, age and attempts of each destination. Locks nothing; reads the whole queue once, but not the log, and keeps no
- * more of it than a line for each combination. Says with each whether events come by the WAL; a queue without anything in it
- * is one row without a destination.
+ * Counts the deliveries of each destination by state, lease and attempts. Reads the whole queue once, but not the log,
+ * and locks nothing. An empty queue yields one row without a destination, which still has the relay mode.
  */
 export function readBacklogSql(names: OutboxNames): string {
   return `with grouped as (
@@ -162,11 +160,11 @@ order by g.destination`;
 }
 
 /**
- * For each consumer: how much it processed within the last $1 ms, what failed and is tried again, what is parked. Rides the
+ * For each consumer: how much it processed within the last $1 ms, what failed and is tried again, what is parked. Uses the
  * index on processed_at, and reads all failed messages. Locks nothing.
  *
  * A success leaves the row of an earlier failure until retention deletes it, so that processing needs no extra statement.
- * The failure is over if the event is recorded as processed, which the primary key tells.
+ * The failure is over if the event is recorded as processed, which is looked up by primary key.
  */
 export function readInboxBacklogSql(names: InboxNames): string {
   return perConsumer(names, "statement_timestamp() - $1 * interval '1 millisecond'");

@@ -31,7 +31,7 @@ export class InboxBacklogService {
   }
 }
 
-/** Contract: answers from one statement, so that the figures fit together. */
+/** Reads all counts with one statement, so that they are consistent. */
 export interface InboxBacklogStore {
   read(windowMs: number): Promise<readonly ConsumerBacklog[]>;
 }

@@ -6,16 +6,16 @@ import type { PostgresRelayControl } from '../../wal/control/postgres-relay-cont
 import { relayHealthOf } from '../../wal/relay-state.js';
 import { type Backlog, readBacklog } from './backlog.service.js';
 
-/** Lets the application's metrics show the backlog for as long as it runs. It is read when somebody collects, not before. */
+/** Exposes the backlog as metrics. The database is queried only when metrics are collected. */
 export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   private unsubscribers: readonly (() => void)[] = [];
-  /** One collection asks for both at once, and the queue is counted once. */
+  /** Shared by the backlog and relay gauges, so that one collection counts the queue once. */
   private reading: Promise<Backlog> | undefined;
 
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    /** Asked only when events come by the WAL. */
+    /** Read only while the WAL relay is active. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly destinations: readonly string[],
     private readonly telemetry: OutboxTelemetry,
@@ -33,7 +33,7 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
     this.unsubscribers = [];
   }
 
-  /** A destination without a backlog has figures, too: a curve that ends says nothing. */
+  /** An idle destination reports zeros, because a missing series would be ambiguous. */
   private async readBacklog(): Promise<readonly BacklogFigures[]> {
     const { destinations: backlogs } = await this.read();
     const busy = new Set(backlogs.map(({ destination }) => destination));

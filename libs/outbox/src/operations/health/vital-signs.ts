@@ -4,7 +4,7 @@ import { readAccess, scheduledDestinations } from '../../core/scheduled/schedule
 import { queryRows } from '../query-rows.js';
 import { readOverdueSql, readVitalSignsSql } from './health.sql.js';
 
-/** Whether a destination lives, from a look that costs the same however long its queue is. */
+/** A sample of a destination's state, whose cost does not depend on the length of the queue. */
 export interface VitalSigns {
   readonly destination: string;
   /** How many probes have failed in a row; 0 while the circuit breaker is closed. */
@@ -12,7 +12,7 @@ export interface VitalSigns {
   /** The last error; undefined after a recovery. */
   readonly error: string | undefined;
   /**
-   * Since the first failure after the last accepted event, in ms. Undefined if there is none, and if a released dispatcher
+   * Since the first failure after the last accepted event, in ms. Undefined if there is none, and if an older dispatcher
    * opened the circuit breaker.
    */
   readonly failingMs: number | undefined;
@@ -37,13 +37,13 @@ export interface VitalSigns {
   readonly hasScheduledOrphans: boolean;
   /** Since something was last delivered, in ms; undefined when nothing ever was. */
   readonly progressMs: number | undefined;
-  /** Age of the oldest work in ms, of that which was never tried at least; undefined without work. */
+  /** The age of the oldest sampled delivery, which may miss an older retry; undefined if none is pending. */
   readonly oldestMs: number | undefined;
   /** For how long there has been work that a dispatcher could take, in ms; undefined when there is none. */
   readonly dueMs: number | undefined;
   /** Like `dueMs`, for events that have never failed. Measured only while the circuit breaker is open. */
   readonly untriedDueMs: number | undefined;
-  /** Whether events come into the queue by the WAL; the same for every destination. */
+  /** Whether the WAL relay fills the queue; the same for every destination. */
   readonly isReadFromWal: boolean;
   /** Dead letters; 1,000 stands for that many or more. */
   readonly dead: number;

@@ -37,7 +37,7 @@ export function parseCause(given: string): string {
 }
 
 /** An event has a UUID. A row, such as a dead letter or a parked message, has a number. */
-export type IdKind = 'event' | 'row' | 'any';
+type IdKind = 'event' | 'row' | 'any';
 
 /**
  * Returns canonical ids. Each text is an id or a pasted list, and yields at least one id: an empty shell variable must

@@ -109,7 +109,7 @@ export class ParkedMessageService {
  * The body of a parked message as operators see it. If its class has sensitive fields, that is the masked payload without
  * its envelope, which may repeat or encode it. If such a message cannot be read, all of it is masked.
  */
-export function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
+function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
   const handlers = all.filter(({ consumer }) => consumer === message.consumer);
   // Where a source finds the payload in a body is not known here.
   const event = handlers.some(({ source }) => source?.() !== undefined) ? undefined : peekMessage(message);

@@ -1,6 +1,6 @@
 import type { OutboxNames } from '../../core/database/table-names.js';
 
-/** While a move is being prepared. */
+/** The temporary check constraint that lets the old log be attached as a partition without a scan. */
 export const BOUND_CONSTRAINT = 'outbox_partition_bound';
 
 /** An event whose id is no UUID version 7, if there is one. Reads the log as a whole, and locks nothing. */
@@ -8,7 +8,7 @@ export function findOtherIdSql({ event }: OutboxNames): string {
   return `select id::text from ${event} where substring(id::text from 15 for 1) <> '7' limit 1`;
 }
 
-/** The promise of the table $1, with the bound $2: one row, if there is one, and whether it was proven. */
+/** Whether the bound constraint of table $1 is validated and has the bound $2. Zero rows: there is no constraint. */
 export const READ_BOUND_SQL = `select k.convalidated as is_proven, position($2 in pg_get_constraintdef(k.oid)) > 0 as is_of_bound
 from pg_constraint k where k.conrelid = to_regclass($1) and k.conname = '${BOUND_CONSTRAINT}'`;
 
@@ -17,9 +17,9 @@ export function isEmptySql(names: OutboxNames, table = names.event): string {
 }
 
 /**
- * What hangs on the event log $1 and would not go along when a partitioned one takes its place; a row for each, with
- * what to do in `advice`. Locks nothing. Zero rows: it may be replaced. Views, rights, owner, comments, indexes and the
- * membership in publications go along (carry-over.sql.ts).
+ * One row with `advice` for each object that depends on the event log $1 and would not move to a partitioned
+ * replacement. Locks nothing. Zero rows: the log can be replaced. Indexes are copied, and `CARRY_OVER_SQL` moves the
+ * rest.
  */
 export const LOG_OBSTACLES_SQL = `with log as (select c.* from pg_class c where c.oid = to_regclass($1))
 select 'foreign key ' || quote_ident(k.conname) || ' of ' || k.conrelid::regclass || ' refers to it' as obstacle,
@@ -63,9 +63,9 @@ from log join pg_publication_rel r on r.prrelid = log.oid join pg_publication p 
 where to_jsonb(r) ->> 'prattrs' is not null or to_jsonb(r) ->> 'prqual' is not null`;
 
 /**
- * The statements that give a new table by the name of the log $1 what the log has, and that let the views which read it
- * read the new one; to be asked before the log is renamed to $2 (both qualified), and run, in this order, afterwards.
- * With an empty search_path, so that the names in the views are qualified.
+ * Generates the statements that move the owner, grants, comment, views and publications of log $1 to its replacement.
+ * Query it before the log is renamed to $2 (both qualified), and run the results in order afterwards. The search_path
+ * must be empty, so that view definitions have qualified names.
  */
 export const CARRY_OVER_SQL = `with log as (select c.* from pg_class c where c.oid = to_regclass($1))
 select format('alter table %s owner to %I', $1::text, o.rolname) as statement, 1 as turn

@@ -49,7 +49,7 @@ export async function readLogLayout(client: SqlClient, names: OutboxNames): Prom
   };
 }
 
-/** True for a partition that takes events of the day that begins then, so that no other can. */
+/** Whether the partition's range overlaps the day that starts at `startMs`. */
 export function coversDay({ kind, from, to }: LogPartition, startMs: number): boolean {
   if (kind === 'default') return false;
   const begins = from?.getTime() ?? Number.NEGATIVE_INFINITY;
@@ -80,7 +80,7 @@ function isDay(from: Date | undefined, to: Date | undefined): boolean {
   );
 }
 
-/** Somebody in whose way it would be to lock the tables against everybody; undefined when nobody is seen. */
+/** Names a session whose long transaction would block an exclusive lock on the tables, if there is one. */
 export async function findLongLockHolder(
   client: SqlClient,
   tables: readonly string[],
@@ -96,14 +96,14 @@ export function startOfDay(ms: number): number {
   return Math.floor(ms / DAY_MS) * DAY_MS;
 }
 
-/** The lowest UUID that begins with this time as UUID version 7 does (RFC 9562): every event id of then is above it. */
+/** A lower bound for the version 7 UUIDs (RFC 9562) generated from this time on. */
 export function lowestIdAt(ms: number): string {
   const hex = Math.max(0, Math.floor(ms)).toString(16).padStart(12, '0');
   return `${hex.slice(0, 8)}-${hex.slice(8)}-0000-0000-000000000000`;
 }
 
 /** The time with which a UUID begins. */
-export function timeOfId(id: string): number {
+function timeOfId(id: string): number {
   return Number.parseInt(id.replaceAll('-', '').slice(0, 12), 16);
 }
 

@@ -1,27 +1,24 @@
 import { literal, type OutboxNames } from '../../core/database/table-names.js';
 import { BOUND_CONSTRAINT } from './convert-log.sql.js';
 
-// What defines tables and locks them; it cannot be prepared, unlike the statements in ../sql.
+// DDL and lock statements. They cannot be prepared, so they are not in a `.sql.ts` file.
 
-/** A table like the log, on its own: making it a partition afterwards lets events be stored meanwhile. */
+/** Creates a standalone table, because attaching it later does not block emits. */
 export function createPartitionSql(names: OutboxNames, partition: string): string {
   return `create table ${partition} (like ${names.event} including all)`;
 }
 
-/** Whoever is about to store something there waits until its place is known. */
+/** Makes inserts into the default partition wait until the new partition is attached. */
 export function lockDefaultSql(defaultPartition: string): string {
   return `lock table only ${defaultPartition} in access exclusive mode`;
 }
 
-/**
- * Lets events be stored in the log and read from it meanwhile, except in the default partition, which is read as a whole
- * to see that it has none of these.
- */
+/** Blocks only the default partition, which PostgreSQL scans for rows in the new range. */
 export function attachPartitionSql(names: OutboxNames, partition: string, fromId: string, toId: string): string {
   return `alter table ${names.event} attach partition ${partition} for values from (${literal(fromId)}) to (${literal(toId)})`;
 }
 
-/** In the order in which every other statement takes them, so that nobody waits for us while we wait for them. */
+/** Locks the parent first, as every other statement does, to avoid deadlocks. */
 export function lockPartitionSql(names: OutboxNames, partition: string): string {
   return `lock table only ${names.event}, only ${partition} in access exclusive mode`;
 }
@@ -33,28 +30,28 @@ export function dropPartitionSql(partition: string): string {
 
 // The conversion of an unpartitioned log.
 
-/** Locks the log against everybody for a moment; reads nothing. An older promise is replaced. */
+/** Locks the log exclusively for a moment, and reads no rows. Replaces an earlier bound. */
 export function addBoundSql({ event }: OutboxNames, untilId: string): string {
   return `alter table ${event} drop constraint if exists ${BOUND_CONSTRAINT},
   add constraint ${BOUND_CONSTRAINT} check (id < ${literal(untilId)}) not valid`;
 }
 
-/** Reads the log as a whole, while events are being stored in it. */
+/** Scans the log without blocking emits. */
 export function validateBoundSql({ event }: OutboxNames): string {
   return `alter table ${event} validate constraint ${BOUND_CONSTRAINT}`;
 }
 
-/** Locks the log against everybody for a moment. */
+/** Locks the log exclusively for a moment. */
 export function dropBoundSql(table: string): string {
   return `alter table ${table} drop constraint if exists ${BOUND_CONSTRAINT}`;
 }
 
-/** Shuts out everybody, to the end of the transaction: what is done under it takes no time that depends on the rows. */
+/** Blocks all access until the transaction ends, so no later statement of it may scan the log. */
 export function lockLogSql({ event }: OutboxNames): string {
   return `lock table ${event} in access exclusive mode`;
 }
 
-/** Names in the definitions of views are qualified with it. */
+/** Makes `pg_get_viewdef` qualify every name. */
 export const EMPTY_SEARCH_PATH_SQL = `set local search_path = ''`;
 
 /** @param legacy the old log, qualified. @param legacyName the same, quoted only. */
@@ -66,7 +63,7 @@ export function replaceLogSql({ event }: OutboxNames, legacy: string, legacyName
   ];
 }
 
-/** Reads nothing, because the promise was proven. */
+/** Needs no scan, because the bound constraint has been validated. */
 export function attachLegacySql({ event }: OutboxNames, legacy: string, untilId: string): readonly string[] {
   return [
     `alter table ${event} attach partition ${legacy} for values from (minvalue) to (${literal(untilId)})`,

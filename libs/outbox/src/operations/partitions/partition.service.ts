@@ -9,8 +9,8 @@ import { PostgresLogConversion } from './postgres-log-conversion.js';
 import { type PartitionContents, PostgresPartitionStore } from './postgres-partition-store.js';
 
 /**
- * The promise that nothing of later days is in the log must hold until it is swapped, or nothing could be stored: as a
- * process may die in between, there is a week in which the next upkeep takes the promise back.
+ * Emits fail once their ids exceed the temporary bound constraint. If the process dies before the swap, maintenance has
+ * this many days to drop the constraint.
  */
 const LEGACY_DAYS = 7;
 const PAUSE_BASE_MS = 50;
@@ -108,7 +108,7 @@ export class PartitionService {
         if ((await withRetries(() => this.conversion.addBound(untilMs, timeoutMs))) === 'partitioned already') break;
         await withRetries(() => this.conversion.validateBound(timeoutMs));
         const swap = await withRetries(() => this.conversion.swap(untilMs, timeoutMs));
-        if (swap === 'not prepared') continue; // another process replaced the promise by its own
+        if (swap === 'not prepared') continue; // another process replaced the constraint with its own
         isSwapped = swap === 'partitioned';
         break;
       }
@@ -140,7 +140,7 @@ export class PartitionService {
     }
     const today = startOfDay(layout.nowMs);
     for (let day = 0; day <= aheadDays && report.shouldContinue(signal); day += 1) {
-      // All of them need the default partition: who holds it for the one holds it for the next.
+      // Every new day locks the default partition, so after one lock timeout the others would time out too.
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
@@ -192,7 +192,7 @@ class Report implements MaintainedPartitions {
     return !this.yielded && signal?.aborted !== true;
   }
 
-  /** What a turn came to; undefined when it was another's, or did not get its locks. */
+  /** Returns the step's result, or undefined if another process is maintaining the partitions or a lock timed out. */
   async take<T>(name: string, turn: () => Promise<Turn<T>>): Promise<T | undefined> {
     try {
       const taken = await turn();
@@ -207,9 +207,9 @@ class Report implements MaintainedPartitions {
 }
 
 /**
- * Tries again while another process has its turn, or others hold the locks.
+ * Retries a step while another process is maintaining the partitions or the locks are taken.
  *
- * @throws UpkeepPostponedError when that was so each time.
+ * @throws UpkeepPostponedError after the last attempt.
  */
 async function repeat<T>(step: () => Promise<Turn<T>>, attempts: number, signal?: AbortSignal): Promise<T> {
   const pause = signal ?? new AbortController().signal;

@@ -19,13 +19,13 @@ left join lateral (select pg_get_expr(c.relpartbound, c.oid)) as b(text) on true
 where p.oid = to_regclass($1)
 order by to_id nulls last, c.relname`;
 
-/** How many events with ids from $1 up to $2 the default partition has, counted up to $3. Rides its primary key. */
+/** How many events with ids from $1 up to $2 the default partition has, counted up to $3. Uses its primary key. */
 export function countInDefaultSql(names: OutboxNames, defaultPartition = names.event): string {
   return `select count(*)::int as present
 from (select from ${defaultPartition} where id >= $1 and id < $2 limit $3) as found`;
 }
 
-/** Moves the events with ids from $1 up to $2 out of the default partition. Answers one row, `moved`. */
+/** Moves the events with ids from $1 up to $2 out of the default partition. Returns one row, `moved`. */
 export function moveFromDefaultSql(
   names: OutboxNames,
   defaultPartition = names.event,
@@ -39,15 +39,14 @@ export function moveFromDefaultSql(
 select count(*)::int as moved from moved`;
 }
 
-/** Statements that give $2 the owner of $1; zero rows when it has. */
+/** The statement that gives table $2 the owner of table $1; zero rows if the owners are equal. */
 export const TAKE_OVER_OWNER_SQL = `select format('alter table %s owner to %I', $2::text, o.rolname) as statement
 from pg_class l join pg_roles o on o.oid = l.relowner
 where l.oid = to_regclass($1) and l.relowner <> (select relowner from pg_class where oid = to_regclass($2::text))`;
 
 /**
- * What of the events with ids from $1 up to $2, which are those of one partition, has to stay for $3 ms; see
- * PartitionContents. Locks nothing. Rides `…_event` (event_id, destination) of the delivery queue and, in the partition,
- * the BRIN index on created_at; reads the archive as a whole.
+ * The `PartitionContents` of the partition with ids from $1 up to $2, for a retention period of $3 ms. Locks nothing.
+ * Uses the queue's `…_event` index and the partition's BRIN index, and reads the whole archive.
  */
 export function countPartitionContentsSql(names: OutboxNames, partition = names.event): string {
   return `select
@@ -63,8 +62,8 @@ from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2`;
 }
 
 /**
- * Whether something of the events with ids from $1 up to $2 has to stay for $3 ms. To be asked under the lock: whoever
- * was about to write a delivery of such an event has done so by then, or must wait and will not find the event.
+ * Whether an event with an id from $1 up to $2 must be kept, for a retention period of $3 ms. Run it under the
+ * partition's lock: a transaction that queues such an event has then committed, or waits and will not find the event.
  */
 export function mustPartitionStaySql(names: OutboxNames, partition = names.event): string {
   return `select exists (select from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2)
@@ -73,9 +72,8 @@ export function mustPartitionStaySql(names: OutboxNames, partition = names.event
 }
 
 /**
- * Who holds a lock on one of the tables $1 (qualified names) in a transaction that began more than $2 ms ago: to queue
- * behind them for a lock that shuts out everybody would make everybody else wait as well. Zero rows: nobody that may be
- * seen.
+ * A session that holds a lock on one of the tables $1 (qualified) in a transaction older than $2 ms. An exclusive lock
+ * request would wait behind it and block all other sessions. Zero rows: this role sees no such session.
  */
 export const LONG_HOLDER_SQL = `select coalesce(nullif(a.application_name, ''), a.backend_type) || ' (pid ' || a.pid || ')' as holder
 from pg_locks l join pg_stat_activity a on a.pid = l.pid

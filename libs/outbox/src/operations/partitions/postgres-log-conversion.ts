@@ -20,10 +20,10 @@ import { TAKE_OVER_OWNER_SQL } from './partitions.sql.js';
 
 const CHECK_VIOLATION = '23514';
 
-/** `in use`: somebody holds the log for longer than a lock may be waited for; try again later. */
-export type BoundOutcome = 'promised' | 'partitioned already' | 'in use';
+/** `promised`: the constraint was added. `in use`: a long transaction holds a lock on the log; try again later. */
+type BoundOutcome = 'promised' | 'partitioned already' | 'in use';
 
-export type SwapOutcome = 'partitioned' | 'partitioned already' | 'not prepared' | 'in use';
+type SwapOutcome = 'partitioned' | 'partitioned already' | 'not prepared' | 'in use';
 
 /** The steps that partition the event log while emits continue. Each can be repeated. */
 export class PostgresLogConversion {
@@ -49,7 +49,7 @@ export class PostgresLogConversion {
       ),
     ];
     if (problems.length === 0) return;
-    // Another process may have moved it since: its partitions are what stands in the way.
+    // If another process has partitioned the log meanwhile, its partitions were reported as obstacles.
     if ((await readLogLayout(this.client, this.names)).isPartitioned) return;
     throw new ConfigurationError(
       `the event log ${this.names.event} cannot be partitioned: ${problems.join('; ')}. Nothing was changed.`,
@@ -70,7 +70,7 @@ export class PostgresLogConversion {
   async validateBound(lockTimeoutMs: number): Promise<Turn<void>> {
     try {
       return await this.turns.take(lockTimeoutMs, async (client) => {
-        // What was replaced by another process in the meantime has no promise any more; `swap` will say so.
+        // The constraint is gone if another process has replaced the log; `swap` reports that.
         const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
         if (rows.length > 0) await client.query(validateBoundSql(this.names), []);
       });

@@ -26,7 +26,7 @@ import {
   TAKE_OVER_OWNER_SQL,
 } from './partitions.sql.js';
 
-/** To move them takes some tenths of a second, in which whoever stores into the default partition waits. */
+/** Moving this many events blocks inserts into the default partition for some tenths of a second. */
 const MOST_MOVED = 10_000;
 const LOWEST_ID = '00000000-0000-0000-0000-000000000000';
 
@@ -41,16 +41,16 @@ export interface PartitionContents {
   readonly young: number;
 }
 
-export type MadeDay =
+type MadeDay =
   | { readonly outcome: 'made'; readonly name: string; readonly moved: number }
   | { readonly outcome: 'present' }
-  /** So many events of that day lie in the default partition that moving them would keep others from being stored. */
+  /** The default partition has too many events of that day to move without blocking emits. */
   | { readonly outcome: 'crowded'; readonly atLeast: number };
 
-export type DroppedPartition =
+type DroppedPartition =
   | { readonly outcome: 'dropped' | 'absent' }
   | { readonly outcome: 'kept'; readonly contents: PartitionContents }
-  /** Somebody has been reading it for longer than a lock may be waited for. */
+  /** A transaction older than the lock timeout is using the partition. */
   | { readonly outcome: 'in use'; readonly by: string };
 
 /**
@@ -95,7 +95,7 @@ export class PostgresPartitionStore {
   async drop(partition: LogPartition, deliveredForMs: number, lockTimeoutMs: number): Promise<Turn<DroppedPartition>> {
     const table = this.names.table(partition.name);
     const values = [...idsOf(partition), deliveredForMs];
-    // Most of what has to stay is seen without a lock.
+    // Check without a lock first, which finds most partitions that must be kept.
     const contents = await this.contentsOf(table, partition, values);
     if (contents === undefined) return { isOurs: true, result: { outcome: 'absent' } };
     if (holdsAnything(contents)) return { isOurs: true, result: { outcome: 'kept', contents } };
@@ -111,7 +111,7 @@ export class PostgresPartitionStore {
     });
     if (!turn.isOurs) return turn;
     if (turn.result !== undefined) return { isOurs: true, result: turn.result };
-    // Counted when nobody waits for it any more.
+    // Count after the lock is released, so that emits do not wait for the count.
     const found = await this.contentsOf(table, partition, values);
     return { isOurs: true, result: found === undefined ? { outcome: 'absent' } : { outcome: 'kept', contents: found } };
   }
@@ -125,7 +125,7 @@ export class PostgresPartitionStore {
     return Number(rows[0]?.present);
   }
 
-  /** The lock comes first: what is stored there between the move and the attaching would make that fail. */
+  /** Locks the default partition first, because an event inserted after the move would make the attach fail. */
   private async move(client: SqlClient, from: string, to: string, fromId: string, toId: string): Promise<number> {
     await client.query(lockDefaultSql(from), []);
     const { rows } = await client.query(moveFromDefaultSql(this.names, from, to), [fromId, toId]);
@@ -154,7 +154,7 @@ function holdsAnything(contents: PartitionContents): boolean {
   return Object.values(contents).some((count) => count > 0);
 }
 
-/** @throws TypeError for a partition without an upper bound, of which nobody can say that its time is over. */
+/** @throws TypeError for a partition without an upper bound, which never expires. */
 function idsOf({ name, from, to }: LogPartition): [from: string, to: string] {
   if (to === undefined) throw new TypeError(`partition ${name} has no upper bound`);
   return [from === undefined ? LOWEST_ID : lowestIdAt(from.getTime()), lowestIdAt(to.getTime())];

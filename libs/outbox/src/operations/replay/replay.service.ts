@@ -47,7 +47,7 @@ export interface ReplayPreview {
 }
 
 /** An event that was delivered, to be sent to a destination again. */
-export interface ReplayedDelivery {
+interface ReplayedDelivery {
   readonly eventId: string;
   readonly destination: string;
   readonly aggregateType: string;
@@ -80,7 +80,7 @@ export class ReplayService {
     private readonly names: OutboxNames,
     /** Runs a statement while no erasure is open. */
     private readonly betweenErasures: SqlClient,
-    /** Told the name of a destination that has work again. */
+    /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {}
 

@@ -51,7 +51,7 @@ order by case when e.sequence is null then e.created_at
   e.sequence, e.id limit ${SELECT_REPLAYED.placeholders.limit}`;
 }
 
-/** Writes down who replays and why; `affected` grows with what is queued. Answers `id`. */
+/** Inserts the audit entry of a replay and returns its `id`. Each batch adds to `affected`. */
 export function beginReplaySql(names: OutboxNames): string {
   return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'replay', $2, $3, 0) returning id`;
 }

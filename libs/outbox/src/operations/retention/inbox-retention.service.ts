@@ -57,7 +57,7 @@ export class InboxRetentionService {
 }
 
 /** What one batch removed. */
-export interface PrunedInboxBatch {
+interface PrunedInboxBatch {
   readonly records: number;
   /** Counts of failures of messages that were not parked. */
   readonly failures: number;

@@ -100,7 +100,7 @@ export class RetentionService {
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
-    // What is kept of finished deliveries would keep the partition of their events.
+    // Completed deliveries go first, because they prevent the partition of their events from being dropped.
     await run.removeDeliveries();
     const partitions = await this.partitions.maintain(policy, signal);
     await run.removeEvents({ includeDays: false });

@@ -3,7 +3,7 @@ import { DONE } from '../../core/database/delivery-state.js';
 import { isUnread } from '../../core/database/relay-mode.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
-// By now() and not clock_timestamp(), which may change from row to row, so that no index can serve it.
+// These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().
 
 /**
  * Removes at most $2 deliveries, each, that were kept or archived and finished more than $1 ms ago, by the database's
@@ -41,12 +41,11 @@ select count(*)::int as pruned from pruned`;
 }
 
 /**
- * Removes at most $2 events of one table of the log that were written more than $1 ms ago and have no delivery left,
- * whatever its state: an undelivered event, a dead letter, or a delivery that is kept, keeps its event; so does the WAL
- * that was not read yet.
+ * Removes at most $2 events older than $1 ms from one table of the log. An event stays while it has a delivery in any
+ * state, or may be unread in the WAL.
  *
- * Goes on behind the place $3, so that a batch does not read again what those before it left dead; rides the BRIN index
- * on created_at or that place, whichever leaves fewer pages. No place means that nothing was left behind $3.
+ * Starts after the ctid $3, so that it skips the dead rows of earlier batches; the planner uses that or the BRIN index
+ * on created_at. `place` is the last ctid, or null if nothing was removed.
  */
 export function pruneEventsSql(names: OutboxNames, table = names.event): string {
   return `with old as materialized (
@@ -65,7 +64,7 @@ select count(*)::int as pruned, (select max(place)::text from old) as place from
 }
 
 /**
- * Removes at most $2 records that were written more than $1 ms ago, by the database's clock; a row for each. Rides the
+ * Removes at most $2 records that were written more than $1 ms ago, by the database's clock; a row for each. Uses the
  * index on processed_at (which clock_timestamp() could not) and skips what another process is removing.
  */
 export function pruneProcessedEventsSql(names: InboxNames): string {

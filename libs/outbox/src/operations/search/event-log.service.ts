@@ -274,7 +274,7 @@ function checkedPendingFilter(action: string, filter: PendingFilter): PendingFil
   );
 }
 
-export interface FoundPending extends Omit<PendingCount, 'discardable'> {
+interface FoundPending extends Omit<PendingCount, 'discardable'> {
   /** The deliveries that can be discarded. */
   readonly ids: readonly string[];
 }
@@ -293,7 +293,7 @@ export function eventState(text: string): EventState | 'parked' {
 }
 
 /** @throws ConfigurationError for a filter that cannot match anything. */
-export function checkedFilter(filter: EventFilter): EventFilter {
+function checkedFilter(filter: EventFilter): EventFilter {
   const { eventId, state, emittedAfter, emittedBefore } = filter;
   if (eventId !== undefined) checkEventIds([eventId]);
   for (const [name, time] of Object.entries({ emittedAfter, emittedBefore })) {
@@ -306,7 +306,7 @@ export function checkedFilter(filter: EventFilter): EventFilter {
   return state === undefined ? filter : { ...filter, state: eventState(state) };
 }
 
-export function checkCursor(after: string | undefined): void {
+function checkCursor(after: string | undefined): void {
   if (after === undefined || parseTimestamp(CURSOR.exec(after)?.[1] ?? '') !== undefined) return;
   throw new ConfigurationError(`${JSON.stringify(after)} is not a cursor. Pass "next" of the previous page.`);
 }

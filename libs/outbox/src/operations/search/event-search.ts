@@ -20,7 +20,7 @@ const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
 
 const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
 
-export interface SearchRequest {
+interface SearchRequest {
   readonly limit: number;
   /** The cursor of the last event of the previous page: its time and id, joined by `_`. */
   readonly after?: string;
@@ -31,12 +31,12 @@ export interface SearchRequest {
   readonly timeoutMs?: number;
 }
 
-export interface FoundRow {
+interface FoundRow {
   readonly cursor: string;
   readonly event: FoundEvent;
 }
 
-export interface PageRequest {
+interface PageRequest {
   readonly limit: number;
   readonly after?: string;
   /** Undefined to read the whole range, however long that takes. */
@@ -64,7 +64,7 @@ export class EventSearch {
     const parkedIds = filter.state === 'parked' ? await inboxes.parkedEventIds() : undefined;
     const request = { limit: limit + 1, after, parkedIds };
 
-    // In the order in which an event moves, so that one that moves meanwhile is still found.
+    // The schedule is read before the log, so that an event that becomes due meanwhile is still found.
     const scheduled = await this.scheduled(filter, request);
     const logged = await this.logged(filter, request, timeBudgetMs);
     const isFound = filter.eventId !== undefined && scheduled.rows.length + logged.rows.length > 0;
@@ -141,7 +141,7 @@ export class EventSearch {
 }
 
 /** The table that a search starts from. Only the log needs an index or a time bound. */
-export function startOf({ state, cause, endpoint }: EventFilter): SearchStart {
+function startOf({ state, cause, endpoint }: EventFilter): SearchStart {
   if (state === 'scheduled' || state === 'canceled' || state === 'parked') return state;
   if (state === 'discarded') return 'archive';
   if (state === 'delivered' || state === 'unread') return 'log';
@@ -180,12 +180,12 @@ function inboxNotes({ denied, hasMore }: InboxOutcomes): string[] {
 // A cursor is the emit time of an event in microseconds and its id, joined by `_`. A search continues with what sorts before it.
 
 /** The cursor that continues with the events emitted before a time. */
-export function cursorBefore(time: Date): string {
+function cursorBefore(time: Date): string {
   return `${time.toISOString().replace('Z', '000Z')}_00000000-0000-0000-0000-000000000000`;
 }
 
 /** Rounded down to milliseconds. */
-export function timeOfCursor(cursor: string): Date {
+function timeOfCursor(cursor: string): Date {
   return new Date(cursor.slice(0, cursor.indexOf('_')));
 }
 

@@ -8,7 +8,7 @@ const LARGEST_STEP = 8;
 const SHORTEST_TIMEOUT_MS = 50;
 
 /** A part of the log by emit time. An end that is undefined is open. */
-export interface LogWindow {
+interface LogWindow {
   /** Inclusive. */
   readonly from: Date | undefined;
   /** Exclusive. */
@@ -16,7 +16,7 @@ export interface LogWindow {
   readonly timeoutMs: number | undefined;
 }
 
-export interface Scan<Row> {
+interface Scan<Row> {
   /** The time at which to start going back. */
   readonly endMs: number;
   readonly limit: number;

@@ -81,7 +81,7 @@ export class MemoryTransport implements Transport {
     this.#accepted = [];
   }
 
-  /** Nothing is there to be waited for, so nothing waits: measurements of the dispatcher are to be about the dispatcher. */
+  /** Synchronous, so that the transport adds no overhead to benchmarks of the dispatcher. */
   #acceptAll(batch: readonly OutgoingEvent[]): PublishOutcome[] {
     for (const event of batch) {
       this.#received.push(event);
@@ -141,7 +141,7 @@ async function outcomeOf(respond: Respond, event: OutgoingEvent): Promise<Publis
   }
 }
 
-/** An answer that never comes must not outlive the call. */
+/** The outcome if `respond` is still running when the publish is aborted. */
 function abortedOutcome(): PublishOutcome {
   return { kind: 'retry', error: 'the call was aborted before "respond" returned.' };
 }

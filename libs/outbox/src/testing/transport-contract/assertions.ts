@@ -9,7 +9,7 @@ export type WithTransport = (
   open?: () => Transport,
 ) => () => Promise<void>;
 
-/** What the destination gets next is what is published now: nothing else has come meanwhile but `before`. */
+/** Publishes a marker event, to prove that the destination has received nothing but `before` until then. */
 export async function expectNext(
   transport: Transport,
   under: TransportUnderTest,
@@ -39,7 +39,7 @@ export function asHeld({ envelope }: OutgoingEvent): HeldEvent {
   return envelope;
 }
 
-/** Only what is compared: a destination may say more of an event. */
+/** Keeps only the compared fields, because a destination may report more. */
 export function byId(events: readonly HeldEvent[]): HeldEvent[] {
   return events
     .map(({ id, type, payload, headers, aggregateId, sequence }) => ({

@@ -14,9 +14,9 @@ import {
 import { faultCases } from './fault-cases.js';
 import type { ContractCase, TransportUnderTest } from './transport-under-test.js';
 
-/** How long a transport may take to answer when its signal has aborted, in ms, and some time for a busy machine. */
+/** The time that a transport has to return after an abort, including a margin for a busy machine. */
 const PROMPT_MS = 1000;
-/** How long it may take to find out that nobody listens. */
+/** The time that a transport has to detect an unreachable destination. */
 const REFUSAL_MS = 20_000;
 
 /**

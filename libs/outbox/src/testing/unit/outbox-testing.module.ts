@@ -98,7 +98,7 @@ function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
 }
 
 /** The production inbox pipeline on a store in memory. All DataSources share that store. */
-export function memoryInboxProviders(
+function memoryInboxProviders(
   dataSources: readonly InjectionToken[],
   options: ResolvedInboxOptions,
   outbox: RecordingOutboxOptions,

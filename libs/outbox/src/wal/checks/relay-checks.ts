@@ -6,7 +6,7 @@ import { replicationObstacles } from '../control/relay-slots.js';
 const DAY_MS = 86_400_000;
 const GIB = 1_073_741_824;
 
-/** What the server lets be read, and when it stops keeping it. */
+/** Checks that the server allows logical replication, and does not invalidate the slot too early. */
 export const relayServerCheck: Check = {
   name: 'relay server',
   runsAtStartup: true,
@@ -17,7 +17,7 @@ export const relayServerCheck: Check = {
     if (slot === undefined && (outbox.options?.relay ?? 'poll') === 'poll') return undefined;
     const replication = await database.replication(outbox.names);
     const { keptBytes, idleTimeoutMs, maxSlots } = replication;
-    // One of the slots is ours already; rights are those of who reads.
+    // An existing slot needs no free one, and only a process that reads the WAL needs the replication privilege.
     const obstacles = replicationObstacles({
       ...replication,
       slots: slot === undefined ? replication.slots : 0,
@@ -48,7 +48,7 @@ export const relayServerCheck: Check = {
   },
 };
 
-/** At start the reader finds out by itself. */
+/** Not run at startup, where the WAL reader reports a failed connection itself. */
 export const relayConnectionCheck: Check = {
   name: 'relay connection',
   runsAtStartup: false,
@@ -64,7 +64,7 @@ export const relayConnectionCheck: Check = {
   },
 };
 
-/** Not asked at start: then the reader may be about to begin. */
+/** Not run at startup, when the reader may not have started yet. */
 export const relayReaderCheck: Check = {
   name: 'relay reader',
   runsAtStartup: false,
@@ -113,7 +113,7 @@ export const relayReaderCheck: Check = {
   },
 };
 
-/** PostgreSQL passes over what a publication does not name, and says nothing of it. */
+/** PostgreSQL silently skips the changes that a publication does not include. */
 export const relayPublicationCheck: Check = {
   name: 'relay publication',
   runsAtStartup: false,
@@ -141,7 +141,7 @@ function wrongWith({ publication, isLogPartitioned }: Replication): string | und
   return undefined;
 }
 
-/** Not asked at start: another process may be in the middle of a switch. */
+/** Not run at startup: another process may be in the middle of a switch. */
 export const relaySlotCheck: Check = {
   name: 'relay slot',
   runsAtStartup: false,

@@ -12,7 +12,7 @@ const exported: Partial<Pick<typeof terminus, 'HealthIndicatorService'>> & {
 } = { ...terminus };
 
 /** The injection token of Terminus's service. Under Terminus 10 nothing provides it. */
-export const INDICATOR_SERVICE = exported.HealthIndicatorService ?? Symbol('HealthIndicatorService');
+const INDICATOR_SERVICE = exported.HealthIndicatorService ?? Symbol('HealthIndicatorService');
 
 type Report<Key extends string> = (details: Record<string, unknown>) => terminus.HealthIndicatorResult<Key>;
 
@@ -23,7 +23,7 @@ interface IndicatorSession<Key extends string> {
 }
 
 /** Reports a status in the way that the installed version of Terminus expects. */
-export function indicatorSession<Key extends string>(
+function indicatorSession<Key extends string>(
   service: terminus.HealthIndicatorService | undefined,
   key: Key,
 ): IndicatorSession<Key> {
