@@ -172,8 +172,12 @@ export type {
   HealthThresholds,
 } from './operations/health/destination-health.js';
 export { type OutboxHealth, OutboxHealthService } from './operations/health/health.service.js';
-export { type ConsumerBacklog, InboxBacklogService } from './operations/health/inbox-backlog.service.js';
-export { type InboxHealth, InboxHealthService } from './operations/health/inbox-health.service.js';
+export {
+  type ConsumerBacklog,
+  InboxBacklogService,
+  type InboxHealth,
+  InboxHealthService,
+} from './operations/health/inbox-health.service.js';
 export { ParkedMessageService, type RedriveResult } from './operations/parked-messages/parked-message.service.js';
 export { ParkedMessageContext } from './operations/parked-messages/redrive-message.js';
 export type { LogPartition } from './operations/partitions/log-layout.js';

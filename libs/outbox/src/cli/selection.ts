@@ -5,7 +5,7 @@ import { parseCause, parseIds } from '../operations/input/typed-text.js';
 import { durationMs, moment, withAll, withRecordedChange } from './arguments.js';
 import { UsageError } from './cli-error.js';
 import type { Invocation } from './command.js';
-import type { OutboxServices, Session } from './session.js';
+import type { Session } from './session.js';
 
 /** Adds the flags of these conditions. */
 export function withFilter(command: Command, keys: readonly ConditionKey[]): Command {
@@ -52,12 +52,9 @@ export function requireSelection(filter: object, isAll: boolean | undefined): vo
 }
 
 /** @throws UsageError for a destination that neither the configuration nor the database knows. */
-export async function requireKnownDestination(
-  destination: string | undefined,
-  session: Session,
-  services: OutboxServices,
-): Promise<void> {
+export async function requireKnownDestination(destination: string | undefined, session: Session): Promise<void> {
   if (destination === undefined) return;
+  const services = await session.outbox();
   const known = new Set([
     ...(session.outboxOptions?.destinations.keys() ?? []),
     ...(await services.destinations.list()).map((state) => state.destination),

@@ -1,4 +1,4 @@
-import type { InboxBacklogService } from '../operations/health/inbox-backlog.service.js';
+import type { InboxBacklogService } from '../operations/health/inbox-health.service.js';
 import type { OutboxOperations } from '../operations/operations.js';
 import type { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
 

@@ -1,7 +1,7 @@
 import { type DynamicModule, type InjectionToken, Module, type Provider } from '@nestjs/common';
 import { ApplicationConfig } from '@nestjs/core';
 import { outboxToken } from '../core/config/tokens.js';
-import { InboxBacklogService } from '../operations/health/inbox-backlog.service.js';
+import { InboxBacklogService } from '../operations/health/inbox-health.service.js';
 import { OPERATOR_SERVICES } from '../operations/operations.js';
 import { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
 import { InboxRetentionService } from '../operations/retention/inbox-retention.service.js';
@@ -16,8 +16,8 @@ import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.
 import { controllersAt } from './http/controllers.js';
 import { Operator } from './http/fields.js';
 import { PrepareRequestGuard, SameOriginGuard } from './http/guards.js';
+import { PageFiles } from './http/page.controller.js';
 import { Replies } from './http/replies.js';
-import { PageFiles } from './page-files.js';
 import { ReplayRun } from './replay-run.js';
 
 /**

@@ -16,7 +16,7 @@ import type { SchemaComponent } from '../core/schema/schema-component.js';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { InboxAuditLog } from './audit/inbox-audit-log.js';
 import { MessageErasure } from './erasure/message-erasure.js';
-import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-backlog.service.js';
+import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-health.service.js';
 import { TableRecovery } from './recovery/table-recovery.js';
 import { inboxTables } from './recovery/table-set.js';
 import {

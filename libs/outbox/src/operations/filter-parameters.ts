@@ -10,7 +10,7 @@ const SQL_TYPES: Readonly<Record<ConditionType, string>> = {
   rowIds: 'bigint[]',
 };
 
-interface FilterParameters<Key extends ConditionKey, Other extends string> {
+export interface FilterParameters<Key extends ConditionKey, Other extends string> {
   readonly placeholders: Readonly<Record<Key | Other, string>>;
   /**
    * An SQL condition that holds if each filter condition is absent or met.

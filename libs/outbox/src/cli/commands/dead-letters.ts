@@ -5,10 +5,10 @@ import type {
   DeadLetterFilter,
 } from '../../operations/dead-letters/dead-letter-store.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { wholeNumber, withLimit, withRate } from '../arguments.js';
 import { Failure } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, keyValueList, pluralize, printable, table, unlessEmpty } from '../print/format.js';
 import {
   type DedupeWindowOptions,
@@ -45,7 +45,7 @@ async function list({
 }: Invocation<FilterOptions & { readonly limit: number }>): Promise<CommandResult> {
   const services = await session.outbox();
   const filter = filterOf(DEAD_LETTER_FILTER, options);
-  await requireKnownDestination(filter.destination, session, services);
+  await requireKnownDestination(filter.destination, session);
   const letters = await services.deadLetters.list(filter, { limit: options.limit });
   const total = letters.length < options.limit ? letters.length : await services.deadLetters.count(filter);
   return { data: { total, deadLetters: letters }, text: deadLetterTable(letters, total) };
@@ -101,7 +101,7 @@ async function selectForChange({ session, options, args }: Invocation<Change>): 
   const given = filterOf(DEAD_LETTER_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
-  await requireKnownDestination(given.destination, session, services);
+  await requireKnownDestination(given.destination, session);
   // The service rejects an empty filter.
   const filter = options.all ? { createdBefore: await services.database.clock() } : given;
   const confirmedIds = await services.deadLetters.ids(filter);

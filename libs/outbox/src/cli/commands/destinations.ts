@@ -1,7 +1,7 @@
 import type { FailingEndpoint } from '../../operations/destinations/destination.service.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { withLimit, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, table } from '../print/format.js';
 import { requireKnownDestination, withFilter } from '../selection.js';
 
@@ -14,7 +14,7 @@ async function pause({ session, options, args, terminal }: Invocation<RecordedCh
   const change = manualChangeOf(options);
   const [destination = ''] = args;
   const services = await session.outbox();
-  await requireKnownDestination(destination, session, services);
+  await requireKnownDestination(destination, session);
   const summary = `Pause ${destination}: its events are stored and wait until it is resumed.`;
   return runConfirmed({ summary, data: { destination } }, options, terminal, async () => {
     const isChanged = await services.destinations.pause(destination, change);
@@ -26,7 +26,7 @@ async function resume({ session, options, args, terminal }: Invocation<RecordedC
   const change = manualChangeOf(options);
   const [destination = ''] = args;
   const services = await session.outbox();
-  await requireKnownDestination(destination, session, services);
+  await requireKnownDestination(destination, session);
   return runConfirmed({ summary: `Resume ${destination}.`, data: { destination } }, options, terminal, async () => {
     const isChanged = await services.destinations.resume(destination, change);
     return { data: { destination, isChanged }, text: `${destination} ${isChanged ? 'is resumed' : 'was not paused'}.` };
@@ -45,7 +45,7 @@ export function addEndpoints(cli: CommandContext): void {
 
 async function list({ session, options: { destination, limit } }: Invocation<EndpointOptions>): Promise<CommandResult> {
   const services = await session.outbox();
-  await requireKnownDestination(destination, session, services);
+  await requireKnownDestination(destination, session);
   const found = await services.destinations.failingEndpoints({ destination, limit: limit + 1 });
   const endpoints = found.slice(0, limit);
   const hasMore = found.length > limit;

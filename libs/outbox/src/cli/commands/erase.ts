@@ -6,9 +6,9 @@ import {
 } from '../../core/manual-changes/event-erasure.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
 import { PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { pluralize } from '../print/format.js';
 import { findComponents } from '../session.js';
 
@@ -53,15 +53,11 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
   const details = preview && formatErasure(preview, 'would erase');
-  return runConfirmed(
-    { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } },
-    options,
-    terminal,
-    async () => {
-      const erased = await run(request);
-      return { data: erased, text: formatErasure(erased, 'erased') };
-    },
-  );
+  const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
+  return runConfirmed(plan, options, terminal, async () => {
+    const erased = await run(request);
+    return { data: erased, text: formatErasure(erased, 'erased') };
+  });
 }
 
 function formatErasure({ outbox, inbox }: Erased, verb: string): string {

@@ -1,4 +1,4 @@
-import { EVENT_FILTER, PENDING_FILTER } from '../../core/manual-changes/filters.js';
+import { EVENT_FILTER, PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND, PENDING_STATES } from '../../operations/search/event-log.service.js';
 import {
@@ -7,10 +7,10 @@ import {
   type PendingFilter,
   type RetryFilter,
 } from '../../operations/search/event-views.js';
-import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { durationMs, withChange, withLimit, withRecordedChange } from '../arguments.js';
 import { Failure, UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, pluralize, printable } from '../print/format.js';
 import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
 import { eventPageText, timelineText } from './format-events.js';
@@ -41,7 +41,7 @@ async function list({ session, options }: Invocation<ListOptions>): Promise<Comm
   const services = await session.outbox();
   const page = await services.events.search(options, { ...options, timeBudgetMs: options.timeBudget });
   // The log may name a destination that has been removed since.
-  if (page.events.length === 0) await requireKnownDestination(options.destination, session, services);
+  if (page.events.length === 0) await requireKnownDestination(options.destination, session);
   return { data: page, text: eventPageText(page) };
 }
 
@@ -62,26 +62,22 @@ async function retry({
 }: Invocation<RetryFilter & RecordedChangeOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const eventId = args[0] === undefined ? undefined : parseId(args[0], 'event');
-  const { destination, endpoint, cause } = options;
-  if ((eventId ?? destination ?? endpoint ?? cause) === undefined)
+  const filter = filterOf(RETRY_FILTER, { ...options, eventId });
+  if (Object.keys(filter).length === 0)
     throw new UsageError('specify an event id, --destination, --endpoint or --cause. Nothing was changed.');
   const services = await session.outbox();
-  await requireKnownDestination(destination, session, services);
-  const filter = { eventId, destination, endpoint, cause };
+  await requireKnownDestination(filter.destination, session);
+
   const selected = await services.events.countRetrying(filter);
   if (selected === 0)
     throw new Failure(
       'no retrying event matches. `outbox events show <id>` shows the state of an event, and `outbox failures` prints the commands that redrive dead letters.',
     );
-  return runConfirmed(
-    { summary: `Retry ${pluralize(selected, 'event')} now.`, data: { selected } },
-    options,
-    terminal,
-    async () => {
-      const retried = await services.events.retryNow(filter, change);
-      return { data: { retried }, text: `${pluralize(retried, 'event')} due now.` };
-    },
-  );
+  const summary = `Retry ${pluralize(selected, 'event')} now.`;
+  return runConfirmed({ summary, data: { selected } }, options, terminal, async () => {
+    const retried = await services.events.retryNow(filter, change);
+    return { data: { retried }, text: `${pluralize(retried, 'event')} due now.` };
+  });
 }
 
 async function cancel({ session, options, args, terminal }: Invocation<RecordedChangeOptions>): Promise<CommandResult> {
@@ -121,7 +117,7 @@ async function discardEvents({ session, options, args, terminal }: Invocation<Di
     throw new UsageError('no filter given. Pass event ids or at least one filter. Nothing was changed.');
   }
   const services = await session.outbox();
-  await requireKnownDestination(filter.destination, session, services);
+  await requireKnownDestination(filter.destination, session);
   const { ids: confirmedIds, inFlight, unlabeled } = await services.events.findPending(filter);
   const discardable = confirmedIds.length;
   if (discardable === 0 && inFlight > 0) {

@@ -5,10 +5,10 @@ import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/errors/describe-error.js';
 import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { withLimit } from '../arguments.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, pluralize, table } from '../print/format.js';
 import { filterOf, requireSelection, warnAboutAge, withFilter, withSelection } from '../selection.js';
 

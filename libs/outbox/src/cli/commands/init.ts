@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type ChangeOptions, runConfirmed } from '../approve.js';
 import { withChange } from '../arguments.js';
 import { addLocalCommand, type CommandContext, type CommandResult } from '../command.js';
+import { type ChangeOptions, runConfirmed } from '../confirm.js';
 import { type FileChange, planChanges } from '../init/plan-changes.js';
 import { readProject } from '../init/project.js';
 import { RETENTION } from '../init/set-up-modules.js';

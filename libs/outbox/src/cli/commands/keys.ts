@@ -1,9 +1,9 @@
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { withLimit } from '../arguments.js';
 import { Failure } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, pluralize, table } from '../print/format.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 
@@ -22,7 +22,7 @@ async function blocked({
   options,
 }: Invocation<BlockedKeyFilter & { readonly limit: number }>): Promise<CommandResult> {
   const services = await session.outbox();
-  await requireKnownDestination(options.destination, session, services);
+  await requireKnownDestination(options.destination, session);
   const keys = await services.blockedKeys.list(filterOf(BLOCKED_KEY_FILTER, options), { limit: options.limit });
   return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No blocked aggregates.' : blockedKeyTable(keys) };
 }
@@ -36,7 +36,7 @@ async function release({
   const filter = filterOf(BLOCKED_KEY_FILTER, options);
   requireSelection(filter, options.all);
   const services = await session.outbox();
-  await requireKnownDestination(filter.destination, session, services);
+  await requireKnownDestination(filter.destination, session);
   const keys = await services.blockedKeys.list(filter, { limit: MAX_SELECTED });
   const dead = keys.filter(({ heldBy }) => heldBy.state === 'dead');
   if (dead.length === 0) throw new Failure('no aggregate blocked by a dead letter matches. Nothing was changed.');

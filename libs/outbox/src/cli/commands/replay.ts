@@ -1,9 +1,9 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../approve.js';
 import { wholeNumber, withRate } from '../arguments.js';
 import { Failure } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { formatTime, pluralize, table } from '../print/format.js';
 import {
   type DedupeWindowOptions,
@@ -38,7 +38,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
   const given = filterOf(REPLAY_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
-  await requireKnownDestination(given.destination, session, services);
+  await requireKnownDestination(given.destination, session);
   const selection = options.all ? { emittedBefore: await services.database.clock() } : given;
   const filter = { ...selection, ...(options.includeDiscarded && { includeDiscarded: true }) };
   const preview = await services.replays.preview(filter);

@@ -2,10 +2,10 @@ import { inboxSchemaSql } from '../../core/schema/inbox-schema.js';
 import { latestVersion, type SchemaComponent } from '../../core/schema/schema-component.js';
 import { migrate, pendingSteps, readVersion } from '../../core/schema/schema-guard.js';
 import { outboxSchemaSql } from '../../core/schema/schema-sql.js';
-import { type ChangeOptions, runConfirmed } from '../approve.js';
 import { withChange } from '../arguments.js';
 import { UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { type ChangeOptions, runConfirmed } from '../confirm.js';
 
 interface MigrateOptions extends ChangeOptions {
   readonly inbox?: boolean;

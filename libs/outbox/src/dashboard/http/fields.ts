@@ -1,5 +1,4 @@
 import { BadRequestException, ForbiddenException, Inject, Injectable } from '@nestjs/common';
-import { ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
 import { CONDITIONS, ConditionKey } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { DeadLetterFilter } from '../../operations/dead-letters/dead-letter-store.js';
@@ -17,7 +16,7 @@ const MOST_IDS = 1000;
 /** The fields of every change. `by` is used only without the `operator` option. */
 export const CHANGE = ['by', 'reason'] as const;
 
-type AnyFilter = DeadLetterFilter & EventFilter & ReplayFilter & ParkedMessageFilter;
+type AnyFilter = DeadLetterFilter & EventFilter & ReplayFilter;
 
 /** Validates and reads the fields of a request body or query string. */
 export class Fields {
@@ -86,7 +85,7 @@ export class Fields {
   }
 
   /** Reads each of these conditions as its type. */
-  filter<Key extends ConditionKey>(keys: readonly Key[]): Pick<AnyFilter, Key> {
+  filter<Key extends ConditionKey & keyof AnyFilter>(keys: readonly Key[]): Pick<AnyFilter, Key> {
     const entries = keys.map((key) => [key, this.condition(key)]);
     return Object.fromEntries(entries);
   }

@@ -14,14 +14,14 @@ import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
 import {
   queuedDestinationsSql,
+  READ_CLOCK_SQL,
+  READ_CONNECTIONS_SQL,
   READ_DEFAULT_GRANTS_SQL,
+  READ_DURABILITY_SQL,
   READ_GRANTS_SQL,
+  READ_INDEXES_SQL,
   READ_SESSION_SQL,
   readAgesSql,
-  readClockSql,
-  readConnectionsSql,
-  readDurabilitySql,
-  readIndexesSql,
   readVacuumSql,
 } from './inspection.sql.js';
 import { readRelaySurroundingsSql } from './replication.sql.js';
@@ -75,7 +75,7 @@ export class DatabaseInspection {
   }
 
   async clock(): Promise<Date> {
-    return (await this.one<{ now: Date }>(readClockSql())).now;
+    return (await this.one<{ now: Date }>(READ_CLOCK_SQL)).now;
   }
 
   /** Equal for two connections to the same database, whatever address they use. */
@@ -110,17 +110,17 @@ export class DatabaseInspection {
 
   /** `used` counts the connections to all databases. */
   connections(): Promise<{ readonly allowed: number; readonly used: number; readonly listening: number }> {
-    return this.one(readConnectionsSql());
+    return this.one(READ_CONNECTIONS_SQL);
   }
 
   /** Keyed by the names of the settings. */
   async durability(): Promise<SqlRow> {
-    return (await this.client.query(readDurabilitySql(), [])).rows[0] ?? {};
+    return (await this.client.query(READ_DURABILITY_SQL, [])).rows[0] ?? {};
   }
 
   /** @param names quoted and qualified. */
   async indexes(names: readonly string[]): Promise<readonly IndexState[]> {
-    return this.all(readIndexesSql(), [names]);
+    return this.all(READ_INDEXES_SQL, [names]);
   }
 
   logLayout(names: OutboxNames): Promise<LogLayout> {

@@ -6,33 +6,25 @@ export const READ_SESSION_SQL = `select current_schema() as schema, pg_is_in_rec
   format('%s/%s', extract(epoch from pg_postmaster_start_time()), current_database()) as identity`;
 
 /** The database's time, which leases, retries and retention use. Locks nothing. */
-export function readClockSql(): string {
-  return 'select clock_timestamp() as now';
-}
+export const READ_CLOCK_SQL = 'select clock_timestamp() as now';
 
 /**
  * The connection limit, the connections in use, and the number of dispatcher processes, each of which has one LISTEN
  * connection. Locks nothing.
  */
-export function readConnectionsSql(): string {
-  return `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int as allowed,
+export const READ_CONNECTIONS_SQL = `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int as allowed,
   (select sum(numbackends)::int from pg_stat_database) as used,
   (select count(*)::int from pg_stat_activity
     where datname = current_database() and application_name like '%:outbox-listen') as listening`;
-}
 
 /** Whether what was committed survives a crash of the server. Locks nothing. */
-export function readDurabilitySql(): string {
-  return `select current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
+export const READ_DURABILITY_SQL = `select current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
   current_setting('synchronous_commit') as synchronous_commit`;
-}
 
 /** Which of the indexes $1, quoted and qualified, are there and can be used. Locks nothing; a row for each. */
-export function readIndexesSql(): string {
-  return `select wanted.name, i.indexrelid is not null as is_present, coalesce(i.indisvalid and i.indisready, false) as is_usable
+export const READ_INDEXES_SQL = `select wanted.name, i.indexrelid is not null as is_present, coalesce(i.indisvalid and i.indisready, false) as is_usable
 from unnest($1::text[]) as wanted(name)
 left join pg_index i on i.indexrelid = to_regclass(wanted.name)`;
-}
 
 /**
  * The queue's autovacuum state, and the age of the oldest transaction visible to this role, which holds vacuum back.

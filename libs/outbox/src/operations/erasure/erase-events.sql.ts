@@ -5,6 +5,7 @@ import { isUnread } from '../../core/database/relay-mode.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { ERASED } from '../../core/manual-changes/event-erasure.js';
+import { AUDIT_TYPES } from '../audit/record-operation.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
 
@@ -200,7 +201,11 @@ where ${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${
   or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0)`;
 }
 
-/** Records an erasure: $1 actor, $2 reason, $3 details, $4 number of events. Returns no rows. */
+export const RECORD_ERASURE = namedParameters({ ...AUDIT_TYPES, affected: 'int' });
+
+/** Records an erasure in the audit log. Returns no rows. */
 export function recordErasureSql(names: OutboxNames): string {
-  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'erase', $2, $3, $4)`;
+  const p = RECORD_ERASURE.placeholders;
+  return `insert into ${names.operation} (actor, action, reason, details, affected)
+values (${p.actor}, 'erase', ${p.reason}, ${p.details}, ${p.affected})`;
 }

@@ -11,7 +11,7 @@ import type {
   EventErasure,
   EventOrigin,
 } from '../../core/manual-changes/event-erasure.js';
-import { operationValues } from '../../core/manual-changes/manual-change.js';
+import { auditValues } from '../audit/record-operation.js';
 import { outboxTables, requireVisibleRows } from '../recovery/table-set.js';
 import {
   countUnattributedSql,
@@ -28,6 +28,7 @@ import {
   findReceivedSql,
   findScheduledSql,
   lockDeliveriesSql,
+  RECORD_ERASURE,
   recordErasureSql,
 } from './erase-events.sql.js';
 import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
@@ -83,8 +84,8 @@ export class PostgresEventErasure implements EventErasure {
     );
 
     const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
-    const entry = operationValues(request, { aggregateType, ...erased });
-    await query(recordErasureSql, [...entry, erased.events + erased.scheduled]);
+    const entry = auditValues(request, { aggregateType, ...erased });
+    await query(recordErasureSql, RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }));
     return erased;
   }
 }

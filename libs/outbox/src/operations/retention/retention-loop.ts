@@ -9,10 +9,14 @@ import type { ShutdownOrder } from '../../core/support/runtime/shutdown-order.js
 import type { InboxRetentionService } from './inbox-retention.service.js';
 import type { RetentionService } from './retention.service.js';
 
+interface Schedule {
+  readonly everyMs: number;
+  /** Logged at startup. */
+  readonly warnings?: readonly string[];
+}
+
 /** Runs retention periodically, from the start of the application to its shutdown. */
-export class RetentionLoop<Policy extends { readonly everyMs: number; readonly warnings?: readonly string[] }>
-  implements OnApplicationBootstrap
-{
+export class RetentionLoop<Policy extends Schedule> implements OnApplicationBootstrap {
   private readonly recurrence: Recurrence | undefined;
 
   /** @param policy undefined if this process does not run retention. */

@@ -68,9 +68,9 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
         const batches = [3, 1, 2].map((size) =>
           Array.from({ length: capabilities.batch ? size : 1 }, () => sampleEvent()),
         );
-        const answers = await Promise.all(batches.map((batch) => publish(transport, batch)));
+        const outcomes = await Promise.all(batches.map((batch) => publish(transport, batch)));
         assert.deepEqual(
-          answers.map(kindsOf),
+          outcomes.map(kindsOf),
           batches.map((batch) => batch.map(() => 'delivered')),
         );
         const sent = batches.flat();

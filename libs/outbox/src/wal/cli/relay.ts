@@ -1,7 +1,7 @@
-import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/approve.js';
 import { durationMs, withRecordedChange } from '../../cli/arguments.js';
 import { UsageError } from '../../cli/cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../../cli/command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/confirm.js';
 import { formatTime, keyValueList, table } from '../../cli/print/format.js';
 import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
