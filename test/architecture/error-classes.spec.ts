@@ -30,23 +30,21 @@ const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMEx
 
 /** Each entry allows one use of a built-in error class, and gives the reason. */
 const ALLOWED: Readonly<Record<string, string>> = {
-  'errors/outbox-error.ts: extends Error': 'The exported base class, which requires a code.',
-  'errors/runtime-errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
+  'core/support/errors/outbox-error.ts: extends Error': 'The exported base class, which requires a code.',
+  'core/support/errors/runtime-errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
   'cli/cli-error.ts: extends Error': 'The CLI converts it to a message and an exit code.',
-  'ops/input/typed-text.ts: extends Error': 'The CLI converts it to a usage error, and the dashboard to status 400.',
+  'operations/input/typed-text.ts: extends Error':
+    'The CLI converts it to a usage error, and the dashboard to status 400.',
   'wal/reader/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
   'core/dispatch/publish/publish-chains.ts: new DOMException':
     'The documented abort reason, as from AbortSignal.timeout().',
   'core/dispatch/claim/claim-rows.ts: new TypeError':
     'Narrows a type. The columns are NOT NULL, or the error becomes the text of a dead letter.',
-  'store/partitions/postgres-partition-store.ts: new TypeError':
+  'operations/partitions/postgres-partition-store.ts: new TypeError':
     'Narrows a type. The caller skips unbounded partitions.',
-  'transports/http/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',
-  'transports/http/guarded-lookup.ts: new Error': 'Implements dns.lookup(), so it is a Node error with code ENODATA.',
+  'http/transport/exchange.ts: new Error': 'Only undici receives it, after the outcome is settled.',
+  'http/transport/address-policy.ts: new Error': 'Implements dns.lookup(), so it is a Node error with code ENODATA.',
 };
-
-/** Folders of `test/` with a node_modules of their own. */
-const SEPARATE_PACKAGES = ['bench', 'nest-11'];
 
 /** Applications throw these classes, so they are tested by their effect on a delivery. */
 const THROWN_BY_APPLICATIONS = [
@@ -62,9 +60,11 @@ const THROWN_BY_APPLICATIONS = [
 ];
 
 function specsIn(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.spec.ts'))
-    .map((file) => readFileSync(join(folder, file), 'utf8'));
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return /^(\.|node_modules$)/.test(entry.name) ? [] : specsIn(path);
+    return entry.name.endsWith('.spec.ts') ? readFileSync(path, 'utf8') : [];
+  });
 }
 
 function builtInUses(source: string): string[] {
@@ -103,10 +103,7 @@ describe('error classes', () => {
   });
 
   it('every class that defines a code is asserted by a spec, or tested by its effect', () => {
-    const specs = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && !SEPARATE_PACKAGES.includes(entry.name))
-      .flatMap(({ name }) => specsIn(join(ROOT, 'test', name)))
-      .join('\n');
+    const specs = specsIn(join(ROOT, 'test')).join('\n');
     const names = new PublicApi().errorClasses().map(({ name }) => name?.text ?? '');
     const isTested = (name: string): boolean =>
       THROWN_BY_APPLICATIONS.some(({ error }) => error.constructor.name === name) ||

@@ -1,10 +1,10 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
 import { ConfigurationError } from '../core/support/errors/startup-errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
+import { DAY_MS } from '../core/support/runtime/clock.js';
 import { wholeNumber } from '../core/support/runtime/whole-number.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/destination-health.js';
 
-const DAY_MS = 86_400_000;
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;
 const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', 'test']);
 

@@ -1,7 +1,7 @@
 import type { ResolvedDestination } from '../../core/config/resolve-destination.js';
 import { retryDelayMs } from '../../core/config/retry-schedule.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { coversDay, DAY_MS, startOfDay } from '../partitions/log-layout.js';
+import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
+import { coversDay, startOfDay } from '../partitions/log-layout.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
 import { type Check, type CheckResult, ok, problem, warning } from './finding.js';
 import { durationInWords as words } from './in-words.js';

@@ -1,10 +1,10 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ConsumerHealth } from '../../core/inbox/consumer-health.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { readInboxBacklogOnSqliteSql, readInboxBacklogSql } from './health.sql.js';
 
-const DAY_MS = 86_400_000;
 const FIVE_MINUTES_MS = 300_000;
 
 /** The state of the consumers of this process. */

@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
 import { InvalidInput, plainText } from './typed-text.js';
 
 const MONTHS = 'january february march april may june july august september october november december'.split(' ');
@@ -14,7 +14,6 @@ const ZONE = /^(?:z|utc|gmt|(?:utc|gmt)? ?([+-])([01]\d|2[0-3]|\d(?!\d))(?::?([0
 const EXPECTED_TIME =
   'must be a time such as 2026-01-31, "2026-01-31 10:00+01:00" or "2h ago". A date needs a four-digit year.';
 
-const DAY_MS = 86_400_000;
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(ms|msecs?|millis|milliseconds?)$/i, 1],
   [/^(s|secs?|seconds?)$/i, 1000],

@@ -1,10 +1,8 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import { LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';
-
-/** Days of UTC, which are all of one length. */
-export const DAY_MS = 86_400_000;
 
 /** A partition of the event log. */
 export interface LogPartition {

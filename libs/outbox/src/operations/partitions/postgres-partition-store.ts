@@ -1,9 +1,9 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import {
   coversDay,
-  DAY_MS,
   dayName,
   findLongLockHolder,
   type LogLayout,

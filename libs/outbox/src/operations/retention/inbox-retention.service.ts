@@ -1,4 +1,4 @@
-import { DatabaseFailedMessageStore } from '../../brokers/shared/parking/database-failed-message-store.js';
+import { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
@@ -76,7 +76,7 @@ export function postgresProcessedEventRetention(turns: Turns, names: InboxNames)
     prune({ olderThanMs, batchSize, lockTimeoutMs }) {
       return turns.take(lockTimeoutMs, async (client) => {
         const { rows } = await client.query(pruneProcessedEventsSql(names), [olderThanMs, batchSize]);
-        const failed = DatabaseFailedMessageStore.onPostgres(client, names);
+        const failed = FailedMessageStore.onPostgres(client, names);
         return { records: rows.length, failures: await failed.prune(olderThanMs, batchSize) };
       });
     },
@@ -85,7 +85,7 @@ export function postgresProcessedEventRetention(turns: Turns, names: InboxNames)
 
 /** SQLite lets one process write at a time, and its own busy timeout bounds the wait. */
 export function sqliteProcessedEventRetention(client: SqlClient, names: InboxNames): ProcessedEventRetention {
-  const failed = DatabaseFailedMessageStore.onSqlite(client, names);
+  const failed = FailedMessageStore.onSqlite(client, names);
   return {
     async prune({ olderThanMs, batchSize }) {
       const values = [`-${olderThanMs / 1000} seconds`, batchSize];

@@ -9,11 +9,10 @@ import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
 import type { Signal } from '../../core/support/runtime/signal.js';
 import { wholeNumber } from '../../core/support/runtime/whole-number.js';
 import { auditValues } from '../audit/record-operation.js';
-import { DAY_MS } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
 import {
   CANCEL_EVENT,

@@ -1,5 +1,4 @@
-import { monotonicMs } from '../../core/support/runtime/clock.js';
-import { DAY_MS } from '../partitions/log-layout.js';
+import { DAY_MS, monotonicMs } from '../../core/support/runtime/clock.js';
 
 const FIRST_SPAN_MS = 300_000;
 const SHORTEST_SPAN_MS = 1000;

@@ -1,9 +1,9 @@
+import { DAY_MS } from '../../core/support/runtime/clock.js';
 import type { Replication } from '../../operations/doctor/database-inspection.js';
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import { replicationObstacles } from '../control/relay-slots.js';
 
-const DAY_MS = 86_400_000;
 const GIB = 1_073_741_824;
 
 /** Checks that the server allows logical replication, and does not invalidate the slot too early. */
