@@ -50,7 +50,7 @@ export default defineConfig({
   test: {
     // Here and not in a project, each of which would start a server of its own.
     globalSetup: ['test/support/global-setup.ts'],
-    reporters: ['default', './test/support/closing-line-reporter.ts'],
+    reporters: ['default', './test/support/slowest-files-reporter.ts', './test/support/closing-line-reporter.ts'],
     pool: 'forks',
     // More than cores: many tests wait for a lease, a poll or a process.
     maxWorkers: 3,
