@@ -32,6 +32,7 @@ export type { CancelTarget } from './core/emit/store/event-store.js';
 export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
 export type { EventClass, OnDead, Upcast } from './core/event/event-definition.js';
 export type { HandlerAttempt, ListenerAttempt } from './core/event/event-handlers.js';
+export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
 export {
   AggregateId,
   createEvent,

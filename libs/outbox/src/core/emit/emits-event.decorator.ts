@@ -1,3 +1,4 @@
+import type { StandardSchema } from '../event/event-schema.js';
 import 'reflect-metadata';
 import { Inject, type InjectionToken } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
@@ -14,6 +15,9 @@ import { type Emission, OutboxService } from './outbox.service.js';
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
 
 const OPTION_NAMES: OptionNames<ComputedEmitsEventOptions<never>> = { ...EMIT_OPTION_NAMES, dataSource: true };
+
+/** What a mapping can return for an event class with a schema. */
+type MappedInput<Schema> = Schema extends StandardSchema<infer Input> ? Input | readonly Input[] : never;
 
 type AsyncMethod<R> = (...args: never[]) => Promise<R>;
 
@@ -39,13 +43,15 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
  *
  * @param map receives the method's result, then its arguments. If omitted, the result is the event.
  */
-export function EmitsEvent<E extends object, R = unknown>(
-  eventClass: EventClass<E>,
+export function EmitsEvent<E extends object, R = unknown, Schema = never>(
+  eventClass: EventClass<E> & { readonly schema?: Schema },
   // biome-ignore lint/suspicious/noExplicitAny: the arguments' types are those that the user writes in `map`.
-  map: (result: R, ...args: any[]) => MappedEvent<NoInfer<E>>,
+  map: (result: R, ...args: any[]) => MappedEvent<NoInfer<E>> | NoInfer<MappedInput<Schema>>,
   options?: ComputedEmitsEventOptions<R>,
 ): EmitsEventDecorator<R>;
-export function EmitsEvent<E extends object>(eventClass: EventClass<E>): EmitsEventDecorator<MappedEvent<E>>;
+export function EmitsEvent<E extends object, Schema = never>(
+  eventClass: EventClass<E> & { readonly schema?: Schema },
+): EmitsEventDecorator<MappedEvent<E> | MappedInput<Schema>>;
 export function EmitsEvent<E extends object, R extends MappedEvent<E> = MappedEvent<E>>(
   eventClass: EventClass<E>,
   map: undefined,

@@ -5,6 +5,7 @@ import { isPlainObject } from '../event/json-object.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors/event-errors.js';
 import { logLine } from '../support/runtime/log-line.js';
+import { validateWithSchema } from './validate-with-schema.js';
 
 const REPORTED = new WeakSet<EventDefinition>();
 
@@ -36,6 +37,8 @@ export function readAsReceived(
   json: string,
   definition: EventDefinition,
 ): { readonly received?: object; readonly validate?: () => Promise<void> } {
+  const { schema } = definition;
+  if (schema !== undefined) return { validate: () => validateWithSchema(schema, json, definition) };
   if (!Object.values(event).some(isComposite)) return {};
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
   if (received === undefined) return {};

@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import { InvalidEventError } from '../support/errors/event-errors.js';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
+import type { StandardSchema } from './event-schema.js';
 import { copyJson } from './json-object.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
@@ -20,6 +21,8 @@ export interface EventDefinition {
   readonly aggregateType: string;
   readonly version: number;
   readonly upcast?: Upcast | undefined;
+  /** Set if a schema validates the event, instead of class-validator. */
+  readonly schema?: StandardSchema | undefined;
   readonly ordered: boolean;
   readonly onDead: OnDead;
 }
@@ -77,7 +80,7 @@ export function requireEventDefinition(eventClass: EventClass): EventDefinition 
   }
   if (aggregateIdProperty(eventClass) === undefined) {
     throw new ConfigurationError(
-      `${eventClass.name} has no aggregate id. Put @AggregateId() on the property that holds the id.`,
+      `${eventClass.name} has no aggregate id. Put @AggregateId() on the property that holds the id, or name it in the option "aggregateId".`,
     );
   }
   return definition;

@@ -1,6 +1,7 @@
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
 import {
+  aggregateIdProperty,
   type EventClass,
   type OnDead,
   requireUpcastChain,
@@ -8,11 +9,17 @@ import {
   setEventDefinition,
   type Upcast,
 } from './event-definition.js';
+import { findSchema, type SchemaInput } from './event-schema.js';
+import { Sensitive } from './sensitive/sensitive.decorator.js';
 
 /** The aggregate type, version and ordering of an event class. */
 export interface OutboxEventOptions {
   /** The aggregate type, for example `order`. Debezium reads it as `aggregatetype`. */
   readonly aggregate: string;
+  /** The property that holds the aggregate id. It replaces `@AggregateId()` in a class that declares no properties. */
+  readonly aggregateId?: string;
+  /** Properties to mask as `@Sensitive()` does, such as `'email'` or `'address.street'`; default none. */
+  readonly sensitive?: readonly string[];
   /** Version of the payload's shape; default 1. */
   readonly version?: number;
   /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
@@ -25,6 +32,8 @@ export interface OutboxEventOptions {
 
 const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
   aggregate: true,
+  aggregateId: true,
+  sensitive: 'opaque',
   version: true,
   upcast: 'opaque',
   ordered: true,
@@ -52,7 +61,16 @@ export function OutboxEvent(type: string, options: OutboxEventOptions): (target:
       throw new ConfigurationError(`${where}: "onDead" requires "ordered: true".`);
     }
     if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
+    if (options.aggregateId !== undefined && options.aggregateId !== aggregateIdProperty(target)) {
+      setAggregateIdProperty(target.prototype, options.aggregateId);
+    }
+    for (const path of [options.sensitive ?? []].flat()) {
+      const [property = '', ...members] = String(path).split('.');
+      const mark = members.length === 0 ? Sensitive() : Sensitive(members.join('.'));
+      mark(target.prototype, property);
+    }
     setEventDefinition({
+      schema: findSchema(target),
       eventClass: target,
       type,
       aggregateType: options.aggregate,
@@ -89,6 +107,9 @@ export type EventPayload<E> =
  * Creates an event from its fields. A missing or misspelled field is a compile error; the validation rules run when the event is emitted.
  * The class's constructor must need no arguments.
  */
-export function createEvent<E extends object>(eventClass: new () => E, fields: NoInfer<EventFields<E>>): E {
+export function createEvent<E extends object, Schema = never>(
+  eventClass: (new () => E) & { readonly schema?: Schema },
+  fields: NoInfer<EventFields<E> | SchemaInput<Schema>>,
+): E {
   return Object.assign(new eventClass(), fields);
 }

@@ -1,8 +1,10 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { chooseVersion, type EventDefinition, upcastPayload } from '../event/event-definition.js';
-import { type Instantiated, instantiate } from '../event/instantiate.js';
-import { isObject } from '../event/json-object.js';
+import { applySchema } from '../event/event-schema.js';
+import { instantiate } from '../event/instantiate.js';
+import { copyJson, isObject } from '../event/json-object.js';
+import { marksOf } from '../event/sensitive/sensitive.decorator.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError } from '../support/errors/inbox-errors.js';
 import { RetryLaterError } from '../support/errors/retry-control.js';
@@ -85,21 +87,33 @@ async function toEventInstance(classes: readonly EventDefinition[], event: Recei
 }
 
 async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
-  const { payload, type } = event;
-  if (!isObject(payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
-  const { instance, complete } = await transform(definition, event);
+  const { eventClass, schema, type } = definition;
+  const invalid = (problems: readonly string[]): Error =>
+    new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems });
+  if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
+
+  if (schema !== undefined) {
+    const input = await convertPayload(definition, event, copyJson);
+    const { output, problems } = await applySchema(schema, input, marksOf(eventClass.prototype));
+    if (problems !== undefined) throw invalid(problems);
+    return Object.setPrototypeOf({ ...output }, eventClass.prototype);
+  }
+  const { instance, complete } = await convertPayload(definition, event, (payload) => instantiate(eventClass, payload));
   const violations = await findViolations(instance);
-  if (violations.length === 0) return complete();
-  throw new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, {
-    problems: violations.map(({ message }) => message),
-  });
+  if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
+  return complete();
 }
 
-async function transform({ eventClass, upcast, type }: EventDefinition, event: ReceivedEvent): Promise<Instantiated> {
+/** Upcasts the payload, and passes it to `convert`. */
+async function convertPayload<T>(
+  { eventClass, upcast, type }: EventDefinition,
+  event: ReceivedEvent,
+  convert: (payload: object) => T,
+): Promise<T> {
   try {
     const payload = upcast === undefined ? event.payload : await upcastPayload(upcast, event.version, event.payload);
     if (!isObject(payload)) throw new UnexpectedStateError('the upcast did not return an object');
-    return instantiate(eventClass, payload);
+    return convert(payload);
   } catch (error) {
     throw new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, {
       cause: error,

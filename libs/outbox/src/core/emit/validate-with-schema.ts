@@ -1,0 +1,87 @@
+import { Logger } from '@nestjs/common';
+import type { EventDefinition } from '../event/event-definition.js';
+import { applySchema, type StandardSchema } from '../event/event-schema.js';
+import { isObject } from '../event/json-object.js';
+import { marksOf } from '../event/sensitive/sensitive.decorator.js';
+import { InvalidEventError } from '../support/errors/event-errors.js';
+import { logLine } from '../support/runtime/log-line.js';
+
+const MOST_LISTED = 10;
+const WARNED = new WeakSet<EventDefinition>();
+
+/**
+ * Validates the JSON that will be stored, and discards the schema's output, so that a handler's transforms apply once.
+ *
+ * A key that the schema strips would still be stored. The output alone does not show which keys those are, because a
+ * transform can rename them. So a key counts as stripped if the schema has neither read it nor passed it on.
+ *
+ * @throws InvalidEventError for an issue or a stripped key.
+ */
+export async function validateWithSchema(
+  schema: StandardSchema,
+  json: string,
+  definition: EventDefinition,
+): Promise<void> {
+  const reject = (problem: string): never => {
+    throw new InvalidEventError(`event ${definition.type} is not valid: ${problem}. Nothing was stored.`);
+  };
+  const unread = new Set<string>();
+  const payload = trackReads(JSON.parse(json), '', unread);
+  const { output, problems } = await applySchema(schema, payload, marksOf(definition.eventClass.prototype));
+  if (problems !== undefined) {
+    const text = problems.slice(0, MOST_LISTED).join('; ');
+    const advice =
+      '. The schema validates JSON, in which a Date is a string: use z.coerce.date(), a codec or a transform';
+    reject(/expected date\b/i.test(text) ? text + advice : text);
+  }
+  readEverything(output);
+  if (unread.size > 0) {
+    const keys = [...unread].slice(0, MOST_LISTED).join(', ');
+    reject(`its schema does not declare ${keys}. Remove those keys from the event, or add them to the schema`);
+  }
+  const dropped = WARNED.has(definition) ? undefined : findDroppedKey(payload, output);
+  if (dropped === undefined) return;
+  WARNED.add(definition);
+  const fields = { event: definition.eventClass.name, property: dropped };
+  new Logger('Outbox').warn(logLine('a key that the schema removes from its output is stored and sent', fields));
+}
+
+/** Adds the path of each key to `unread`, and replaces the key with an accessor that removes the path again. */
+function trackReads(value: unknown, path: string, unread: Set<string>): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${path}${index}.`, unread));
+  if (!isObject(value)) return value;
+  for (const [key, member] of Object.entries(value)) {
+    let current = trackReads(member, `${path}${key}.`, unread);
+    unread.add(path + key);
+    Object.defineProperty(value, key, {
+      get() {
+        unread.delete(path + key);
+        return current;
+      },
+      set(replacement) {
+        current = replacement;
+      },
+    });
+  }
+  return value;
+}
+
+/** Reads the parts of the input that the schema has passed on unchecked. */
+function readEverything(output: object): void {
+  const found = new Set<object>([output]);
+  for (const value of found) {
+    const members = value instanceof Map || value instanceof Set ? value.values() : Object.values(value);
+    for (const member of members) if (typeof member === 'object' && member !== null) found.add(member);
+  }
+}
+
+/** A key that was read and is not in the output. A transform may have used it, or a copy of the input may have stripped it. */
+function findDroppedKey(input: unknown, output: unknown): string | undefined {
+  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return undefined;
+  for (const [key, member] of Object.entries(input)) {
+    if (!(key in output)) return key;
+    const below = findDroppedKey(member, Reflect.get(output, key));
+    if (below !== undefined) return `${key}.${below}`;
+  }
+  return undefined;
+}

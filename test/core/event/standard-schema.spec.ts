@@ -1,0 +1,211 @@
+import { Injectable, Logger } from '@nestjs/common';
+import { APP_PIPE } from '@nestjs/core';
+import { Test } from '@nestjs/testing';
+import { IsString } from 'class-validator';
+import {
+  createEvent,
+  DeadLetterService,
+  EmitsEvent,
+  EventLogService,
+  eventSchema,
+  InvalidEventError,
+  OnOutboxEvent,
+  OutboxEvent,
+  OutboxService,
+  type StandardSchema,
+} from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import {
+  drain,
+  expectEmitted,
+  OutboxTestingModule,
+  RecordingOutbox,
+  TestListeners,
+} from 'nestjs-transactional-outbox/testing';
+import { createZodDto, ZodValidationPipe } from 'nestjs-zod';
+import { DataSource } from 'typeorm';
+import * as v from 'valibot';
+import { describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
+import { useApplications } from '../listeners/listener-app.js';
+
+const withZod = z.object({
+  id: z.string(),
+  email: z.email(),
+  cents: z.number().transform((euros) => euros * 100),
+  at: z.coerce.date(),
+});
+const withValibot = v.objectAsync({
+  id: v.string(),
+  email: v.pipe(v.string(), v.toLowerCase(), v.email()),
+  cents: v.pipe(
+    v.number(),
+    v.transform((euros) => euros * 100),
+  ),
+  at: v.pipe(
+    v.string(),
+    v.transform((text) => new Date(text)),
+  ),
+});
+const BASES: Record<string, new () => z.output<typeof withZod>> = {
+  zod: eventSchema(withZod),
+  valibot: eventSchema(withValibot),
+  createZodDto: createZodDto(withZod),
+};
+const INPUT = { id: '7', email: 'ann@example.com', cents: 1, at: new Date(0) };
+const OUTPUT = { ...INPUT, cents: 100 };
+const AGGREGATE = { aggregate: 'order', aggregateId: 'id' };
+
+describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
+  const applications = useApplications();
+
+  @OutboxEvent('order.paid', {
+    ...AGGREGATE,
+    sensitive: ['email'],
+    version: 2,
+    upcast: { 1: (old) => ({ ...old, cents: 5 }) },
+  })
+  class Paid extends Base {}
+
+  @Injectable()
+  class Orders {
+    readonly seen: Paid[] = [];
+
+    @EmitsEvent(Paid)
+    async pay(fields: object = {}) {
+      return { ...INPUT, ...fields };
+    }
+
+    @OnOutboxEvent('single', Paid)
+    async onPaid(event: Paid) {
+      this.seen.push(event);
+    }
+
+    @OnOutboxEvent('batch', Paid, { batch: {} })
+    async onAll(events: Paid[]) {
+      this.seen.push(...events);
+    }
+  }
+
+  async function start() {
+    const providers = [Orders, { provide: APP_PIPE, useClass: ZodValidationPipe }];
+    const app = await applications.start({ providers, outbox: { listeners: { transport: new InProcessTransport() } } });
+    return { app, orders: app.get(Orders), query: (sql: string) => app.get(DataSource).query(sql) };
+  }
+
+  it('stores the input, masks it for operators, and gives listeners the output, transformed once', async () => {
+    const { app, orders, query } = await start();
+    await orders.pay();
+    await drain(app);
+    expect(orders.seen).toStrictEqual([createEvent(Paid, OUTPUT), createEvent(Paid, OUTPUT)]);
+    const [{ id }] = await query("select id from outbox_event where aggregateid = '7'");
+    const shown = await app.get(EventLogService).payload(id);
+    expect(JSON.parse(String(shown?.payload))).toMatchObject({ cents: 1, email: '[sensitive]' });
+  });
+
+  it('rejects an invalid value or an undeclared key before the commit, without quoting a sensitive value', async () => {
+    const { app, orders, query } = await start();
+    for (const fields of [{ email: 42 }, { email: 'SECRET' }, { password: 'secret' }, { id: undefined }]) {
+      const error = await app
+        .get(OutboxService)
+        .transaction(() => query('create table written ()').then(() => orders.pay(fields)))
+        .catch((thrown) => thrown);
+      expect(error).toBeInstanceOf(InvalidEventError);
+      expect(error.message).toContain(Object.keys(fields)[0]);
+      expect(error.message).not.toMatch(/secret/i);
+    }
+    expect(await query("select to_regclass('written') as written, count(*)::int from outbox_event")).toEqual([
+      { written: null, count: 0 },
+    ]);
+  });
+
+  it('upcasts before it validates, and makes a stored event that is invalid a dead letter at once', async () => {
+    const { app, orders, query } = await start();
+    await orders.pay({ id: '1' });
+    await orders.pay({ id: '2' });
+    await query("update outbox_event set version = aggregateid::int, payload = payload - 'cents'");
+    await drain(app);
+    expect(orders.seen.map(({ cents }) => cents)).toEqual([500, 500]);
+    const dead = { aggregateId: '2', attempts: 1, error: expect.stringContaining('not valid') };
+    expect(await app.get(DeadLetterService).list()).toMatchObject([dead, dead]);
+  });
+
+  it('works with the test kit', async () => {
+    const app = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Orders] }).compile();
+    await app.init();
+    onTestFinished(() => app.close());
+    await expect(app.get(Orders).pay({ cents: '1' })).rejects.toThrow(InvalidEventError);
+    await app.get(Orders).pay();
+    await app.get(TestListeners).deliverAll(await expectEmitted(app.get(RecordingOutbox), Paid, { cents: 1 }));
+    expect(app.get(Orders).seen).toEqual([OUTPUT, OUTPUT]);
+  });
+});
+
+describe('a schema at the emit', () => {
+  function emit(schema: z.ZodType, value: unknown) {
+    @OutboxEvent('order.noted', AGGREGATE)
+    class Noted extends eventSchema(z.object({ id: z.string(), value: schema })) {}
+    return new RecordingOutbox().emit(createEvent(Noted, { id: '7', value }));
+  }
+  function warnings() {
+    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    return warn;
+  }
+  const named = z.object({ name: z.string() });
+  const renamed = named.transform(({ name }) => ({ title: name }));
+  const user = { name: 'Ann', password: 'secret' };
+
+  it.each([
+    ['in an array', z.array(named), [user], 'value.0.password'],
+    ['before a transform', renamed, user, 'value.password'],
+  ])('rejects an undeclared key %s', async (_, schema, value, path) => {
+    await expect(emit(schema, value)).rejects.toThrow(`does not declare ${path}.`);
+  });
+
+  it.each([
+    ['renames', renamed, { name: 'Ann' }],
+    ['passes on unchecked', z.unknown(), { user }],
+    ['allows in a loose object', named.loose(), { ...user, more: user }],
+    ['allows in a record', z.record(z.string(), z.string()), user],
+  ])('accepts keys that it %s', async (_, schema, value) => {
+    expect(await emit(schema, value)).toHaveLength(1);
+  });
+
+  it('warns about a key that it reads and then drops', async () => {
+    const warn = warnings();
+    await emit(
+      z.preprocess((value) => ({ ...Object(value) }), named),
+      user,
+    );
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.password'));
+  });
+
+  it('names the fix for z.date(), which rejects its own JSON', async () => {
+    await expect(emit(z.date(), new Date())).rejects.toThrow('z.coerce.date()');
+  });
+
+  it('types the emit with its input, and the handler with its output', () => {
+    class Sized extends eventSchema(z.object({ size: z.string().transform(Number), unit: z.string().default('m') })) {}
+    expectTypeOf<Sized>().toEqualTypeOf<{ size: number; unit: string }>();
+    expect(createEvent(Sized, { size: '1' })).toEqual({ size: '1' });
+    EmitsEvent(Sized, () => ({ size: '1' }));
+    // @ts-expect-error The field is misspelled.
+    createEvent(Sized, { sise: '1' });
+  });
+
+  it('cannot be combined with class-validator rules', () => {
+    const declare = (Base: new () => object) => {
+      @OutboxEvent('order.noted', AGGREGATE)
+      class Both extends Base {
+        @IsString() id!: string;
+      }
+      return Both;
+    };
+    expect(() => declare(eventSchema(named))).toThrow('both a schema and class-validator rules');
+    const warn = warnings();
+    declare(createZodDto(named));
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('Only the rules are checked'));
+    expect(() => eventSchema({} as StandardSchema<unknown, object>)).toThrow('needs a Standard Schema');
+  });
+});
