@@ -130,10 +130,9 @@ export class InboxService {
       await handler(manager, [first, ...others]);
       return 1 + others.length;
     };
-    const processed = await this.withTransientAsUnavailable(message, () =>
-      this.inNewTransaction(message, apply, signal),
+    await this.telemetry.processingBatch(consumer, events, () =>
+      this.withTransientAsUnavailable(message, () => this.inNewTransaction(message, apply, signal)),
     );
-    this.telemetry.batchCommitted(consumer, { processed, duplicate: events.length - processed });
   }
 
   /**

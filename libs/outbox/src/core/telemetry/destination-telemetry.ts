@@ -17,9 +17,9 @@ import {
   endSpan,
   isTracing,
   libraryMeter,
-  libraryTracer,
   SAME_TRACE_MAX_AGE_MS,
   SYSTEM,
+  startSpan,
 } from './instrumentation.js';
 
 /** The values of the `outbox.delivery.outcome` attribute. */
@@ -161,7 +161,7 @@ function startPublishSpan({ ageMs, hasFailed, event }: PublishAttempt, operation
   const emitSpan = emitSpanOf(headers);
   const isRecent = event.attempt === 1 && !hasFailed && event.redrives === 0 && ageMs <= SAME_TRACE_MAX_AGE_MS;
   const parent = emitSpan !== undefined && isRecent ? trace.setSpanContext(ROOT_CONTEXT, emitSpan) : ROOT_CONTEXT;
-  return libraryTracer().startSpan(
+  return startSpan(
     `publish ${operation[ATTRIBUTES.destination]}`,
     {
       kind: SpanKind.CLIENT,

@@ -21,9 +21,9 @@ import {
   errorTypeOf,
   isTracing,
   libraryMeter,
-  libraryTracer,
   SAME_TRACE_MAX_AGE_MS,
   SYSTEM,
+  startSpan,
 } from './instrumentation.js';
 
 const OUTCOMES = ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'] as const;
@@ -100,14 +100,28 @@ export class InboxTelemetry {
     }
   }
 
-  /** Counts a committed batch. Its duration is reported by the dispatcher, as that of the publish. */
-  batchCommitted(
+  /**
+   * Runs a batch in a span that links to the emit of each event, and counts it after the commit. The dispatcher reports its
+   * duration, as that of the publish.
+   *
+   * @param work returns how many of the events were new.
+   */
+  async processingBatch(
     consumer: string,
-    { processed, duplicate }: Readonly<Record<'processed' | 'duplicate', number>>,
-  ): void {
-    this.consumed.add(processed + duplicate, operationOf(consumer));
-    this.messages.add(processed, attributesOf(consumer, 'processed'));
-    this.messages.add(duplicate, attributesOf(consumer, 'duplicate'));
+    events: readonly Processing['event'][],
+    work: () => Promise<number>,
+  ): Promise<void> {
+    const span = isTracing() ? startBatchSpan(consumer, events) : undefined;
+    try {
+      const processed = await (span === undefined ? work() : context.with(trace.setSpan(context.active(), span), work));
+      this.consumed.add(events.length, operationOf(consumer));
+      this.messages.add(processed, attributesOf(consumer, 'processed'));
+      this.messages.add(events.length - processed, attributesOf(consumer, 'duplicate'));
+      if (span !== undefined) endSpan(span);
+    } catch (error) {
+      if (span !== undefined) endSpan(span, errorTypeOf(error));
+      throw error;
+    }
   }
 
   /** Counts a message that was rejected before processing. */
@@ -172,7 +186,13 @@ interface Processing {
 function startProcessSpan({ consumer, event }: Processing, operation: Attributes): Span {
   const { parent, links } = relationOf(event);
   const attributes = { ...operation, [ATTRIBUTES.messageId]: event.id, [ATTRIBUTES.eventType]: event.type };
-  return libraryTracer().startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links }, parent);
+  return startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links }, parent);
+}
+
+function startBatchSpan(consumer: string, events: readonly Processing['event'][]): Span {
+  const links = events.flatMap(({ headers }) => emitSpanOf(headers) ?? []).map((emitSpan) => ({ context: emitSpan }));
+  const attributes = { ...operationOf(consumer), [ATTRIBUTES.batchCount]: events.length };
+  return startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links });
 }
 
 /** Chooses the parent and links. A span may already be active, such as that of the request that brought the message. */

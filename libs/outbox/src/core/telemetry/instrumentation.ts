@@ -1,16 +1,15 @@
 import {
   type Context,
+  context,
+  createTraceState,
   isSpanContextValid,
   type Meter,
   metrics,
   ProxyTracerProvider,
-  propagation,
-  ROOT_CONTEXT,
   type Span,
   type SpanContext,
+  type SpanOptions,
   SpanStatusCode,
-  type TextMapSetter,
-  type Tracer,
   trace,
 } from '@opentelemetry/api';
 import { type EventHeaders, TRACE_HEADERS } from '../event/envelope.js';
@@ -56,8 +55,9 @@ export function libraryMeter(): Meter {
   return metrics.getMeter(SCOPE);
 }
 
-export function libraryTracer(): Tracer {
-  return trace.getTracer(SCOPE);
+/** Without `root`, Sentry puts all spans that have no parent into one trace. */
+export function startSpan(name: string, options: SpanOptions, parent: Context = context.active()): Span {
+  return trace.getTracer(SCOPE).startSpan(name, { ...options, root: trace.getSpan(parent) === undefined }, parent);
 }
 
 /** Whether an SDK records spans. Without one, callers skip the cost of creating them. */
@@ -83,26 +83,29 @@ export function errorTypeOf(error: unknown): string {
   return /^\w{1,40}$/.test(code) ? code : error.name;
 }
 
-const traceHeadersOnly: TextMapSetter<Map<string, string>> = {
-  set(carrier, name, value) {
-    if (TRACE_HEADERS.includes(name) && value !== '') carrier.set(name, value);
-  },
-};
-
-/** The span of a context as headers; undefined when there is none, or no propagator that writes W3C Trace Context. */
-export function traceHeadersOf(context: Context): EventHeaders | undefined {
-  const span = trace.getSpanContext(context);
+/**
+ * The span of a context as W3C Trace Context headers; undefined if there is none. The registered propagator is not used,
+ * because it can have another format, as Sentry's does, and can add baggage that is not meant for receivers.
+ */
+export function traceHeadersOf(source: Context): EventHeaders | undefined {
+  const span = trace.getSpanContext(source);
   if (span === undefined || !isSpanContextValid(span)) return undefined;
-  const headers = new Map<string, string>();
-  propagation.inject(context, headers, traceHeadersOnly);
-  return headers.has('traceparent') ? Object.fromEntries(headers) : undefined;
+  const traceparent = `00-${span.traceId}-${span.spanId}-${span.traceFlags.toString(16).padStart(2, '0')}`;
+  // Parsing drops the private entries that a provider keeps there and that the standard does not allow.
+  const tracestate = createTraceState(span.traceState?.serialize()).serialize();
+  return tracestate === '' ? { traceparent } : { traceparent, tracestate };
 }
+
+/** A version after 00 may have more fields. */
+const TRACEPARENT = /^(?!ff|00.{54})[\da-f]{2}-([\da-f]{32})-([\da-f]{16})-([\da-f]{2})(?:-|$)/;
 
 /** The span that created a message, by its headers. */
 export function emitSpanOf(headers: EventHeaders | undefined): SpanContext | undefined {
-  if (headers?.traceparent === undefined) return undefined;
-  const emitSpan = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, headers));
-  return emitSpan !== undefined && isSpanContextValid(emitSpan) ? emitSpan : undefined;
+  if (typeof headers?.traceparent !== 'string') return undefined;
+  const [, traceId = '', spanId = '', flags = ''] = TRACEPARENT.exec(headers.traceparent.trim()) ?? [];
+  const emitSpan: SpanContext = { traceId, spanId, traceFlags: Number.parseInt(flags, 16), isRemote: true };
+  if (typeof headers.tracestate === 'string') emitSpan.traceState = createTraceState(headers.tracestate);
+  return isSpanContextValid(emitSpan) ? emitSpan : undefined;
 }
 
 /** Whether the headers already contain a trace context. */

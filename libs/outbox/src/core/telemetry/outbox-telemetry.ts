@@ -8,8 +8,8 @@ import {
   errorTypeOf,
   isTracing,
   libraryMeter,
-  libraryTracer,
   SYSTEM,
+  startSpan,
   traceHeadersOf,
 } from './instrumentation.js';
 
@@ -104,7 +104,7 @@ export class OutboxTelemetry {
     const types = new Set(events.map((event) => findEventDefinition(event.constructor)?.type ?? 'unknown'));
     const [type] = types;
     const isOne = events.length === 1;
-    const span = libraryTracer().startSpan(types.size === 1 ? `emit ${type}` : 'emit', {
+    const span = startSpan(types.size === 1 ? `emit ${type}` : 'emit', {
       kind: SpanKind.PRODUCER,
       attributes: {
         ...this.base,

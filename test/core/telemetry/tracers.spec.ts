@@ -1,0 +1,55 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createMigratedDatabase } from '../../support/database.js';
+import { startReceiver } from '../dispatch/retry/receiver-app.js';
+
+const cwd = new URL('tracers/', import.meta.url);
+const execute = promisify(execFile);
+
+beforeAll(async () => {
+  await execute('npm', ['ci', '--ignore-scripts', '--omit=optional', '--no-audit', '--no-fund'], { cwd });
+}, 600_000);
+
+async function run(args: string[], env: Record<string, string> = {}) {
+  const database = await createMigratedDatabase();
+  onTestFinished(() => database.drop());
+  const { stdout, stderr } = await execute(process.execPath, args, { cwd, env: { ...env, DATABASE: database.url } });
+  return { ...JSON.parse(stdout), stderr };
+}
+
+describe('the documented setup', { timeout: 120_000 }, () => {
+  it.each(['sentry-10', '@sentry/node'])(
+    "of %s continues each emit's trace, isolates users and reports errors",
+    async (name) => {
+      const { requests, calls, errors, hasListenerSpan, stderr } = await run(['sentry.mjs', name]);
+      expect(calls).toEqual([
+        { name: 'ann', traceId: requests.ann },
+        { name: 'bob', traceId: requests.bob },
+        { name: 'bob', traceId: requests.bob },
+        { name: 'job 1', traceId: expect.any(String) },
+        { name: 'job 2', traceId: expect.any(String) },
+      ]);
+      expect(new Set(calls.map(({ traceId }: { traceId: string }) => traceId)).size).toBe(4);
+      expect(errors).toEqual([['bob', 'no mailbox']]);
+      expect(hasListenerSpan).toBe(true);
+      expect(stderr).toBe('');
+    },
+  );
+
+  it("of dd-trace continues each emit's trace", async () => {
+    const agent = await startReceiver(() => ({ status: 200, body: '{}' }));
+    const { requests, calls } = await run(['datadog.mjs'], {
+      DD_TRACE_AGENT_URL: agent.url,
+      DD_INSTRUMENTATION_TELEMETRY_ENABLED: 'false',
+      DD_REMOTE_CONFIGURATION_ENABLED: 'false',
+      DD_CRASHTRACKING_ENABLED: 'false',
+      DD_TRACE_STARTUP_LOGS: 'false',
+    });
+    expect(requests.ann).not.toBe(requests.bob);
+    expect(calls).toEqual([
+      { name: 'ann', traceId: requests.ann },
+      { name: 'bob', traceId: requests.bob },
+    ]);
+  });
+});

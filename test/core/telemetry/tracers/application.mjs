@@ -1,0 +1,44 @@
+import 'reflect-metadata';
+import { NestFactory } from '@nestjs/core';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import {
+  createEvent,
+  InboxModule,
+  OnOutboxEvent,
+  OutboxEvent,
+  OutboxModule,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { drain } from 'nestjs-transactional-outbox/testing';
+
+/** Emits an event for each name inside `inRequest`, and delivers it to `listener` before the next one. */
+export async function runApplication({ names, inRequest, listener, inbox = {} }) {
+  class SignedUp {}
+  OutboxEvent('user.signed-up', { aggregate: 'user', aggregateId: 'name' })(SignedUp);
+  class Welcome {
+    async onSignedUp({ name }) {
+      await listener(name);
+    }
+  }
+  const descriptor = Object.getOwnPropertyDescriptor(Welcome.prototype, 'onSignedUp');
+  OnOutboxEvent('welcome', SignedUp)(Welcome.prototype, 'onSignedUp', descriptor);
+  Object.defineProperty(Welcome.prototype, 'onSignedUp', descriptor);
+
+  const listeners = { transport: new InProcessTransport(), maxAttempts: 2, backoff: () => 1 };
+  const imports = [
+    TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE }),
+    InboxModule.forRoot(inbox),
+    OutboxModule.forRoot({ destinations: {}, routes: [], listeners, dispatcher: { schedule: false } }),
+  ];
+  const app = await NestFactory.createApplicationContext(
+    { module: class App {}, imports, providers: [Welcome] },
+    { logger: false, abortOnError: false },
+  );
+  const outbox = app.get(OutboxService);
+  for (const name of names) {
+    await inRequest(name, () => outbox.transaction(() => outbox.emit(createEvent(SignedUp, { name }))));
+    await drain(app);
+  }
+  await app.close();
+}
