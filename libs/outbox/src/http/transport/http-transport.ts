@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { isIP } from 'node:net';
 import type { Agent } from 'undici';
 import { wallClockMs } from '../../core/support/runtime/clock.js';
 import { halfJitterMs, systemRandom } from '../../core/support/runtime/random.js';
@@ -7,7 +8,7 @@ import { held, type PublishOutcome, withCause } from '../../core/transport/publi
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
 import type { PreparedEvent } from '../../formats/encoding/custom-message.js';
-import { TargetRefusedError } from './address-policy.js';
+import { parseTarget, TargetRefusedError } from './address-policy.js';
 import { mayBeCertificateRejection } from './client-tls.js';
 import { type Credentials, loadCredentials } from './credentials.js';
 import { Endpoints } from './endpoints.js';
@@ -71,6 +72,22 @@ export class HttpTransport implements Transport {
     return this.#options.encoding(batch, signal, (events) =>
       Promise.all(events.map((event) => this.#publishOne(event, signal))),
     );
+  }
+
+  /**
+   * Applies the address guard to a URL without sending a request, for example when a customer enters it.
+   *
+   * @throws TargetRefusedError if the URL is invalid or blocked, or if its host name cannot be resolved within `timeoutMs`.
+   */
+  async checkUrl(url: string): Promise<void> {
+    const { addressPolicy, lookup, timeoutMs } = this.#options;
+    const { hostname } = parseTarget(url, addressPolicy);
+    const isAddress = hostname.startsWith('[') || isIP(hostname) !== 0;
+    if (isAddress || lookup === undefined) return;
+    const resolving = new Promise((resolve) => lookup(hostname, {}, resolve));
+    const failure = await untilAborted(resolving, AbortSignal.timeout(timeoutMs), () => 'timeout');
+    if (failure instanceof TargetRefusedError) throw failure;
+    if (failure) throw new TargetRefusedError('its host name cannot be resolved.');
   }
 
   /** Destroys all connections immediately. Requests in flight return `retry`. */
@@ -138,6 +155,7 @@ export class HttpTransport implements Transport {
   #headersOf(event: PreparedEvent, body: Buffer, { headers, signer }: Credentials): Record<string, string> {
     const { id } = event.envelope;
     const own = {
+      'user-agent': 'nestjs-transactional-outbox',
       'outbox-attempt': String(event.attempt),
       ...event.custom?.headers,
       ...headers,
