@@ -17,6 +17,7 @@ import {
   FEATURE_ROUTES,
   type FeatureRoutes,
   featureModule,
+  withFeatureDestinations,
 } from './core/config/feature-routes.js';
 import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
@@ -27,6 +28,7 @@ import { DataSourceClient } from './core/database/data-source-client.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
 import { ownTables } from './core/database/table-ownership.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
+import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';
 import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
 import { markUnconfigured } from './core/dispatch/unconfigured.js';
 import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
@@ -204,9 +206,9 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: ListenerExplorer,
-      useFactory: (discovery: DiscoveryService, options: OutboxModuleOptions) =>
-        new ListenerExplorer(discovery, options),
-      inject: [DiscoveryService, MODULE_OPTIONS_TOKEN],
+      useFactory: (discovery: DiscoveryService, options: OutboxModuleOptions, features: FeatureRoutes) =>
+        new ListenerExplorer(discovery, options, features),
+      inject: [DiscoveryService, MODULE_OPTIONS_TOKEN, featureRoutes],
     },
     {
       provide: OPTIONS,
@@ -214,11 +216,14 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         options: OutboxModuleOptions,
         features: FeatureRoutes,
         { listeners, unrouted, forms }: ListenerExplorer,
+        modules: ModuleRef,
       ) => {
         warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
-        return resolveOptions(options, { features, listeners, unrouted, forms });
+        const destinations = withFeatureDestinations(options?.destinations, features, modules);
+        const routes = features.map((feature) => feature.routes);
+        return resolveOptions(options, { features: routes, destinations, listeners, unrouted, forms });
       },
-      inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer],
+      inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer, ModuleRef],
     },
   ];
 }
@@ -253,7 +258,12 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
   /** The marks only feed reports, so a failure must not prevent the start. The startup checks name its likely causes. */
   private async recordDestinations(): Promise<void> {
     try {
-      await markUnconfigured(new DataSourceClient(this.dataSource), this.names, [...this.options.destinations.keys()]);
+      const client = new DataSourceClient(this.dataSource);
+      const { destinations } = this.options;
+      const configured = [...destinations.keys()];
+      await markUnconfigured(client, this.names, configured);
+      const external = configured.filter((name) => destinations.get(name)?.externalEndpoints);
+      await client.query(markExternalSql(this.names), [configured, external]);
     } catch (error) {
       const line = logLine('could not record the configured destinations', { error: describeError(error) });
       new Logger('OutboxDoctor').debug(line);

@@ -132,6 +132,7 @@ create table outbox_destination (
   accepted_at timestamp with time zone,
   recovered_at timestamp with time zone,
   unconfigured_at timestamp with time zone,
+  is_external boolean not null default false,
   PRIMARY KEY (destination)
 ) with (fillfactor=50);
 

@@ -1,9 +1,9 @@
-import type { DynamicModule, InjectionToken } from '@nestjs/common';
-import { ModulesContainer } from '@nestjs/core';
+import { type DynamicModule, type InjectionToken, Logger } from '@nestjs/common';
+import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
-import type { OutboxFeatureOptions, RouteOptions } from './module-options.js';
+import type { OutboxFeatureOptions, OutboxModuleOptions } from './module-options.js';
 import { FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';
 
@@ -13,7 +13,7 @@ const FEATURE_CHECK = Symbol('OutboxModule:feature-check');
 /** Token of the route lists that an outbox collected at startup. */
 export const FEATURE_ROUTES = Symbol('OutboxModule:feature-routes');
 
-export type FeatureRoutes = readonly (readonly RouteOptions[])[];
+export type FeatureRoutes = readonly Omit<OutboxFeatureOptions, 'dataSource'>[];
 
 /** A module that holds routes as a value, which is readable before any provider is instantiated. */
 export function featureModule(options: OutboxFeatureOptions): DynamicModule {
@@ -21,7 +21,7 @@ export function featureModule(options: OutboxFeatureOptions): DynamicModule {
   if (!Array.isArray(options?.routes)) {
     throw new ConfigurationError('OutboxModule.forFeature() needs a list of routes: { routes: [{ events, to }] }.');
   }
-  const { routes, dataSource = DataSource } = options;
+  const { routes, destinations, dataSource = DataSource } = options;
   const requireCollected = (modules: ModulesContainer): void => {
     const collected = instancesOf<FeatureRoutes | null | undefined>(modules, outboxToken(FEATURE_ROUTES, dataSource));
     if (collected.length === 0) {
@@ -40,7 +40,7 @@ export function featureModule(options: OutboxFeatureOptions): DynamicModule {
     // A class per call: Nest 10 merges dynamic modules whose metadata serializes to the same text.
     module: class OutboxFeatureModule {},
     providers: [
-      { provide: outboxToken(FEATURE, dataSource), useValue: routes },
+      { provide: outboxToken(FEATURE, dataSource), useValue: { routes, destinations } },
       { provide: FEATURE_CHECK, useFactory: requireCollected, inject: [ModulesContainer] },
     ],
   };
@@ -48,6 +48,27 @@ export function featureModule(options: OutboxFeatureOptions): DynamicModule {
 
 export function collectFeatureRoutes(modules: ModulesContainer, dataSource: InjectionToken): FeatureRoutes {
   return instancesOf(modules, outboxToken(FEATURE, dataSource));
+}
+
+/** Adds the destinations of the features. @throws ConfigurationError if a name is used twice. */
+export function withFeatureDestinations(
+  configured: OutboxModuleOptions['destinations'] | undefined,
+  features: FeatureRoutes,
+  modules: ModuleRef,
+): OutboxModuleOptions['destinations'] {
+  const all = { ...configured };
+  for (const [name, create] of features.flatMap(({ destinations }) => Object.entries(destinations ?? {}))) {
+    if (typeof create !== 'function') {
+      new Logger('Outbox').warn(`OutboxModule.forFeature(): "destinations.${name}" is not a function, and is ignored.`);
+    } else if (Object.hasOwn(all, name)) {
+      throw new ConfigurationError(
+        `The destination "${name}" is defined twice. Rename one, or import its module once.`,
+      );
+    } else {
+      all[name] = create(modules);
+    }
+  }
+  return all;
 }
 
 function instancesOf<T>(modules: ModulesContainer, token: InjectionToken): T[] {

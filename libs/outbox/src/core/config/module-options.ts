@@ -1,4 +1,5 @@
 import type { InjectionToken, Type } from '@nestjs/common';
+import type { ModuleRef } from '@nestjs/core';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventClass } from '../event/event-definition.js';
@@ -122,6 +123,11 @@ export interface DestinationOptions {
   readonly pauseBaseMs?: number;
   /** Maximum time that the circuit breaker stays open before a probe; default 30,000 ms. */
   readonly pauseCapMs?: number;
+  /**
+   * Set it if the endpoints belong to others, such as customers. Their failures, dead letters and waiting events then do not
+   * affect health. A stopped dispatcher still does. Default false.
+   */
+  readonly externalEndpoints?: boolean;
 }
 
 /** Maps event types to destinations. A type that is in several routes goes to all of their destinations. */
@@ -145,7 +151,12 @@ export interface ListenerOptions extends DestinationOptions {
 
 /** What a feature module adds to an outbox. */
 export interface OutboxFeatureOptions {
-  /** Routes to destinations of `forRoot`. They are merged with all other routes. */
+  /**
+   * Destinations that the feature adds, by name. Each function is called once at startup, before most providers exist, so a
+   * transport must call `modules.get()` only when it is used.
+   */
+  readonly destinations?: Readonly<Record<string, (modules: ModuleRef) => DestinationOptions>>;
+  /** Routes to any destination. They are merged with all other routes. */
   readonly routes: readonly RouteOptions[];
   /** Injection token of the DataSource, from `getDataSourceToken(name)`. Default: the unnamed DataSource. */
   readonly dataSource?: InjectionToken;

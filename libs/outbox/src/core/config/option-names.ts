@@ -28,13 +28,18 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
   maxOutageMs: true,
   pauseBaseMs: true,
   pauseCapMs: true,
+  externalEndpoints: true,
 };
 
 const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
 
 const ROUTE_NAMES: OptionNames<RouteOptions> = { events: 'opaque', to: 'opaque', when: true };
 
-export const FEATURE_OPTION_NAMES: OptionNames<OutboxFeatureOptions> = { routes: [ROUTE_NAMES], dataSource: true };
+export const FEATURE_OPTION_NAMES: OptionNames<OutboxFeatureOptions> = {
+  destinations: 'opaque',
+  routes: [ROUTE_NAMES],
+  dataSource: true,
+};
 
 export const OUTBOX_OPTION_NAMES: OptionNames<OutboxModuleOptions> = {
   destinations: [DESTINATION_NAMES],

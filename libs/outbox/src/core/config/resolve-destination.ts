@@ -76,6 +76,7 @@ export function resolveDestination(
     maxOutageMs: number('maxOutageMs', hasEndpoints ? maxDeferAgeMs : 7 * DAY_MS, 0, 3650 * DAY_MS),
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
+    externalEndpoints: options.externalEndpoints === true,
   };
   requireLess(whereOf, resolved, 'publishTimeoutMs', 'leaseMs', 'a publish would outlive its lease and be sent twice');
   requireAtMost(whereOf, resolved, 'retryBaseMs', 'retryCapMs');
@@ -94,7 +95,7 @@ export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination
 }
 
 type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
-type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff'>;
+type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints'>;
 
 function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
   if (options === undefined) return undefined;

@@ -24,6 +24,8 @@ export interface DeclaredListener {
 export interface DiscoveredRouting {
   /** The routes of each `forFeature` call. */
   readonly features: readonly (readonly RouteOptions[])[];
+  /** The destinations of `forRoot` and of all features. */
+  readonly destinations?: OutboxModuleOptions['destinations'];
   /** Empty unless the `listeners` option routes them. */
   readonly listeners: readonly DeclaredListener[];
   /** The listeners of an application without the `listeners` option. */
@@ -47,7 +49,7 @@ export interface Routing {
 export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
   const { features = [], listeners = [], forms } = discovered ?? {};
   const destinations = new Map(
-    Object.entries(options.destinations ?? {}).map(([name, given]) => [
+    Object.entries(discovered?.destinations ?? options.destinations ?? {}).map(([name, given]) => [
       name,
       withListenerForm(name, { configured: given }, forms),
     ]),

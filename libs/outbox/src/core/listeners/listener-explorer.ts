@@ -1,6 +1,7 @@
 import { Logger, type OnModuleInit } from '@nestjs/common';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
+import type { FeatureRoutes } from '../config/feature-routes.js';
 import type { OutboxModuleOptions } from '../config/module-options.js';
 import type { DeclaredListener } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/event-queue.js';
@@ -24,6 +25,7 @@ export class ListenerExplorer implements OnModuleInit {
   constructor(
     private readonly discovery: DiscoveryService,
     private readonly options: OutboxModuleOptions | undefined,
+    private readonly features: FeatureRoutes,
   ) {
     this.provided = new Set(
       [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
@@ -62,9 +64,11 @@ export class ListenerExplorer implements OnModuleInit {
     if (classes === undefined || classes === 'provided') return found;
     if (!Array.isArray(classes))
       throw new ConfigurationError(`"listeners.classes" must be a list of classes or 'provided'.`);
+    // A feature that brings a listener's destination also brings its routes, in every process.
     const [unlisted] = [...this.provided]
       .filter((one) => !classes.includes(one))
-      .flatMap((one) => this.listenersOf(one));
+      .flatMap((one) => this.listenersOf(one))
+      .filter(({ consumer }) => !this.features.some(({ destinations }) => destinations?.[consumer]));
     if (unlisted !== undefined) {
       throw new ConfigurationError(
         `${unlisted.where} is a listener, but "listeners.classes" omits its class, so other processes would not queue its events. Add the class.`,

@@ -64,6 +64,8 @@ const PROGRESS_DELAY_MS = 2000;
 
 /** At default settings, the fifth attempt comes three minutes after the first. */
 const KEEPS_FAILING_AFTER = 5;
+/** The conditions that `externalEndpoints` leaves out. */
+const CAUSED_BY_ENDPOINTS: readonly DestinationCondition[] = ['failing', 'endpoints', 'lagging', 'dead letters'];
 
 export interface AssessedHealth extends DestinationHealth {
   readonly conditions: readonly DestinationCondition[];
@@ -101,6 +103,7 @@ export function assessDestination(
     found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
+  if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
   const status = isStalled || worstOf(obstacles) === 'down' ? 'down' : found.size > 0 ? 'degraded' : 'up';
   return {
     destination,

@@ -45,6 +45,8 @@ export interface VitalSigns {
   readonly untriedDueMs: number | undefined;
   /** Whether the WAL relay fills the queue; the same for every destination. */
   readonly isReadFromWal: boolean;
+  /** Whether the destination has the option `externalEndpoints`. */
+  readonly isExternal?: boolean;
   /** Dead letters; 1,000 stands for that many or more. */
   readonly dead: number;
 }

@@ -54,3 +54,12 @@ where destination in (
 export function listMarksSql({ destination }: OutboxNames): string {
   return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} where unconfigured_at is not null`;
 }
+
+/** Records that, of the destinations $1, those in $2 have external endpoints. Locks only the rows that change. */
+export function markExternalSql({ destination }: OutboxNames): string {
+  return `insert into ${destination} (destination, is_external)
+select name, name = any ($2::text[]) from unnest($1::text[]) as name
+where (name = any ($2::text[])) <> exists (select from ${destination} where destination = name and is_external)
+order by name
+on conflict (destination) do update set is_external = excluded.is_external`;
+}

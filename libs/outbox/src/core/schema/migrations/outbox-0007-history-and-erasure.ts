@@ -8,9 +8,11 @@ import { copyGrants } from './outbox-0006-failing-receivers.js';
  *
  * An ordered delivery that `is_erased` was in flight during an erasure. It holds its aggregate until its lease is returned or
  * taken over. A trigger then deletes it, which also covers released dispatchers and discards the error that they write.
+ *
+ * `is_external` records the option `externalEndpoints`, for tools that do not have the application's configuration.
  */
 export function historyAndErasure(names: OutboxNames): SchemaStep {
-  const { archive, delivery, schema } = names;
+  const { archive, delivery, destination, schema } = names;
   const remove = `${schema}.${names.index('delivery', 'remove')}()`;
   const body = `begin
   delete from ${delivery} where id = new.id;
@@ -27,8 +29,10 @@ end`;
       `create or replace function ${remove} returns trigger language plpgsql as ${literal(body)}`,
       `create trigger remove_erased after update of lease_until on ${delivery} for each row
 when (old.is_erased and (new.lease_until is null or new.lease_version <> old.lease_version)) execute function ${remove}`,
+      `alter table ${destination} add column is_external boolean not null default false`,
     ],
     down: [
+      `alter table ${destination} drop column is_external`,
       `drop function ${remove} cascade`,
       `alter table ${delivery} drop column is_erased`,
       `alter table ${archive} drop column history`,
