@@ -16,6 +16,8 @@ const PARTS = {
   operations: ['core', 'formats', 'brokers', 'wal'],
   dashboard: ['core', 'operations', 'wal'],
   cli: ['core', 'brokers', 'operations', 'wal'],
+  // Only public entry points, as for any other user of the library.
+  webhooks: ['index.ts', 'http/transport/index.ts', 'core/listeners/transport/index.ts'],
   testing: ['core', 'formats', 'http', 'operations'],
 };
 
@@ -50,7 +52,7 @@ function folderRules(parent, table) {
       name: `imports-of-${parent}${folder}`,
       comment: `${parent}${folder}/ may import ${allowed.join(', ') || 'nothing beside it'}.`,
       from: { path: `${base}${folder}/`, pathNot: WAL_EXTENSIONS },
-      to: { path: base, pathNot: `${base}(${[folder, ...allowed].join('|')})/` },
+      to: { path: base, pathNot: `${base}(${[folder, ...allowed].join('|')})(/|$)` },
     })),
     {
       name: `known-folders-in-src/${parent}`,

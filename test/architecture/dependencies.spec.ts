@@ -72,6 +72,11 @@ describe('the import rules', () => {
     expect(brokenRules(await withPlantedTree(planted, cruiseSources))).toEqual(['imports-of-core']);
   });
 
+  it('reject an import of a private file in webhooks/', async () => {
+    const planted = chain('webhooks/a.ts', 'core/emit/b.ts');
+    expect(brokenRules(await withPlantedTree(planted, cruiseSources))).toEqual(['imports-of-webhooks']);
+  });
+
   it('each have a planted violation', async () => {
     const rules = ruleNames(await withPlantedTree(chain('index.ts'), cruiseSources));
     expect(rules.toSorted()).toEqual(Object.keys(PLANTED).toSorted());

@@ -1,22 +1,17 @@
 import { randomBytes } from 'node:crypto';
-import type { Type } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { DeadLetterService, InboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { Webhook } from 'standardwebhooks';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { loadExample } from '../../../docs/load-example.js';
-import { createMigratedDatabase } from '../../../support/database.js';
-import { eventually } from '../../../support/eventually.js';
-import { startReceiver } from './receiver-app.js';
+import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
+import { createMigratedDatabase } from '../support/database.js';
+import { eventually } from '../support/eventually.js';
+import { InvoicePaid, WebhooksModule } from './hand-written-fan-out.js';
 
-it("the documented fan-out sends one signed request to each of a customer's endpoints, although one is down", async () => {
+it("a hand-written fan-out sends one signed request to each of a customer's endpoints, although one is down", async () => {
   vi.stubEnv('INTERNAL_WEBHOOK_HOSTS', '127.0.0.1');
   onTestFinished(() => void vi.unstubAllEnvs());
-  const { WebhooksModule, InvoicePaid } = await loadExample<Record<'WebhooksModule' | 'InvoicePaid', Type>>(
-    'guides/sending-webhooks.md',
-    'The fan-out',
-  );
   const receiver = await startReceiver(({ url }) => ({ status: url === '/down' ? 503 : 204 }));
   const database = await createMigratedDatabase();
   onTestFinished(() => database.drop());

@@ -1,0 +1,12 @@
+export { type WebhookTableOptions, webhookMigrations, webhookSchemaSql } from './endpoint-migration.js';
+export type { WebhookEndpoint } from './endpoint-store.js';
+export {
+  TenantWebhooks,
+  type WebhookDelivery,
+  type WebhookEndpointFields,
+  WebhookEndpoints,
+} from './webhook-endpoints.js';
+export { InvalidWebhookRequestError, WebhookNotFoundError } from './webhook-errors.js';
+export { type Webhook, type WebhookContent, WebhookEndpointDisabled, webhook } from './webhook-events.js';
+export type { WebhooksModuleExtras, WebhooksModuleOptions } from './webhook-options.js';
+export { WebhooksModule } from './webhooks.module.js';

@@ -1,0 +1,29 @@
+import type { HttpTransportOptions } from '../http/transport/index.js';
+import type { DestinationSettings } from '../index.js';
+import type { WebhookTableOptions } from './endpoint-migration.js';
+import type { Webhook } from './webhook-events.js';
+
+/** How endpoints are stored and called. */
+export interface WebhooksModuleOptions extends WebhookTableOptions {
+  /** Seal the endpoints' secrets. Each is 32 bytes in base64. The first one encrypts, and all of them decrypt. */
+  readonly keys: readonly (string | undefined)[];
+  /** Accepts `http:` URLs; default false. */
+  readonly allowHttp?: boolean;
+  /** An endpoint that has only failed for this long is disabled; default two days. */
+  readonly disableAfterMs?: number;
+  /** Options of the HTTP client. The address guard is on, and `timeoutMs` defaults to 15,000. */
+  readonly http?: Pick<
+    HttpTransportOptions,
+    'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup'
+  >;
+  /** `auto` creates the table at startup. Default `verify`: startup fails if it is missing. */
+  readonly migrate?: 'verify' | 'auto';
+}
+
+/** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
+export interface WebhooksModuleExtras {
+  /** The events that customers can receive, each declared with `webhook()`. */
+  readonly events: readonly Webhook[];
+  /** Retries and limits of the destination `customer-webhooks`. `publishTimeoutMs` defaults to 20,000. */
+  readonly destination?: DestinationSettings;
+}
