@@ -1,6 +1,7 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import { InboxModule, OutboxModule, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
 import { databaseModule } from 'sample-support';
+import { customerWebhooks } from './customer-webhooks/customer-webhooks.js';
 import { dashboard } from './dashboard/dashboard.js';
 import { dataSourceOptions } from './database/data-source-options.js';
 import type { Environment } from './environment.js';
@@ -31,6 +32,7 @@ export async function appModule(
       OutboxModule.forRoot(outbox),
       InboxModule.forRoot({}),
       OrdersModule,
+      ...customerWebhooks(environment),
       ...(monolith?.modulesInside() ?? []),
       ...(environment.ROLE === 'dispatcher' ? [] : [HealthModule, ...dashboard(environment), ...payments(environment)]),
       ...surroundings,

@@ -57,6 +57,10 @@ export class Environment {
   @IsOptional()
   PAYMENT_WEBHOOK_SECRET?: string = undefined;
 
+  /** Enables `/customers/:customer/webhooks`, and seals the secrets of those endpoints. */
+  @IsOptional()
+  CUSTOMER_WEBHOOK_KEY?: string = undefined;
+
   /** Opens the outbox dashboard to whoever gives it as the password. */
   @IsOptional()
   @MinLength(12, { message: 'DASHBOARD_TOKEN must have 12 characters or more.' })

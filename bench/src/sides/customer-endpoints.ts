@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
 
 export const ENDPOINTS = 1000;
 /** Every twentieth endpoint is troubled. The first of them is also the one with half of the events. */
@@ -9,7 +10,7 @@ const TROUBLES = ['slow', 'silent', 'gone', 'refused'] as const;
 const SLOW_MS = 800;
 
 export interface CustomerEndpoints {
-  urlOf(endpoint: number, event: number): string;
+  urlOf(endpoint: number): string;
   /** By event number, when its request reached an endpoint that is never troubled. */
   readonly arrivedAt: ReadonlyMap<number, number>;
   close(): Promise<void>;
@@ -26,10 +27,10 @@ export async function startEndpoints(options: { hosts: number; hasTrouble: boole
     options.hasTrouble && isTroubled(endpoint) ? TROUBLES[(endpoint / TROUBLED_EVERY) % TROUBLES.length] : undefined;
   const listen = async (): Promise<Server> => {
     const server = createServer({ keepAliveTimeout: 60_000 }, (request, response) => {
-      const [endpoint = 0, event = 0] = String(request.url).slice(1).split('/').map(Number);
+      const endpoint = Number(request.url?.slice(1));
       const trouble = troubleOf(endpoint);
-      if (!isTroubled(endpoint)) arrivedAt.set(event, performance.now());
-      request.resume();
+      if (isTroubled(endpoint)) request.resume();
+      else void text(request).then((body) => arrivedAt.set(JSON.parse(body).data.number, performance.now()));
       if (trouble === 'slow') setTimeout(() => response.writeHead(204).end(), SLOW_MS);
       else if (trouble !== 'silent') response.writeHead(trouble === 'gone' ? 404 : 204).end();
     });
@@ -48,10 +49,10 @@ export async function startEndpoints(options: { hosts: number; hasTrouble: boole
   const ports = servers.map(portOf);
   return {
     arrivedAt,
-    urlOf(endpoint, event) {
+    urlOf(endpoint) {
       const port =
         troubleOf(endpoint) === 'refused' ? closedPort : ports[Math.floor((endpoint * ports.length) / ENDPOINTS)];
-      return `http://127.0.0.1:${port}/${endpoint}/${event}`;
+      return `http://127.0.0.1:${port}/${endpoint}`;
     },
     close: async () => void (await Promise.all(servers.map(close))),
   };

@@ -1,3 +1,4 @@
+import type { DynamicModule } from '@nestjs/common';
 import 'reflect-metadata';
 import { type INestApplicationContext, type Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
@@ -17,7 +18,9 @@ import { BenchNoted, BenchStepped } from './bench-events.js';
 export const DESTINATION = 'bench';
 
 export interface LibraryOptions {
-  readonly destination: DestinationOptions;
+  /** Without one, `imports` must route the events. */
+  readonly destination?: DestinationOptions;
+  readonly imports?: readonly DynamicModule[];
   /** Default: by hand, nothing runs by itself. */
   readonly dispatcher?: DispatcherOptions;
   readonly relay?: Relay;
@@ -48,12 +51,13 @@ export async function startLibrary(database: Pick<BenchDatabase, 'url'>, options
         poolSize: options.poolSize ?? 10,
       }),
       OutboxModule.forRoot({
-        destinations: { [DESTINATION]: options.destination },
-        routes: [{ events: [BenchNoted, BenchStepped], to: [DESTINATION] }],
+        destinations: options.destination ? { [DESTINATION]: options.destination } : {},
+        routes: [{ events: [BenchNoted, BenchStepped], to: options.destination ? [DESTINATION] : [] }],
         migrate: 'auto',
         dispatcher: options.dispatcher ?? { schedule: false },
         relay: options.relay,
       }),
+      ...(options.imports ?? []),
     ],
     providers: [...(options.providers ?? [])],
   };

@@ -1,5 +1,7 @@
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { InboxModule } from 'nestjs-transactional-outbox';
+import { WebhookEndpoints, WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { type Comparison, compare } from '../measure/comparison.js';
 import { interleave, type Side } from '../measure/interleave.js';
 import { percentile } from '../measure/statistics.js';
@@ -43,7 +45,7 @@ export const endpoints: Target = {
     const notes = [
       `The flow has ${sizes.flow} events at ${1000 / SPACING_MS} per second. The backlog has ${sizes.backlog} events in one transaction. Each is timed from the start of its emit to the arrival of its request.`,
       'The troubled endpoints take 0.8 s, never respond, respond 404 or refuse connections, in equal parts. Every second event goes to one that takes 0.8 s.',
-      'The undisturbed side has as many events, spread evenly over healthy endpoints. Both have default settings and an `endpoint` label.',
+      'The undisturbed side has as many events, spread evenly over healthy endpoints. Both use `WebhooksModule` with default settings, so the delay includes the fan-out and the signature.',
     ];
     return { comparisons, notes };
   },
@@ -56,12 +58,15 @@ function measureP99({ server }: Bench, { kind, hosts, events }: Workload, hasTro
       if (!hasTrouble) return (event * STRIDE) % ENDPOINTS;
       return event % 2 === 0 ? 0 : (((event - 1) / 2) * STRIDE) % ENDPOINTS;
     };
-    const transport = new HttpTransport({
-      url: ({ envelope }) => customers.urlOf(endpointOf(Number(envelope.aggregateId)), Number(envelope.aggregateId)),
-      endpoint: ({ envelope }) => `customer-${endpointOf(Number(envelope.aggregateId))}`,
-      ssrfGuard: false,
+    const webhooks = WebhooksModule.forRoot({
+      keys: [randomBytes(32).toString('base64')],
+      events: [webhook('bench.noted', BenchNoted, (event) => ({ tenant: endpointOf(event.number), data: event }))],
+      allowHttp: true,
+      http: { ssrfGuard: { allow: ['127.0.0.1'] } },
+      migrate: 'auto',
     });
-    const library = await startLibrary(database, { destination: { transport }, dispatcher: { shutdownGraceMs: 0 } });
+    const imports = [InboxModule.forRoot({ migrate: 'auto' }), webhooks];
+    const library = await startLibrary(database, { imports, dispatcher: { shutdownGraceMs: 0 } });
     library.app.useLogger(false);
     const emittedAt = new Map<number, number>();
     const emit = (numbers: readonly number[]): Promise<unknown> => {
@@ -72,6 +77,12 @@ function measureP99({ server }: Bench, { kind, hosts, events }: Workload, hasTro
     };
     try {
       const numbers = Array.from({ length: events }, (_, number) => number);
+      for (const endpoint of new Set(numbers.map(endpointOf))) {
+        await library.app
+          .get(WebhookEndpoints)
+          .of(endpoint)
+          .create({ url: customers.urlOf(endpoint) });
+      }
       if (kind === 'backlog') await emit(numbers);
       else await Promise.all(numbers.map((number) => sleep(number * SPACING_MS).then(() => emit([number]))));
       const healthy = numbers.filter((number) => !isTroubled(endpointOf(number)));

@@ -1,4 +1,4 @@
-import { IsInt, IsNotEmpty, IsString, IsUUID, Max, Min } from 'class-validator';
+import { IsInt, IsNotEmpty, IsOptional, IsString, IsUUID, Max, Min } from 'class-validator';
 import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 
 /** A customer ordered. */
@@ -20,4 +20,8 @@ export class OrderPlaced {
   @IsInt()
   @Min(1)
   amountCents: number;
+
+  @IsOptional()
+  @IsString()
+  customerId?: string;
 }

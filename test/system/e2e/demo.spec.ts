@@ -59,6 +59,7 @@ describe('the demo', () => {
       confirmations: 5,
       dualWrite: { naive: { ghosts: 2, missing: 2 }, outbox: { ghosts: 0, missing: 0 } },
     });
+    expect(child.lines.join('\n')).toMatch(/received: \{"type":"order.placed".*\n.*verified with .*: v1,/);
     const addressIn = (line: string): string => /http:\S+/.exec(line)?.[0] ?? '';
     const shipments = addressIn(await child.waitForLine(/^ {3}curl http:\S+\/shipments$/, 1000));
     // Three of the five paths of the dual write ship with the outbox, beside the five of before.

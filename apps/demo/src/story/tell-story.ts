@@ -10,6 +10,7 @@ import { DeliveryStory } from './delivery-story.js';
 import { tellDualWrite } from './dual-write-story.js';
 import { invite } from './invitation.js';
 import { beginReading, tellSwitches } from './relay-story.js';
+import { tellWebhook } from './webhook-story.js';
 
 /** The first dispatcher dies after so many events, or after all of them where there are fewer. */
 const SENT_BEFORE_DEATH = 3;
@@ -44,6 +45,7 @@ export async function tellStory(
     ...(await new DeliveryStory(system, narrator).tell(expected, resent)),
     ...(deliveryOnly ? {} : { dualWrite: await tellDualWrite({ server, system, cleanup }, narrator) }),
   };
+  if (!deliveryOnly) await tellWebhook(system, narrator);
   const switches = relay === 'wal' ? await tellSwitches(system, narrator) : undefined;
   const wrong = [...differences(figures, expected), ...(switches === undefined ? [] : switchProblems(switches))];
   narrator.line('');

@@ -85,6 +85,21 @@ export class SampleSystem {
     this.ordersUrl = url ?? '';
   }
 
+  /** Starts another orders application, with its own database and with customer webhooks. */
+  async startWithWebhooks(): Promise<{ readonly child: Child; readonly url: string }> {
+    const child = await this.start('orders (webhooks)', ORDERS, {
+      DATABASE_URL: (await this.parts.server.create('webhooks')).url,
+      CUSTOMER_WEBHOOK_KEY: randomBytes(32).toString('base64'),
+      TRANSPORT: 'in-process',
+      RELAY: 'poll',
+      ROLE: 'both',
+      PORT: '0',
+      NODE_ENV: 'development',
+    });
+    const [, url = ''] = await child.started(/^orders .*listens on (\S+)$/);
+    return { child, url };
+  }
+
   async startDispatcher(): Promise<Child> {
     const child = await this.start('orders (dispatcher)', ORDERS, { ...this.ordersEnvironment(), ROLE: 'dispatcher' });
     await child.started(/^orders \(dispatcher\) runs$/);

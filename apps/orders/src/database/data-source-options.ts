@@ -1,4 +1,5 @@
 import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
+import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import type { DataSourceOptions } from 'typeorm';
 import { Order } from '../orders/order.entity.js';
 import { CreateOrders1764300000000 } from './1764300000000-create-orders.js';
@@ -10,7 +11,7 @@ export function dataSourceOptions(url: string) {
     url,
     applicationName: 'orders',
     entities: [Order],
-    migrations: [CreateOrders1764300000000, ...outboxMigrations(), ...inboxMigrations()],
+    migrations: [CreateOrders1764300000000, ...outboxMigrations(), ...inboxMigrations(), ...webhookMigrations()],
     // gen_random_uuid() is part of PostgreSQL itself.
     uuidExtension: 'pgcrypto',
     installExtensions: false,

@@ -15,7 +15,13 @@ export class OrdersService {
     private readonly outbox: OutboxService,
   ) {}
 
-  @EmitsEvent(OrderPlaced, ({ id, sku, quantity, amountCents }: Order) => ({ orderId: id, sku, quantity, amountCents }))
+  @EmitsEvent(OrderPlaced, ({ id, sku, quantity, amountCents }: Order, { customerId }: PlaceOrderDto) => ({
+    orderId: id,
+    sku,
+    quantity,
+    amountCents,
+    customerId,
+  }))
   @EmitsEvent(PaymentOverdue, ({ id }: Order) => ({ orderId: id }), {
     delayMs: PAYMENT_PERIOD_MS,
     cancelKey: ({ id }) => `payment:${id}`,

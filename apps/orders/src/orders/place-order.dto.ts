@@ -1,4 +1,4 @@
-import { IsInt, Matches, Max, Min } from 'class-validator';
+import { IsInt, IsOptional, Matches, Max, Min } from 'class-validator';
 
 export class PlaceOrderDto {
   @Matches(/^[A-Z0-9-]{1,40}$/, { message: 'sku must be 1 to 40 capital letters, digits or hyphens' })
@@ -14,4 +14,9 @@ export class PlaceOrderDto {
   @Min(1)
   @Max(100_000_000)
   amountCents: number;
+
+  /** The customer whose webhook endpoints receive the order. */
+  @IsOptional()
+  @Matches(/^[\w-]{1,40}$/)
+  customerId?: string;
 }
