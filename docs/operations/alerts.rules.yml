@@ -3,11 +3,12 @@
 #
 # Every process of an application reports the whole backlog, so the rules aggregate it with `max`, not `sum`.
 # Other instrumentations also report `messaging_*` metrics, so the rules select `messaging_system="outbox"`.
+# Rules that a customer's broken endpoint would trigger leave out the destination of WebhooksModule.
 groups:
   - name: outbox
     rules:
       - alert: OutboxEventsAreLate
-        expr: max by (messaging_destination_name) (outbox_backlog_oldest_age) > 300
+        expr: max by (messaging_destination_name) (outbox_backlog_oldest_age{messaging_destination_name!="customer-webhooks"}) > 300
         for: 1m
         labels: { severity: page }
         annotations:
@@ -16,7 +17,7 @@ groups:
 
       - alert: OutboxMakesNoProgress
         expr: |
-          max by (messaging_destination_name) (outbox_backlog_oldest_age) > 120
+          max by (messaging_destination_name) (outbox_backlog_oldest_age{messaging_destination_name!="customer-webhooks"}) > 120
           unless on (messaging_destination_name)
           sum by (messaging_destination_name) (increase(outbox_delivery_attempts_total{outbox_delivery_outcome="delivered"}[10m])) > 0
         for: 2m
@@ -34,7 +35,7 @@ groups:
           description: No application with an outbox is scraped, or none of them can read its database.
 
       - alert: OutboxEventKeepsFailing
-        expr: max by (messaging_destination_name) (outbox_backlog_max_attempts) >= 5
+        expr: max by (messaging_destination_name) (outbox_backlog_max_attempts{messaging_destination_name!="customer-webhooks"}) >= 5
         for: 1m
         labels: { severity: ticket }
         annotations:
@@ -42,7 +43,7 @@ groups:
           description: Run "outbox failures" for the cause, and "outbox events retry" once it is fixed.
 
       - alert: OutboxHasDeadLetters
-        expr: max by (messaging_destination_name) (outbox_backlog_deliveries{outbox_delivery_state="dead"}) > 0
+        expr: max by (messaging_destination_name) (outbox_backlog_deliveries{outbox_delivery_state="dead",messaging_destination_name!="customer-webhooks"}) > 0
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} events for {{ $labels.messaging_destination_name }} are dead letters."
@@ -73,7 +74,7 @@ groups:
 
       - alert: OutboxAttemptsFail
         expr: |
-          sum by (messaging_destination_name) (rate(outbox_delivery_attempts_total{outbox_delivery_outcome=~"retry|dead"}[10m]))
+          sum by (messaging_destination_name) (rate(outbox_delivery_attempts_total{outbox_delivery_outcome=~"retry|dead",messaging_destination_name!="customer-webhooks"}[10m]))
           / sum by (messaging_destination_name) (rate(outbox_delivery_attempts_total[10m])) > 0.5
         for: 10m
         labels: { severity: ticket }
@@ -84,7 +85,7 @@ groups:
       - alert: OutboxPublishesSlowly
         expr: |
           histogram_quantile(0.95, sum by (messaging_destination_name, le)
-            (rate(messaging_client_operation_duration_bucket{messaging_system="outbox"}[10m]))) > 2.5
+            (rate(messaging_client_operation_duration_bucket{messaging_system="outbox",messaging_destination_name!="customer-webhooks"}[10m]))) > 2.5
         for: 10m
         labels: { severity: ticket }
         annotations:

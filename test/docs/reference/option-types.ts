@@ -72,6 +72,8 @@ export const OPTION_TYPES: readonly OptionType[] = [
   },
   { name: 'OutboxTableOptions', where: 'tables of OutboxModule', resolve: (tables) => outbox({ tables }).tables },
   { name: 'OutboxModuleExtras', where: 'OutboxModule.forRoot() and forRootAsync()', resolve: () => ({}) },
+  { name: 'WebhooksModuleOptions', where: 'WebhooksModule.forRoot(options)' },
+  { name: 'WebhooksModuleExtras', where: 'WebhooksModule.forRoot() and forRootAsync()' },
   { name: 'EmitOptions', where: 'outbox.emit(events, options)' },
   { name: 'InboxModuleOptions', where: 'InboxModule.forRoot(options)', resolve: inbox },
   {
