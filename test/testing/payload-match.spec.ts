@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { matchesPayload } from '../../libs/outbox/src/testing/expect-emitted.js';
+import { matchesPayload } from '../../libs/outbox/src/testing/payload-match.js';
 
 const PAYLOAD = {
   id: 'a',

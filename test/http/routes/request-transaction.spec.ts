@@ -111,6 +111,13 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
+  it('still waits for the commit of later events if the first request was rolled back by accident', async () => {
+    const { deliver, afterResponse } = await start(TENANT);
+    afterResponse.mockRejectedValueOnce(new Error('the access log is unavailable'));
+    await deliver(orderPlaced());
+    expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 200]);
+  });
+
   it('processes an event if the middleware rolls back on a 5xx', async () => {
     const { app, deliver } = await start(TENANT, { rollsBackOn5xx: true });
     expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 201]);

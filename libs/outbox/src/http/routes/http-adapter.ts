@@ -141,8 +141,13 @@ function unsupportedContext(context: ExecutionContext, where: string): Configura
 
 const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
 
-/** Whether a route's middleware has ever tried to commit after the 503 below. If it only rolls back, an event needs a 2xx. */
-const commitsAfter503 = new WeakMap<GuardedHandler, boolean>();
+/**
+ * What a route's middleware did after the 503 below: it has tried to commit, or it has rolled back these events. If it only
+ * rolls back, an event needs a 2xx.
+ */
+const after503 = new WeakMap<GuardedHandler, 'commits' | readonly string[]>();
+/** Fewer rollbacks may be accidents, so other events still get the 503. */
+const CONCLUSIVE_ROLLBACKS = 3;
 
 /**
  * For a request that arrives in a transaction of middleware, which commits only after the response. The route uses its own
@@ -160,14 +165,17 @@ function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       return result;
     });
     if (applied.outcome === 'duplicate') return applied;
-    if (commitsAfter503.get(handler) === false) {
+    const seen = after503.get(handler) ?? [];
+    if (seen !== 'commits' && (seen.includes(event.id) || seen.length >= CONCLUSIVE_ROLLBACKS)) {
       new Logger('Inbox').warn(
         `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
       );
       return applied;
     }
     void rollbackOf(outer).then((rollback) => {
-      if (!commitsAfter503.get(handler)) commitsAfter503.set(handler, rollback?.hasTriedCommit ?? true);
+      const earlier = after503.get(handler) ?? [];
+      const commits = earlier === 'commits' || (rollback?.hasTriedCommit ?? true);
+      after503.set(handler, commits ? 'commits' : [...earlier, event.id]);
     });
     throw new InboxUnavailableError(
       `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. ${ADVICE}`,
