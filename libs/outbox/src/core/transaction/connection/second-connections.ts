@@ -45,7 +45,8 @@ async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, 
       const stalled = await stalledBy(request, holders);
       const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
       if (isServed || stalled.every(({ isOver }) => isOver)) return request;
-      progress.exhaustedBy ??= countWaiting();
+      // One waiter behind slow queries has not exhausted the pool, unless that has one connection.
+      progress.exhaustedBy ??= Math.max(countWaiting(), Math.min(2, pool.totalCount));
     }
   } finally {
     progress.waiting.delete(request);
