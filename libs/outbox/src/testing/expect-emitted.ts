@@ -4,6 +4,7 @@ import type { OutboxTableOptions } from '../core/config/module-options.js';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { outboxNames } from '../core/database/table-names.js';
 import { type EventClass, requireEventDefinition } from '../core/event/event-definition.js';
+import { matchesPayload } from './payload-match.js';
 import { type EmittedEvent, PostgresTestStore } from './test-store.js';
 import { RecordingOutbox } from './unit/recording-outbox.js';
 
@@ -119,21 +120,3 @@ export async function emittedEvents(
  * must match item by item, and `undefined` requires a property to be absent.
  */
 export type PayloadMatch<T extends object> = { readonly [Property in keyof T]?: unknown };
-
-/** Whether the JSON value `actual` has every property of `expected`. */
-export function matchesPayload(actual: unknown, expected: unknown): boolean {
-  const wanted = asJson(expected);
-  if (typeof wanted !== 'object' || wanted === null) return Object.is(actual, wanted);
-  if (typeof actual !== 'object' || actual === null || Array.isArray(actual) !== Array.isArray(wanted)) return false;
-  if (Array.isArray(wanted) && Array.isArray(actual) && wanted.length !== actual.length) return false;
-  const properties = actual as Readonly<Record<string, unknown>>;
-  return Object.entries(wanted).every(([name, value]) =>
-    matchesPayload(Object.hasOwn(properties, name) ? properties[name] : undefined, value),
-  );
-}
-
-/** Applies `toJSON()`, as JSON.stringify does. */
-function asJson(value: unknown): unknown {
-  const hasJson = typeof value === 'object' && value !== null && 'toJSON' in value;
-  return hasJson && typeof value.toJSON === 'function' ? value.toJSON() : value;
-}

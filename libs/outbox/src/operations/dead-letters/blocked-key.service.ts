@@ -88,5 +88,6 @@ function isListed(filter: BlockedKeyFilter): filter is BlockedKey {
 type BlockedKeyRow = Omit<BlockedKey, 'heldBy'> & BlockedKey['heldBy'];
 
 function toBlockedKey({ destination, aggregateType, aggregateId, followers, ...heldBy }: BlockedKeyRow): BlockedKey {
-  return { destination, aggregateType, aggregateId, heldBy, followers };
+  const availableAt = new Date(heldBy.availableAt);
+  return { destination, aggregateType, aggregateId, heldBy: { ...heldBy, availableAt }, followers };
 }

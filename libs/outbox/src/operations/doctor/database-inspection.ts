@@ -168,7 +168,8 @@ export class DatabaseInspection {
   async replication(names: OutboxNames): Promise<Replication> {
     const [named] = await this.all<{ name: string }>(NAME_SLOT_SQL, [names.event]);
     const slot = named?.name ?? '';
-    return { slot, ...(await this.one<Omit<Replication, 'slot'>>(readRelaySurroundingsSql(names), [slot])) };
+    const row = await this.one<Omit<Replication, 'slot'>>(readRelaySurroundingsSql(names), [slot]);
+    return { slot, ...row, publication: row.publication && JSON.parse(String(row.publication)) };
   }
 
   /** Whether connections go through a pooler. */

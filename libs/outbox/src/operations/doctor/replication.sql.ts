@@ -104,5 +104,5 @@ export function readRelaySurroundingsSql(names: OutboxNames): string {
   (select jsonb_build_object('inserts', p.pubinsert, 'byRoot', p.pubviaroot, 'hasLog', t.oid is not null,
       'hasFilter', to_jsonb(t) ->> 'prqual' is not null, 'hasColumns', to_jsonb(t) ->> 'prattrs' is not null)
     from pg_publication p left join pg_publication_rel t on t.prpubid = p.oid and t.prrelid = ${log}
-    where p.pubname = $1::text) as publication`;
+    where p.pubname = $1::text)::text as publication`;
 }

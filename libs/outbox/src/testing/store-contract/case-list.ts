@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { matchesPayload } from '../expect-emitted.js';
+import { matchesPayload } from '../payload-match.js';
 import type { ContractCase } from '../transport-contract/index.js';
 
 /** Collects cases, and prefixes each title with its subject. */
