@@ -43,7 +43,7 @@ describe("the benchmark's JSON output", () => {
     );
   });
 
-  it('a target without bounds shows its first comparison and is met', () => {
+  it('reports a target that has no bounds as met, with the ratio of its first comparison', () => {
     expect(parsed([comparison('free', 2, 4, undefined)])).toMatchObject({ P1: { ratio: 0.5, met: true } });
     expect(parsed([])).toEqual({ P1: { met: true, parts: {} } });
   });

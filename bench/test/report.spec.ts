@@ -89,7 +89,7 @@ describe('the benchmark report', () => {
     expect(toReport({ P1: result() }).page).not.toContain('From a quick run');
   });
 
-  it('shows tables and notes, and a target that belongs to no chapter', () => {
+  it('lists a target that has no chapter under "Further measurements", with its tables and notes', () => {
     const table = { title: 'Costs', columns: ['size', 'bytes'], rows: [['300 B', 1234.5]] };
     const { page } = toReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
     expect(page).toContain('## Further measurements\n\n### P99');
@@ -105,7 +105,7 @@ describe('benchmark results files', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('a later run of one target replaces that target only, also in a file with numbered ids', async () => {
+  it('adding a result replaces only that target\'s earlier result, even if the file stores it under an id such as "P1"', async () => {
     const path = join(folder, 'kept.json');
     const first = await ResultsFile.open(path);
     await first.add('P1', result({ title: 'old' }));

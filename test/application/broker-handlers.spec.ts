@@ -138,13 +138,13 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers in the transaction of an in
     },
   });
 
-  it('messages are processed if it commits', async () => {
+  it("messages are processed if the interceptor's transaction commits", async () => {
     const { effects, parked } = await consume([inTransaction('select 1')]);
     await expect.poll(effects, PATIENCE).toHaveLength(4);
     expect(await parked()).toEqual([]);
   });
 
-  it('messages are retried and parked if it rolls back', async () => {
+  it("messages are retried and then parked if the interceptor's transaction rolls back", async () => {
     const { effects, parked } = await consume([inTransaction('select 1 / 0')]);
     await expect.poll(parked, PATIENCE).toHaveLength(4);
     expect(await effects()).toEqual([]);

@@ -70,11 +70,11 @@ const sold = (): ItemSold => Object.assign(new ItemSold(), { sku: 'lamp' });
 describe('a forgotten "listeners" option', () => {
   const ADVICE = 'Mail.onSold listens to it, but OutboxModule has no "listeners" option. Add listeners: {';
 
-  it('is named in the error when a method emits the event', async () => {
+  it("fails startup, with advice to set the option, if an @EmitsEvent method emits the listener's event", async () => {
     await expect(start({ imports: [inbox(), outbox()], providers: [Shop, Mail] })).rejects.toThrow(ADVICE);
   });
 
-  it('is named by a warning at startup and by emit()', async () => {
+  it('causes a startup warning, and emit() rejects with advice to set the option', async () => {
     const service = (await start({ imports: [inbox(), outbox()], providers: [Mail] })).get(OutboxService);
     expect(warnings.join()).toMatch(/Mail\.onSold listens as "mail", but will receive no events.*listeners: \{/);
     await expect(service.transaction(() => service.emit(sold()))).rejects.toThrow(ADVICE);
@@ -90,7 +90,7 @@ describe('a forgotten "listeners" option', () => {
 });
 
 describe('a forgotten module', () => {
-  it('OutboxModule is named by a warning if there is a listener', async () => {
+  it('startup warns that OutboxModule is not imported if the application has a listener', async () => {
     await start({ imports: [inbox()], providers: [Mail] });
     expect(warnings.join()).toContain('will receive no events, because OutboxModule is not imported');
   });
@@ -101,7 +101,7 @@ describe('a forgotten module', () => {
       () => ({ imports: [outbox({ listeners: { transport: new InProcessTransport() } })], providers: [Mail] }),
     ],
     ['a route', () => ({ imports: [outbox()], controllers: [Webhooks] })],
-  ])('InboxModule is named with its migrations if there is %s', async (_, metadata) => {
+  ])('the startup error asks for InboxModule and inboxMigrations() if the application has %s', async (_, metadata) => {
     await expect(start(metadata())).rejects.toThrow(/Import InboxModule\.forRoot.*\.\.\.inboxMigrations\(\)/);
   });
 });

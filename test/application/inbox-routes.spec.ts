@@ -110,7 +110,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
     expect((await app.deliver(orderPlaced(), { path: '/api/v1/tenants/7' })).status).toBe(201);
   });
 
-  it('a filter cannot acknowledge a body that the parser rejected', async () => {
+  it('an exception filter cannot turn the rejection of an oversized body into a 2xx response', async () => {
     const app = await startWithOneLine({
       inbox: { maxBodyBytes: 500 },
       prepare: (nest) => nest.useGlobalFilters(new AlwaysOkFilter()),

@@ -147,7 +147,7 @@ describe('an application with an outbox in each of two databases', () => {
     );
   });
 
-  it('rolls back the outer method only in its own database: two databases are two transactions', async () => {
+  it('keeps what a nested method committed in the second database when the outer method rolls back', async () => {
     await expect(shop.sellAndRegret(order())).rejects.toThrow('regret');
     expect([await events(shopDatabase), await orders(shopDatabase)]).toEqual([[], []]);
     expect(await events(ledgerDatabase)).toEqual(await orders(ledgerDatabase));

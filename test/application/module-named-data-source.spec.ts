@@ -76,7 +76,7 @@ describe('an application whose only DataSource has a name', () => {
     expect(() => module.get(OutboxService)).toThrow(/OutboxService/);
   });
 
-  it('does not start when the outbox is registered for the default one', async () => {
+  it('fails at startup if OutboxModule is registered for the default DataSource', async () => {
     const started = harness.start({
       imports: [await harness.typeOrm(database, { name: 'ledger' }), OutboxModule.forRoot(outboxOptions())],
     });
@@ -94,7 +94,7 @@ describe('an application whose only DataSource has a name', () => {
     await expect(started).rejects.toThrow(/can't resolve dependencies of the OnTheDefault.*OutboxService/s);
   });
 
-  it('does not start when one of its methods emits an event that no route names', async () => {
+  it('fails at startup if an @EmitsEvent method emits an event type that is missing from "routes"', async () => {
     const started = harness.start({
       imports: [
         await harness.typeOrm(database, { name: 'ledger' }),

@@ -96,12 +96,12 @@ describe('unknown module options', () => {
     expect(warnings).toEqual([warning('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?')]);
   });
 
-  it('an option that is passed next to the factory is reported', () => {
+  it('forRootAsync() warns about an option that is passed beside useFactory instead of being returned by it', () => {
     InboxModule.forRootAsync(untyped({ useFactory: () => ({}), inject: [], isGlobal: true, parkAfter: 3 }));
     expect(warnings).toEqual([warning('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.')]);
   });
 
-  it('the fields of a class instance are not reported, but those of its plain objects are', async () => {
+  it('if the options are a class instance, only unknown keys of its nested plain objects cause a warning', async () => {
     class Settings {
       readonly environment = process.env;
       readonly destinations = valid.destinations;
@@ -216,7 +216,7 @@ describe('unknown options of a method call', () => {
     ]);
   });
 
-  it('the id that a test gives to an event causes no warning', async () => {
+  it('the "id" option of TestListeners.deliver() causes no warning', async () => {
     class Mail {
       @OnOutboxEvent('mail', OrderNoted)
       send(event: OrderNoted): string {

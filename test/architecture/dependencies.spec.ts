@@ -77,7 +77,7 @@ describe('the import rules', () => {
     expect(brokenRules(await withPlantedTree(planted, cruiseSources))).toEqual(['imports-of-webhooks']);
   });
 
-  it('each have a planted violation', async () => {
+  it('are each tested with a deliberate violation', async () => {
     const rules = ruleNames(await withPlantedTree(chain('index.ts'), cruiseSources));
     expect(rules.toSorted()).toEqual(Object.keys(PLANTED).toSorted());
   });

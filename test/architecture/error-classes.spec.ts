@@ -102,7 +102,7 @@ describe('error classes', () => {
     expect(names.filter((name) => !exported.includes(name))).toEqual([]);
   });
 
-  it('every class that defines a code is asserted by a spec, or tested by its effect', () => {
+  it('every error class with a code is asserted in a spec, or is listed as thrown by applications', () => {
     const specs = specsIn(join(ROOT, 'test')).join('\n');
     const names = new PublicApi().errorClasses().map(({ name }) => name?.text ?? '');
     const isTested = (name: string): boolean =>

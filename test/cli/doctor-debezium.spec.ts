@@ -356,7 +356,7 @@ describe('outbox doctor --debezium', () => {
     expect(err).toContain('Debezium has nothing to read');
   });
 
-  it("asks for --debezium-role if the current role cannot be the connector's", async () => {
+  it('asks for --debezium-role if the connected role lacks the replication privilege', async () => {
     await run(`create role dbz_asks login password 'asks'`, 'grant select on all tables in schema public to dbz_asks');
     const url = new URL(database.url);
     url.username = 'dbz_asks';

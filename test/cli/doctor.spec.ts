@@ -189,7 +189,7 @@ describe('outbox doctor', () => {
     });
   }
 
-  it('advises removing the wal-only option while the outbox is polled', async () => {
+  it('advises removing relay: "wal-only" from the options if the database is in poll mode', async () => {
     expect(await ask('relay reader', { outbox: { relay: 'wal-only' } })).toMatchObject({
       status: 'warning',
       advice: 'Remove the option: "wal-only" is deprecated.',
@@ -231,7 +231,7 @@ describe('outbox doctor', () => {
     }
   });
 
-  it('does not report an automatic listener as an orphan when only the configuration is loaded', async () => {
+  it("does not report a listener's deliveries as orphans if its destination is recorded in outbox_destination", async () => {
     const given = { outbox: { listeners: { transport: new InProcessTransport() } } };
     await queued(0, 'stock');
     expect(await ask('orphans', given)).toMatchObject({ status: 'problem' });

@@ -99,7 +99,7 @@ describe('outbox init in main.ts', () => {
 });
 
 describe('outbox init with options', () => {
-  it('offers retention, and writes it on request', async () => {
+  it('suggests --retention, and writes the retention options only with that flag', async () => {
     expect((await init(layoutOf(NEST_11), '--dry-run')).out).toContain('pass --retention');
     expect((await init(layoutOf(NEST_11))).out).toContain('OutboxModule: retention: { deliveredForMs:');
     const layout = layoutOf(NEST_11);
@@ -187,7 +187,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     expect((await typeorm('migration:revert')).stdout).toContain('has been reverted successfully');
   });
 
-  it('edits what it can, and names the file whose list it cannot edit', async () => {
+  it('prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource', async () => {
     const layout = layoutOf({ ...FILES, 'src/settings.ts': settings('const migrations: string[] = [];') });
     const step = /1\. In src\/settings\.ts, add to the "migrations"[\s\S]*\.\.\.outboxMigrations\(\)/;
     expect(await init(layout)).toMatchObject({ code: 1, out: expect.stringMatching(step) });
@@ -207,7 +207,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     expect(layout.read('db/cli.ts')).toContain('...outboxMigrations()');
   });
 
-  it('names every file and currentManager if it cannot edit the root module', async () => {
+  it('prints manual steps for every file, including the currentManager option, if it cannot edit the root module', async () => {
     const layout = layoutOf({ ...FILES, ...moduleOf('imports: shared,') }, ['typeorm-transactional']);
     const { code, err } = await init(layout);
     expect(code).toBe(1);

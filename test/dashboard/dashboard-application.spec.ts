@@ -28,7 +28,7 @@ async function start(options: DashboardAppOptions = {}) {
 }
 
 describe.each(PLATFORMS)('the dashboard in an application on %s', (platform) => {
-  it('decorators reach global guards and affect only their own mount', async () => {
+  it('global guards see the metadata of the "decorators" option, and a second dashboard is not affected', async () => {
     const app = await start({
       platform,
       imports: [
@@ -42,7 +42,7 @@ describe.each(PLATFORMS)('the dashboard in an application on %s', (platform) => 
     expect((await fetch(`${app.url}2/api/overview`)).status).toBe(401);
   });
 
-  it('asks for a token until the guards accept one', async () => {
+  it('responds 401 with a Basic challenge unless the request has a token that the guards accept', async () => {
     const app = await start({ platform, ...LOGIN });
     for (const authorization of ['', `Basic ${btoa(':wrong')}`, `Basic ${btoa(`:${tokenOf('bob')}`)}`]) {
       const { status, headers } = await fetch(app.url, { headers: { authorization } });
@@ -80,7 +80,7 @@ it.skipIf(mayLackChromium)(
   60_000,
 );
 
-it('login and decorators do not replace the required guard', () => {
+it('forRoot() requires a guard in production even if "login" and "decorators" are set', () => {
   vi.stubEnv('NODE_ENV', 'production');
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(() => OutboxDashboardModule.forRoot({ path: 'o', login: 'bearer', decorators: [Public()] })).toThrow(

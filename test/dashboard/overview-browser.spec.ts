@@ -43,7 +43,7 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
   const total = (name: string) => page.getByRole('group', { name: 'Totals' }).getByRole('link', { name, exact: true });
 
   it.each([3, 100])(
-    'has the tabs, the totals and what is unhealthy on the first screen with %i destinations',
+    'shows the tabs, the totals and the unhealthy destinations without scrolling, with %i destinations',
     async (size) => {
       const listeners = Array.from({ length: size - 3 }, (_, index) => `listener-with-a-long-name-${index}`);
       const app = await start([...listeners, 'warehouse', 'webhooks']);
@@ -67,7 +67,7 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
     },
   );
 
-  it('filters destinations, and keeps an open row and its focus when it moves up', async () => {
+  it('filters destinations, and an expanded row stays expanded and focused when a refresh reorders the list', async () => {
     const app = await start(['billing', 'mail']);
     await open(app);
     const filter = page.getByLabel('Filter destinations');

@@ -46,7 +46,7 @@ describe('moving from another outbox', () => {
     const write = (type: string, payload: object): Promise<unknown> =>
       app.dataSource.query('insert into outbox (type, payload) values ($1, $2)', [type, payload]);
 
-    it('moves every unsent row once, in order, and marks it', async () => {
+    it('moves every unsent row once, in order, and sets its sent_at', async () => {
       const orderId = randomUUID();
       await write('OrderPlaced', { orderId: randomUUID(), sku: 'sent before', quantity: 1, amountCents: 5 });
       await app.dataSource.query('update outbox set sent_at = now()');
@@ -77,7 +77,7 @@ describe('moving from another outbox', () => {
       }
     });
 
-    it('moves nothing of a batch with a row that cannot become an event', async () => {
+    it('rolls back the whole batch if one row cannot be converted to an event', async () => {
       await write('OrderPaid', { orderId: randomUUID(), amountCents: 100 });
       await write('OrderPaid', { orderId: 'no order', amountCents: 100 });
       await expect(moveUnsent(app.outbox)).rejects.toThrow('orderId');
@@ -116,7 +116,7 @@ describe('moving from another outbox', () => {
       expect(await app.database.query('select 1 from nest_outbox.messages')).toEqual([]);
     });
 
-    it('leaves delayed messages, and refuses while a relay holds a lease', async () => {
+    it('skips delayed messages, and throws while the old relay holds a lease on a message', async () => {
       const orderId = randomUUID();
       await add('m3', 'order.paid', { orderId, amountCents: 500 }, { at: Date.now() + HOUR_MS });
       await add('m4', 'order.cancelled', { orderId, reason: 'regret' });
@@ -130,7 +130,7 @@ describe('moving from another outbox', () => {
       expect(await app.database.query('select id from nest_outbox.messages')).toEqual([{ id: 'm3' }]);
     });
 
-    it('recognises what the old inbox has recorded', async () => {
+    it('processedBefore() is true only for a message that the old inbox recorded for the same consumer', async () => {
       await app.dataSource.query(`insert into nest_outbox.inbox values ('shipping', 'm1', 0)`);
       const movedFrom = (id?: string) => ({ headers: id === undefined ? {} : { 'moved-from': id } }) as ReceivedEvent; // it reads no more
       const answers = [];

@@ -45,7 +45,7 @@ it('an encoder that hangs costs only its own event an attempt', async () => {
   expect(outcomes).toMatchObject([{ kind: 'retry' }, { kind: 'held' }]);
 });
 
-it('finds the event id in the headers of Nest records, but not where ClientKafka drops it', () => {
+it('toCustomPacket() accepts an event id in the metadata of a Nest record, but not in a field that ClientKafka drops', () => {
   const id = 'event-id';
   const natsHeaders = headers();
   natsHeaders.set('id', id);

@@ -191,7 +191,7 @@ describe('the published package', { timeout: 120_000 }, () => {
       expect(found.filter((path) => !path.startsWith('node_modules/')).sort()).toEqual([...paths].sort());
     });
 
-    it('an event that it emits is dispatched and processed', async () => {
+    it('an application can emit an event, which is dispatched and processed', async () => {
       const database = await createTestDatabase();
       const program = startChild(join(NEST_11, 'dist/commonjs.cjs'), { env: { DATABASE: database.url } });
       expect(await program.exited, program.lines.join('\n')).toBe(0);

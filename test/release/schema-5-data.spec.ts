@@ -66,7 +66,7 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
       envelope.aggregateId === id ? Number(envelope.sequence) : [],
     );
 
-  it('waiting deliveries follow their retrying or dead head in order', async () => {
+  it('deliveries that are blocked by a retrying event or a dead letter are delivered after that event, in order', async () => {
     // As at the time of the dump, the retry is not due.
     await app.database.query(`update outbox_delivery set available_at = now() + '1 hour'
       where destination = 'chained' and status = 0 and attempts > 0`);
@@ -86,7 +86,7 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     expect(sequencesOf('behind-dead')).toEqual([1, 2, 3, 4]);
   });
 
-  it('a released dead letter blocks nothing, and a replayed event is sent', async () => {
+  it('an aggregate that was released before the migration stays unblocked, and a queued replay is delivered', async () => {
     await app.emit(new Chained('released'));
     await app.makeDue();
     await app.dispatcher.drain();
@@ -101,7 +101,7 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     );
   });
 
-  it('scheduled events are delivered when they are due, unless their key cancels them', async () => {
+  it('scheduled events are delivered when they are due, and can still be canceled by cancelKey', async () => {
     await app.dispatcher.drain();
     expect(sent(transports.later)).toEqual(['overdue 1']);
 

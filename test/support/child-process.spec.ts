@@ -12,7 +12,7 @@ describe('startChild', () => {
     expect(child.lines.toSorted()).toEqual(['arguments a b', 'greeting hello']);
   });
 
-  it('finds a line that was printed before or after the call', async () => {
+  it('waitForLine() finds a line whether the child prints it before or after the call', async () => {
     const child = startChild(linePrinter, { args: ['x'] });
     expect(await child.waitForLine(/^arguments/)).toBe('arguments x');
     expect(await child.waitForLine(/^arguments (x)$/)).toBe('arguments x');

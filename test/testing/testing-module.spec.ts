@@ -73,7 +73,7 @@ async function compile() {
 }
 
 describe('OutboxTestingModule', () => {
-  it('is named by the error when it is missing', async () => {
+  it('is suggested by the error when a test module has an @EmitsEvent provider but no outbox', async () => {
     await expect(Test.createTestingModule({ providers: [Bookings] }).compile()).rejects.toThrow('OutboxTestingModule');
     await expect(new Bookings().book(1)).rejects.toThrow('RecordingOutbox');
   });
@@ -166,13 +166,13 @@ describe('RecordingOutbox', () => {
     expect(outbox.events).toMatchObject([{ headers: { tenant: 'a' } }]);
   });
 
-  it('names the option when the missing manager is used', async () => {
+  it('throws an error that names the "manager" option if a transaction runs a query and that option is not set', async () => {
     await expect(new RecordingOutbox().transaction((manager) => manager.query('select 1'))).rejects.toThrow(
       '"manager"',
     );
   });
 
-  it('records an emit that was not awaited, and rejects one that starts after its transaction', async () => {
+  it('records an unawaited emit, and rejects an emit that starts after its transaction has ended', async () => {
     const outbox = new RecordingOutbox();
     const over = gate();
     const { started, late } = await outbox.transaction(async () => ({

@@ -51,7 +51,7 @@ describe('the WAL reader', () => {
       expect(await database.query('show synchronous_standby_names')).toEqual([{ synchronous_standby_names: 'nobody' }]),
     );
 
-  it('queues an event once, and only after its commit, which waits for a standby, becomes visible', async () => {
+  it('does not queue an event while its commit waits for a synchronous standby, and queues it once afterwards', async () => {
     const asked: string[] = [];
     const original = PostgresReadingStore.prototype.queue;
     vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (

@@ -200,7 +200,7 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     await closeWalApp(app);
   });
 
-  it('asks the operator to retry once a reader runs, and the retry reports that emits were not blocked', async () => {
+  it('fails without a WAL reader and asks for a retry, which succeeds with pausedMs 0 once a reader runs', async () => {
     const app = await startOutboxApp();
     const relay = app.module.get(RelayService);
     const failure = await relay.switchTo('wal', CHANGE, { readerWithinMs: 300 }).catch((error) => error);

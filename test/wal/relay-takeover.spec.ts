@@ -116,7 +116,7 @@ describe('the process that reads the WAL', () => {
     await expectArrived();
   });
 
-  it('loses its lease when it hangs, and writes nothing under its old epoch when it resumes', async () => {
+  it('loses its lease when it hangs, and writes nothing under the lost lease when it resumes', async () => {
     await app.database.query(RECORD_WRITES);
     const hung = await theReader();
     const before = receivedIds(receiver).length;

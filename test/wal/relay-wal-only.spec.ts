@@ -100,7 +100,7 @@ describe('events in wal-only mode', () => {
     expect((await queuedSteps(app)).map(({ sequence }) => sequence)).toEqual([1, 2]);
   });
 
-  it('have times that follow their sequences when their transactions committed in reverse order', async () => {
+  it('have created_at in sequence order, even if their transactions committed in the reverse order of the emits', async () => {
     await app.dataSource.transaction(async (manager) => {
       await app.outbox.emit(manager, step('a', 2));
       await emit(step('a', 1));

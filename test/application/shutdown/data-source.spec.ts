@@ -33,7 +33,7 @@ describe('a DataSource that is destroyed while the application runs', () => {
     await eventually(async () => expect(await connectionsOf(app)).toEqual([]));
   });
 
-  it('gets a working dispatcher again when it is initialized', async () => {
+  it('has a working dispatcher again after dataSource.initialize()', async () => {
     const app = await startAndDestroy();
     await app.dataSource.initialize();
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));

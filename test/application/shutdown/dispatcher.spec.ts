@@ -49,7 +49,7 @@ describe('a module that closes its client at shutdown, during a backlog', () => 
     { title: 'with a global outbox', isGlobal: true, name: undefined },
     { title: 'with an outbox that is not global', isGlobal: false, name: undefined },
     { title: 'with a named DataSource', isGlobal: true, name: 'orders' },
-  ])('costs no event an attempt $title', async ({ isGlobal, name }) => {
+  ])('does not cause any event to spend an attempt, $title', async ({ isGlobal, name }) => {
     const database = await harness.database();
     const dataSource = getDataSourceToken(name);
     const leased = (): Promise<unknown[]> =>
@@ -82,7 +82,7 @@ describe('a module that closes its client at shutdown, during a backlog', () => 
   });
 });
 
-it('the library stops first whether Nest destroys the nearest module first or, as version 10 does, the farthest', async () => {
+it('the library stops before application modules in the shutdown order of both Nest 10 and later versions', async () => {
   const app = await harness.start({
     imports: [await harness.typeOrm(await harness.database()), OutboxModule.forRoot(outboxOptions())],
   });
@@ -133,7 +133,7 @@ describe('before other modules close', () => {
     expect(warn.mock.calls.filter(([line]) => line.includes('unfinished'))).toHaveLength(1);
   });
 
-  it('retention has stopped', async () => {
+  it('shutdown aborts the retention runs of the outbox and the inbox', async () => {
     const signals: (AbortSignal | undefined)[] = [];
     let stopped: unknown[] = [];
     const mail = new MailClient(() => {

@@ -86,23 +86,26 @@ describe.each([
     expect(await consumer.failures()).toEqual([]);
   });
 
-  it.skipIf(mayLack)('does not count the failure of a handler that its signal interrupted', async () => {
+  it.skipIf(mayLack)('records no failure for a handler that was interrupted by its abort signal', async () => {
     const { app, failures } = await start(new MailClient(), interrupted, { parkAfter: 1 });
     await app.close();
     expect(await failures()).toEqual([]);
   });
 
-  it.skipIf(mayLack)('continues after shutdownGraceMs, and does not count later handler failures', async () => {
-    const closed = gate();
-    const mail = new MailClient(() => {
-      closed.open();
-      return wait(WORK_MS);
-    });
-    const { app, failures } = await start(mail, () => closed.opened.then(() => mail.send()), { shutdownGraceMs: 10 });
-    await app.close();
-    expect(mail.rejected).toBe(1);
-    expect(await failures()).toEqual([]);
-  });
+  it.skipIf(mayLack)(
+    'stops waiting for a handler after shutdownGraceMs, and records no failure if that handler throws later',
+    async () => {
+      const closed = gate();
+      const mail = new MailClient(() => {
+        closed.open();
+        return wait(WORK_MS);
+      });
+      const { app, failures } = await start(mail, () => closed.opened.then(() => mail.send()), { shutdownGraceMs: 10 });
+      await app.close();
+      expect(mail.rejected).toBe(1);
+      expect(await failures()).toEqual([]);
+    },
+  );
 
   it.skipIf(mayLack)('waits for onParked before other modules close', async () => {
     const mail = new MailClient();

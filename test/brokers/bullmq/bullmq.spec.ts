@@ -69,7 +69,7 @@ describe.skipIf(mayLackRedisServer)('BullmqTransport', () => {
     await eventually(() => expect(done).toEqual([first.envelope.id, second.envelope.id]));
   });
 
-  it('sends encoded data, and an invalid job fails alone', async () => {
+  it('sends the result of encode as job data, and an invalid job does not fail the rest of the batch', async () => {
     const transport = open({
       encode: ({ envelope }) => envelope.payload ?? undefined,
       jobOptions: () => ({ sizeLimit: 50 }),

@@ -38,7 +38,7 @@ describe("a producer that behaves as Confluent's", () => {
     });
   }
 
-  it('delivers, and stores nothing of an aggregate after its rejected event', async () => {
+  it('delivers the events of an aggregate up to a rejected event, and stores none of the later ones', async () => {
     const stored: unknown[] = [];
     const batch = ['first', 'large', 'third'].map((payload, index) =>
       outgoingEvent({ aggregateId: 'a', sequence: BigInt(index + 1), payload }),
@@ -67,7 +67,7 @@ describe.each(['', '..', 'with space', 'größe', 'x'.repeat(250)])('an invalid 
     expect(await transport.publish(batch, AbortSignal.timeout(10_000))).toEqual([dead, { kind: 'delivered' }]);
   });
 
-  it('is not given to a ClientKafka', async () => {
+  it('makes ClientProxyTransport dead-letter the event instead of passing it to ClientKafka', async () => {
     const client = Object.assign(new ClientKafka({}), { connect: idle.connect });
     expect(await publishOne(new ClientProxyTransport({ client, pattern: () => topic }))).toEqual(dead);
   });

@@ -115,7 +115,7 @@ describe.skipIf(mayLackKafka)('KafkaTransport', () => {
     expect(acks).toEqual([-1, -1]);
   });
 
-  it('a supplied producer sends many aggregates in one request if KafkaJS did not retry it', async () => {
+  it('a user-supplied producer sends the events of 20 aggregates in one request if KafkaJS makes no retry', async () => {
     const { socketFactory, acks } = new KafkaWire();
     const kafka = new Kafka({ brokers: cluster.brokers, socketFactory, logLevel: logLevel.NOTHING });
     const transport = new KafkaTransport({ kafka: () => kafka.producer() });

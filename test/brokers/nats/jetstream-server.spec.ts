@@ -63,7 +63,7 @@ describe.skipIf(mayLackNatsServer)('JetStreamServer', () => {
     expect(log()).toMatch(/option not applied.*ackWaitMs/);
   });
 
-  it("spends none of max_deliver while a handler waits longer than the durable consumer's own ack_wait", async () => {
+  it("a handler that outlasts the consumer's ack_wait causes no redelivery that counts toward max_deliver", async () => {
     await addDurable({ ack_wait: nanos(REDELIVERY_TIMEOUT_MS), max_deliver: 2 });
     await publishAll(transport, [1, 2, 3]);
     await consume(create({ concurrency: 2 }), (payload) => payload === 1 && wait(1.5 * REDELIVERY_TIMEOUT_MS));

@@ -84,7 +84,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);
   });
 
-  it('a consumer that loses its channel during a database outage subscribes again only afterwards', async () => {
+  it('a consumer that loses its channel during a database outage resubscribes only when the database is back', async () => {
     const { service, queue, proxy, sendOrder, postponed } = await consume();
     await shutOut(service.database);
     sendOrder();
@@ -180,7 +180,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
   });
 
-  it("with amqplib 0.10.5, a message that cannot be encoded does not take another one's confirmation", async () => {
+  it('with amqplib 0.10.5, a message that cannot be encoded becomes a dead letter, and the next message is confirmed', async () => {
     const queue = await openQueue();
     const url = `${server.url}?frameMax=131072`;
     const transport = new (await loadTransportWithOldAmqplib())({ url, exchange: queue.name });

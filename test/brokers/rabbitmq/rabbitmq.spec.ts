@@ -127,7 +127,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     await arrivals.take(1);
   });
 
-  it('a connection on which nothing can be published is not left open', async () => {
+  it('closes its connection if the exchange is missing or has been deleted', async () => {
     const proxy = await startTcpProxy(rabbitmq.url);
     const gone = `${exchange}-soon-gone`;
     const transport = new RabbitmqTransport({ ...options, url: proxy.through(rabbitmq.url), exchange: gone });

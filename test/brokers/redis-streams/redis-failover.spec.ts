@@ -41,22 +41,25 @@ async function startPair(flavour: RedisFlavour): Promise<{ primary: RedisNode; r
 }
 
 for (const flavour of REDIS_FLAVOURS) {
-  it.skipIf(mayLackRedis(flavour))(`publisher and consumer leave a demoted ${flavour} primary`, async () => {
-    captureLog();
-    const { primary, replica } = await startPair(flavour);
-    let address = primary.url; // stands for a DNS name
-    const redis = (): Redis => new Redis(address);
-    const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
-    const calls = await consume(new RedisStreamsServer({ redis, ...GROUP }));
-    await publishAll(transport, [1]);
+  it.skipIf(mayLackRedis(flavour))(
+    `publisher and consumer reconnect to the new ${flavour} primary after a failover`,
+    async () => {
+      captureLog();
+      const { primary, replica } = await startPair(flavour);
+      let address = primary.url; // stands for a DNS name
+      const redis = (): Redis => new Redis(address);
+      const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
+      const calls = await consume(new RedisStreamsServer({ redis, ...GROUP }));
+      await publishAll(transport, [1]);
 
-    await primary.client.call('FAILOVER');
-    await expect.poll(() => primary.client.info('replication'), PATIENT).toMatch(/role:slave.*no-failover/s);
-    address = replica.url;
-    expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringContaining('READONLY') });
-    await publishAll(transport, [2]);
-    await expect.poll(() => new Set(calls), PATIENT).toEqual(new Set([1, 2]));
-  });
+      await primary.client.call('FAILOVER');
+      await expect.poll(() => primary.client.info('replication'), PATIENT).toMatch(/role:slave.*no-failover/s);
+      address = replica.url;
+      expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringContaining('READONLY') });
+      await publishAll(transport, [2]);
+      await expect.poll(() => new Set(calls), PATIENT).toEqual(new Set([1, 2]));
+    },
+  );
 }
 
 describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_000 }, () => {

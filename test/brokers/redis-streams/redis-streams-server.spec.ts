@@ -56,7 +56,7 @@ for (const flavour of REDIS_FLAVOURS) {
       unacknowledged,
     }));
 
-    it('takes over 200 entries of a dead consumer in one scan, past those of a live one', async () => {
+    it('takes over 200 pending entries of a dead consumer in one scan, and skips the entries of a live consumer', async () => {
       const payloads = Array.from({ length: 220 }, (_, index) => index);
       const ids = await abandon(payloads);
       await client.xclaim(stream, group, 'alive', 0, ...ids.slice(0, 20));

@@ -155,7 +155,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await expect.poll(() => [calls, server.health().state], PATIENT).toEqual([[1], 'up']);
     });
 
-    it('logs and replaces a connection that stops responding, and can close on one', async () => {
+    it('logs and replaces an unresponsive connection, and close() returns even if the connection is unresponsive', async () => {
       const server = create({ requestTimeoutMs: 1500 });
       const calls = await consume(server);
       await publish(1);

@@ -117,7 +117,7 @@ describe.skipIf(rabbitmq.mayLack)('the crash marker of a redelivered message', (
     gate.open();
   });
 
-  it('is written for each retry, and keeps the count of an earlier crash until the message is accepted', async () => {
+  it('still counts an earlier crash during each retry, and is removed when the message is acknowledged', async () => {
     const { sendAfterCrash, start, marks } = await openSystem();
     await sendAfterCrash('deferring');
     const seen: number[][] = [];
@@ -168,7 +168,7 @@ describe('with a simulated clock', () => {
     expect(granted).toEqual(['exclusive']);
   });
 
-  it('a crash is forgotten after a minute', () => {
+  it('CrashGuard.hasSeenCrash becomes false one minute after a crash', () => {
     useFakeClock();
     const guard = new CrashGuard();
     guard.noteCrash();

@@ -70,7 +70,7 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.list({}, 10)).toEqual([]);
   });
 
-  it('have an age that starts at their first deferral, which does not count as a failure', async () => {
+  it("defer() returns the time since a message's first deferral, and does not increase its failure count", async () => {
     expect(await store.defer(FAILURE)).toBeLessThan(60_000);
     await expect.poll(() => store.defer(FAILURE)).toBeGreaterThan(100);
     expect(await store.countOf(dataSource.manager, FAILURE)).toBe(0);

@@ -86,7 +86,7 @@ describe('a message with several handlers', () => {
     ]);
   });
 
-  it('is not passed again to a handler that parked it while another handler retries it', async () => {
+  it('is retried only for the handler that deferred it, and not for the handler that parked it', async () => {
     const calls = { parking: 0, deferring: 0 };
     @Controller()
     class Handlers {
@@ -132,7 +132,7 @@ it('a message that a guard rejects is retried and parked in a hybrid application
   expect(await parked.list()).toMatchObject([{ error: expect.stringContaining('Forbidden') }]);
 });
 
-it('a pattern that the application sets after the module was created reaches its handler', async () => {
+it('a handler receives messages even if its @EventPattern metadata is changed after the module was compiled', async () => {
   @Controller()
   class Handlers {
     @EventPattern<string>('placeholder')

@@ -75,7 +75,7 @@ describe.skipIf(redis.mayLack)('a database error in a broker handler', () => {
     await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);
   });
 
-  it('parks a message whose error only looks like an SQLSTATE', async () => {
+  it('parks a message if a non-database error has a code that resembles the SQLSTATE of an outage', async () => {
     handle = () => Promise.reject(new Error('payment failed', { cause: { code: '58001' } }));
     await publish();
     await expect.poll(() => service.parked.list(), PATIENT).toHaveLength(1);

@@ -56,7 +56,7 @@ for (const { name, mayLack, start } of SQS_EMULATORS) {
         expect((await client.receiveMessage({ QueueUrl, MaxNumberOfMessages: 10 })).Messages).toHaveLength(3);
       });
 
-      it('runs them serially, keeps the waiting ones invisible, and lets other groups pass', async () => {
+      it("handles the group's messages serially, keeps waiting messages invisible, and does not delay other groups", async () => {
         const queue = await openGroup();
         await publishAll(queue.transport, ['other'], { aggregateId: 'b' });
         const finished: unknown[] = [];
@@ -73,7 +73,7 @@ for (const { name, mayLack, start } of SQS_EMULATORS) {
         expect([finished, visible]).toEqual([['other', 1, 2, 3], '0']);
       });
 
-      it('releases the rest after a failure, and resumes in order', async () => {
+      it("returns the group's remaining messages to the queue after a failure, and then handles them in order", async () => {
         const queue = await openGroup();
         let failures = 0;
         const server = new SqsServer({ queueUrl: queue.QueueUrl, sqs: client, waitSeconds: 1 });

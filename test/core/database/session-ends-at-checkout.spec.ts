@@ -70,7 +70,7 @@ describe('a connection that is terminated at checkout, before an error listener 
     await pool.close();
   });
 
-  it('fails the opening of a replication stream', async () => {
+  it('makes WalStream.open() reject, without an uncaught exception', async () => {
     proxy.endNextSession();
     const options = { slot: 'unused', position: 0n, connection: undefined, timeoutMs: 20_000 };
     const opening = WalStream.open(dataSource, options, { onChange: async () => undefined, onIdle: () => undefined });

@@ -39,7 +39,7 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
   };
 
   it.each(LATE)(
-    'changes nothing by finalizing %s, reports the lost lease, and does not send the rest of the batch',
+    'changes no row when it later finalizes %s, logs the lost lease, and does not send the rest of the batch',
     async (_, late) => {
       await queue.emitUnordered(2);
       await queue.emitOrdered('o', 2);

@@ -90,13 +90,16 @@ describe('a transport that fails for one event', () => {
     ['retry', `a${NUL}b${LONE_SURROGATE}${'x'.repeat(5_000_000)}`],
     ['dead', `a${NUL}b${LONE_SURROGATE}${'x'.repeat(5_000_000)}`],
     ['unreachable', `a${NUL}b${LONE_SURROGATE}${'x'.repeat(5_000_000)}`],
-  ] as const)('has the unstorable text of its "%s" outcome sanitized and truncated', async (kind, error) => {
-    await queue.emitUnordered(1);
-    const transport = new MemoryTransport({ respond: () => ({ kind, error }) });
-    await new BareDispatcher({ store: queue.openStore(), transport }).dispatchOnce();
-    const [row] = await queue.deliveries();
-    expect(row?.hasLease).toBe(false);
-    expect(row?.error).toContain('a\uFFFDb\uFFFDxxx');
-    expect(row?.error?.length).toBeLessThanOrEqual(1000);
-  });
+  ] as const)(
+    'has the error text of its "%s" outcome truncated, and NUL and lone surrogates replaced, before it is stored',
+    async (kind, error) => {
+      await queue.emitUnordered(1);
+      const transport = new MemoryTransport({ respond: () => ({ kind, error }) });
+      await new BareDispatcher({ store: queue.openStore(), transport }).dispatchOnce();
+      const [row] = await queue.deliveries();
+      expect(row?.hasLease).toBe(false);
+      expect(row?.error).toContain('a\uFFFDb\uFFFDxxx');
+      expect(row?.error?.length).toBeLessThanOrEqual(1000);
+    },
+  );
 });

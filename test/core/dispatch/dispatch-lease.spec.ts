@@ -21,7 +21,7 @@ describe('a dispatcher that crashed after its claim', () => {
   });
   afterEach(() => queue.close());
 
-  it('loses its delivery to a claim with a higher token when its lease expires, and its late outcome changes nothing', async () => {
+  it('cannot finalize or renew its delivery after the lease has expired and another dispatcher has claimed it', async () => {
     await queue.emitUnordered(1);
     const stale = await mustClaim(crashed, { leaseMs: 1000 });
     expect(await tryClaim(successor)).toBeUndefined();
@@ -76,7 +76,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('leaves a dead letter after three crashes with three attempts, which is never claimed again', async () => {
+  it('turns a delivery into a dead letter by crashing in all three attempts, and no later claim takes that delivery', async () => {
     await queue.emitUnordered(1);
     for (let attempt = 1; attempt <= 3; attempt += 1) {
       expect((await mustClaim(crashed)).deliveries).toMatchObject([{ attempts: attempt }]);
@@ -89,7 +89,7 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await tryClaim(successor)).toBeUndefined();
   });
 
-  it('can still report success for a reaped delivery, but only with its own token', async () => {
+  it("can still finalize a delivery as delivered after lease expiry dead-lettered it, but only with the last attempt's token", async () => {
     await queue.emitUnordered(1);
     const first = await mustClaim(crashed, { maxAttempts: 2 });
     await queue.expireLeases();
@@ -126,7 +126,7 @@ describe('a repeated finalize or renewal', () => {
     expect(await queue.deliveries()).toMatchObject([{ attempts: 0 }, { attempts: 0 }]);
   });
 
-  it('does not reacquire a lane that was released', async () => {
+  it("a renewal after the finalize does not block the claim of the aggregate's next event", async () => {
     await queue.emitOrdered(randomUUID(), 2);
     const claim = await mustClaim(store, { batchSize: 1 });
     await store.finalize(claim, finalization({ delivered: idsOf(claim) }));

@@ -66,7 +66,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect(await queue.deliveries()).toMatchObject([{ status: 1, holdsKey: false }]);
   });
 
-  it('wait with onDead "block" if that event was reaped, even those emitted after its last attempt', async () => {
+  it('stay blocked with onDead "block" if an expired lease caused the dead letter, even if they were emitted later', async () => {
     await queue.emitOrdered(aggregate, 1);
     await crashTwice();
     await queue.emitOrdered(aggregate, 2);
@@ -79,7 +79,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     ]);
   });
 
-  it('are delivered with onDead "skip" if that event was reaped', async () => {
+  it('are delivered with onDead "skip" if an expired lease caused the dead letter', async () => {
     await queue.emitOrdered(aggregate, 1);
     await crashTwice();
     await queue.emitOrdered(aggregate, 2);
@@ -88,7 +88,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect(await queue.deliveries()).toMatchObject([{ status: 1, holdsKey: false }]);
   });
 
-  it('do not become dead letters although they shared every claim with that event', async () => {
+  it("stay pending, although they were part of the expired claims that used up the first event's attempts", async () => {
     await queue.emitOrdered(aggregate, 3);
     for (let attempt = 1; attempt <= 2; attempt += 1) {
       await mustClaim(store, { maxAttempts: 2 });
@@ -102,7 +102,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     expect((await queue.deliveries()).map(({ status }) => status)).toEqual([1, 0, 0]);
   });
 
-  it('wait if that event cannot be read from the event log', async () => {
+  it('stay blocked if a missing row in the event log caused the dead letter', async () => {
     const [first] = await queue.emitOrdered(aggregate, 3);
     await queue.database.query('delete from outbox_event where id = $1', [first]);
     await drain('block');
@@ -114,7 +114,7 @@ describe('the followers of an ordered event that became a dead letter', () => {
     ]);
   });
 
-  it('return to pending if a transport tried them although an earlier event had failed', async () => {
+  it('return to pending, instead of becoming dead letters, if the transport reports them as dead in the same batch', async () => {
     await queue.emitOrdered(aggregate, 3);
     const careless: Transport = {
       capabilities: { batch: true, keepsOrderPerKey: true, deduplicates: false },

@@ -116,7 +116,7 @@ describe('while a publish runs,', () => {
     expect(await queue.deliveries()).toEqual([]);
   });
 
-  it('losing the lease aborts it, and the rest of the batch is not started', async () => {
+  it('losing the lease aborts the publish signal, and the rest of the batch is not started', async () => {
     await queue.emitUnordered(3);
     const successor = queue.openStore();
     await successor.prepare(DESTINATION); // connected, so that it comes before the next renewal

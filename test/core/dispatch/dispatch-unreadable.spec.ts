@@ -23,7 +23,7 @@ describe('an event that cannot be read', () => {
     expect(dispatcher.logger.lines.filter((line) => line.startsWith('error dead letter'))).toHaveLength(1);
   });
 
-  it('does not fail the claim that dead-letters it after its last attempt', async () => {
+  it('becomes a dead letter, without failing the claim, if the lease of its last attempt has expired', async () => {
     const [gone] = await queue.emitUnordered(1);
     await queue.database.query('update outbox_delivery set attempts = 12, is_isolated = true, lease_until = now()');
     await queue.database.query('delete from outbox_event where id = $1', [gone]);

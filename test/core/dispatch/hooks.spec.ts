@@ -61,7 +61,7 @@ it('hooks get a DeliveryError if the transport reports only a text', async () =>
   expect(reported).toMatchObject({ code: 'OUTBOX_DELIVERY', message: 'unknown account' });
 });
 
-it('hooks are called once when the circuit breaker opens, once when it closes, and for the delivery', async () => {
+it('an outage and its recovery call onCircuitOpened, onCircuitClosed and onDelivered once each', async () => {
   const hooks = spies();
   const gone = await startRecordingServer();
   await gone.close();
@@ -83,7 +83,7 @@ it('hooks are called once when the circuit breaker opens, once when it closes, a
   expect(hooks.onCircuitClosed.mock.calls).toEqual([[{ destination: 'memory' }]]);
 });
 
-it('a hooks provider receives the dead letters of a poison event and of an unreadable one', async () => {
+it('onDeadLettered of a hooks provider is called for an event whose leases all expired, and for an unreadable event', async () => {
   const hooks = new (class Reporter {
     readonly ids: string[] = [];
     onDeadLettered({ eventId }: { eventId: string }) {

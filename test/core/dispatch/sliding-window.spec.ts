@@ -57,7 +57,7 @@ describe('the sliding window of a dispatcher', () => {
     expect(await left()).toEqual([]);
   });
 
-  it('holds concurrency × batchesInFlight slow events and leaves the rest to other dispatchers', async () => {
+  it('takes at most concurrency × batchesInFlight slow events, and leaves the rest to other dispatchers', async () => {
     await queue.emitUnordered(100);
     void drain(() => true);
     await eventually(() => expect(started).toHaveLength(32));
@@ -72,7 +72,7 @@ describe('the sliding window of a dispatcher', () => {
     expect((await queue.deliveries()).filter(({ attempts }) => attempts === 0)).toHaveLength(368);
   });
 
-  it('claims and finalizes in groups', async () => {
+  it('needs fewer than 250 claim and finalize calls for 1,000 events', async () => {
     await queue.emitUnordered(1000);
     const store = queue.openStore();
     const spies = [vi.spyOn(store, 'claim'), vi.spyOn(store, 'finalizeMany')];

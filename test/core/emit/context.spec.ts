@@ -126,21 +126,24 @@ describe('in the testing module', () => {
     expect(handler).toHaveBeenCalledOnce();
   });
 
-  it.each(['\u0000', '\ud800', 'c'.repeat(20_000)])('automatic ids never fail an emit (%#)', async (received) => {
-    const { process, outbox } = await start();
-    const full = { large: 'x'.repeat(16_370) };
-    await process(
-      async () => {
-        await outbox.emit(step('a', 1), { headers: { 'causation-id': 'mine' } });
-        await outbox.emit(step('a', 2), { headers: full });
-      },
-      { 'correlation-id': received },
-    );
-    expect(outbox.events.map((event) => event.headers)).toEqual([
-      { 'correlation-id': 'cause', 'causation-id': 'mine' },
-      full,
-    ]);
-  });
+  it.each(['\u0000', '\ud800', 'c'.repeat(20_000)])(
+    'automatic correlation-id and causation-id headers never make emit() fail, even if invalid or too large (%#)',
+    async (received) => {
+      const { process, outbox } = await start();
+      const full = { large: 'x'.repeat(16_370) };
+      await process(
+        async () => {
+          await outbox.emit(step('a', 1), { headers: { 'causation-id': 'mine' } });
+          await outbox.emit(step('a', 2), { headers: full });
+        },
+        { 'correlation-id': received },
+      );
+      expect(outbox.events.map((event) => event.headers)).toEqual([
+        { 'correlation-id': 'cause', 'causation-id': 'mine' },
+        full,
+      ]);
+    },
+  );
 
   it('decorator options are computed from the result and the arguments, and override the module', async () => {
     class Steps {
@@ -157,17 +160,22 @@ describe('in the testing module', () => {
     expect(outbox.events).toMatchObject([{ headers: { tenant: 'north', user: 'ada' } }]);
   });
 
-  it.each([fail, async () => fail(), () => ({ count: 1 })])('a bad callback stores nothing (%#)', async (bad) => {
-    class Steps {
-      @EmitsEvent(OrderStep, undefined, { dedupeKey: ({ orderId }: OrderStep) => orderId })
-      @EmitsEvent(OrderStep, undefined, { headers: bad as never })
-      async take(): Promise<OrderStep> {
-        return step('a', 1);
+  it.each([fail, async () => fail(), () => ({ count: 1 })])(
+    'a "headers" callback that fails or returns an invalid value causes InvalidEventError, and stores nothing (%#)',
+    async (bad) => {
+      class Steps {
+        @EmitsEvent(OrderStep, undefined, { dedupeKey: ({ orderId }: OrderStep) => orderId })
+        @EmitsEvent(OrderStep, undefined, { headers: bad as never })
+        async take(): Promise<OrderStep> {
+          return step('a', 1);
+        }
       }
-    }
-    const outbox = new RecordingOutbox();
-    await expect(outbox.attach(new Steps()).take()).rejects.toThrow(InvalidEventError);
-    expect(outbox.events).toEqual([]);
-    await expect(new RecordingOutbox({ headers: bad as never }).emit(step('a', 1))).rejects.toThrow(InvalidEventError);
-  });
+      const outbox = new RecordingOutbox();
+      await expect(outbox.attach(new Steps()).take()).rejects.toThrow(InvalidEventError);
+      expect(outbox.events).toEqual([]);
+      await expect(new RecordingOutbox({ headers: bad as never }).emit(step('a', 1))).rejects.toThrow(
+        InvalidEventError,
+      );
+    },
+  );
 });

@@ -47,7 +47,7 @@ describe('an emit', () => {
     expect(await stored('type')).toEqual([{ type: 'order.slow' }, { type: 'order.step' }]);
   });
 
-  it('keeps its order relative to an erasure, and its content', async () => {
+  it('is erased if called before an unawaited erase(), and is stored with its original payload if called after', async () => {
     const { outbox } = app;
     const event = new SlowlyValidated();
     await outbox.transaction(() => {
@@ -85,7 +85,7 @@ describe('an emit', () => {
     await expect(emitted).rejects.toThrow('an earlier emit of this transaction did not finish');
   });
 
-  it('keeps its position in the event order in a unit test', async () => {
+  it('keeps its position in the event order in RecordingOutbox while its validation is slow', async () => {
     const recording = new RecordingOutbox();
     await Promise.all([new SlowlyValidated(), step('one', 2)].map((one) => recording.emit(one)));
     expect(recording.events.map(({ type }) => type)).toEqual(['order.slow', 'order.step']);

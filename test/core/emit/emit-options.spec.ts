@@ -70,7 +70,7 @@ describe.each([
     expect((await events()).map(({ sequence }) => sequence)).toEqual([1n, 2n, 3n]);
   });
 
-  it('a dedupe key can be reused for another event type, and after its window', async () => {
+  it('a dedupeKey can be reused for another event type, or after dedupeWindowMs has passed', async () => {
     await emit(step('a', 1), { dedupeKey: 'k' });
     const first = await emit(noted(randomUUID()), { dedupeKey: 'k', dedupeWindowMs: 1 });
     await eventually(async () => expect(await emitOnce(outbox(), noted(randomUUID()), 'k')).not.toEqual(first));
@@ -133,7 +133,7 @@ describe.each([
 });
 
 it.each(['commitTransaction', 'rollbackTransaction'] as const)(
-  'a duplicate waits for the first emit until its %s',
+  'an emit with a dedupeKey waits until the open transaction that used the same key calls %s()',
   async (end) => {
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();

@@ -97,7 +97,7 @@ describe('a method with @EmitsEvent that fails', () => {
     expect(await stored()).toEqual(nothing);
   });
 
-  it('when the second of two mappings fails, the event of the first is not stored either', async () => {
+  it('if the mapping of the second @EmitsEvent throws, the event of the first @EmitsEvent is not stored either', async () => {
     const error = new Error('in the second mapping');
     expect(await thrownBy(service.twice({ finish: () => 'done', map: throwing(error) }))).toBe(error);
     expect(await stored()).toEqual(nothing);

@@ -155,7 +155,7 @@ describe('the mapping function of @EmitsEvent', () => {
     expect(await statements()).toBe(0);
   });
 
-  it('without a mapping the result is the event, whether instance, fields or list', async () => {
+  it('without a mapping, the return value is emitted, whether it is an event instance, a plain object or an array', async () => {
     await service.bare(noted(ONE, 1));
     await service.bare({ orderId: ONE, amountCents: 2 });
     await service.bare([noted(ONE, 3), noted(TWO, 4)]);

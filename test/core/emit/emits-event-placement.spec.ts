@@ -153,7 +153,7 @@ describe('@EmitsEvent among the decorators of other libraries', () => {
     ['last', 1],
     ['around', 2],
   ] as const)('placed %s', (route, events) => {
-    it('the route is found, its parameters are bound, `this` is the controller, and the status is the given one', async () => {
+    it('a controller method keeps its route, its parameters, its `this` and its HTTP status, and emits', async () => {
       const response = await post(route, 'clerk');
       expect(response.status).toBe(202);
       expect(await response.json()).toEqual({ id: ONE, amount: 7, note: 'soon', shop: 'north' });

@@ -84,7 +84,7 @@ describe('an event class whose constructor requires arguments', () => {
     );
   });
 
-  it('can be emitted with nested plain objects that only a handler would reject', async () => {
+  it('is accepted by emit() even if a nested plain object would fail validation in the handler', async () => {
     await expect(new RecordingOutbox().emit([issued([{ cents: 0.5 }])])).resolves.toHaveLength(1);
   });
 });

@@ -78,7 +78,7 @@ describe('a received event instance', () => {
     expect(Math.max(...searched)).toBeLessThan(200);
   });
 
-  it('follows the decorators of its class', () => {
+  it('is built according to @Expose, @Exclude, @Transform, @Type and @IsDateString on its class', () => {
     class Decorated {
       @Expose({ name: 'created_at' }) createdAt: Date;
       @IsDateString() asText: Date;
@@ -120,7 +120,7 @@ describe('an envelope', () => {
   const sns = (Message: string): string => JSON.stringify({ Type: 'Notification', TopicArn: 'arn', Message });
   const bridge = (detail: string): string => `{"id":"other","detail-type":"other","detail":${detail}}`;
 
-  it('survives the structured mode, also inside a Nest packet, SNS and EventBridge', () =>
+  it('is read back unchanged from a structured CloudEvent, even inside a Nest, SNS or EventBridge wrapper', () =>
     forAll(envelopes, (event) => {
       const body = String(toStructuredCloudEvent(event, '/a'));
       for (const wrapped of [body, `{"pattern":"p","data":${body}}`, sns(body), bridge(body), sns(bridge(body))]) {
@@ -129,7 +129,7 @@ describe('an envelope', () => {
       }
     }));
 
-  it('survives the headers of each binding', () =>
+  it('is read back unchanged from binary-mode headers with the prefix ce-, ce_ or cloudEvents_', () =>
     forAll(fc.tuple(envelopes, fc.constantFrom('ce-', 'ce_', 'cloudEvents_')), ([event, prefix]) => {
       const message = toCloudEventMessage(event, '/a');
       if (isDead(message)) throw new Error(message.error);
@@ -138,7 +138,7 @@ describe('an envelope', () => {
       deepStrictEqual(read(message.body, Object.fromEntries(entries)), { ...event.envelope, source: '/a' });
     }));
 
-  it('survives a Debezium record', () =>
+  it('is read back unchanged from a Debezium record', () =>
     forAll(envelopes, ({ envelope }) => {
       const record = contentOf({
         key: Buffer.from(envelope.aggregateId),

@@ -111,7 +111,7 @@ describe('concurrent deliveries of one event', () => {
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('have one effect when the first throws: another one takes over', async () => {
+  it('take effect once if the first handler call throws, because a waiting delivery then runs the handler', async () => {
     const [app, gate] = await start();
     gate.close();
     gate.failures = 1;
@@ -219,7 +219,7 @@ describe('concurrent deliveries of one event', () => {
     expect(gate.calls).toBe(1);
   });
 
-  it('do not exhaust the pool, so that the first one can finish although it needs a second connection', async () => {
+  it('do not exhaust the pool while they wait, so the running handler can get a second connection', async () => {
     const [app, gate] = await start({ waitMs: 20_000 }, 2);
     gate.close();
     gate.needsSecondConnection = true;

@@ -20,7 +20,7 @@ class Jobs {
   }
 }
 
-it('does not affect a method that another library calls through ExternalContextCreator', async () => {
+it('InboxModule does not affect a method that another library calls through ExternalContextCreator', async () => {
   const { app, close } = await startInboxApp({ controllers: [Events], providers: [Jobs] });
   onTestFinished(close);
   const jobs = app.get(Jobs);

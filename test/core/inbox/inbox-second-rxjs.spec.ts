@@ -19,7 +19,7 @@ class ShippingController {
   }
 }
 
-it('runs an Observable that a handler creates with a second copy of rxjs', async () => {
+it('the inbox subscribes to an Observable that a handler creates with a second copy of rxjs', async () => {
   expect(secondCopy.Observable).not.toBe(Observable);
   const inbox = await startInboxApp({ platform: 'express', controllers: [ShippingController] });
   onTestFinished(() => inbox.close());

@@ -97,7 +97,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     return { quantity: (await stock.findOneByOrFail({ product: 'A' })).quantity, records: row.records };
   };
 
-  it('leaves nothing in the transaction of a caller that catches a failure', async () => {
+  it('rolls back only the failed process() call if the caller catches the error and commits its own transaction', async () => {
     await module.get(DataSource).transaction(async (manager) => {
       const failing = inbox.process(message('E1', -3), () => move(-3).then(() => move(-1000)), { manager });
       await expect(failing).rejects.toThrow('not enough');
@@ -130,7 +130,7 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     expect(await state()).toEqual({ quantity: 97, records: 1 });
   });
 
-  it('keeps a message that is parked while the transaction of another one rolls back', async () => {
+  it('keeps a parked message even if the concurrent transaction of another message rolls back', async () => {
     const { failed } = inboxDatabaseOf(module.get(DataSource), {}, { preparesStatements: false });
     const started = gate();
     const failing = inbox.process(message('E1', -1000), async () => {

@@ -38,7 +38,7 @@ describe.each(PLATFORMS)('a 503 response of the inbox on %s', (platform) => {
   });
   afterAll(() => app.close());
 
-  it('defers only one event while another delivery of it is in progress, here or on another replica', async () => {
+  it('asks the sender to defer only the event that is already being processed, by this replica or another', async () => {
     const replica = closedAfterTest(
       await startInboxApp({ platform, controllers: [events], inbox: INBOX, database: app.database }),
     );
@@ -67,7 +67,7 @@ describe.each(PLATFORMS)('a 503 response of the inbox on %s', (platform) => {
     ['a read-only database', '25006', EVERY_EVENT],
     ['a full disk', '53100', EVERY_EVENT],
   ])(
-    'defers one event or all events, as appropriate for %s, in a handler and in a background route',
+    'tells the sender whether %s defers one event or all events, both from a handler and from a background route',
     async (_, sqlState, expected) => {
       work = () => app.dataSource.query(`do $$ ${raiseSql(sqlState)} $$`);
       await app.database.query(

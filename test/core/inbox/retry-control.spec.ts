@@ -151,7 +151,7 @@ describe('RetryLaterError', () => {
   });
 
   it.skipIf(REDIS.mayLack)(
-    'keeps the concurrency slot free while one of two handlers of a message still waits',
+    "does not block the next message while one of a message's two handlers is still deferred",
     async () => {
       const queue = await REDIS.open();
       const delays = [300, 3_600_000];

@@ -164,7 +164,7 @@ describe('a call of a batch listener', () => {
     expect(await deliveries(app)).toEqual({ a1: 'done 1', b1: 'dead 1', c1: 'done 1' });
   });
 
-  it('does not see what a failed call changed in its events', async () => {
+  it('receives the original payloads after a failed call has mutated them', async () => {
     const app = await start({ outbox: listening(), providers: [Decorated] });
     const listener = app.get(Decorated);
     listener.work = (payloads) => {

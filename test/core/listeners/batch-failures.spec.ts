@@ -62,15 +62,18 @@ describe('when one event of a batch fails', () => {
       work: (names, manager) => names.includes('b2') && manager.query('select 1 / 0').catch(() => undefined),
       culprit: 'pending 1',
     },
-  ])('the other events are applied once and its aggregate waits, after $cause', async ({ work, sql, culprit }) => {
-    const { app, ledger } = await startLedger(LATE_RETRY);
-    await post(app, NAMES);
-    if (sql) await query(app, sql);
-    if (work) ledger.work = work;
-    await drain(app);
-    expect(byAccount(await applied(app))).toEqual(UNAFFECTED);
-    expect(await deliveries(app)).toEqual({ ...doneAtFirstAttempt(UNAFFECTED), b2: culprit, b3: 'pending 0' });
-  });
+  ])(
+    'after $cause, the failed event blocks only its own aggregate, and the other events are applied once',
+    async ({ work, sql, culprit }) => {
+      const { app, ledger } = await startLedger(LATE_RETRY);
+      await post(app, NAMES);
+      if (sql) await query(app, sql);
+      if (work) ledger.work = work;
+      await drain(app);
+      expect(byAccount(await applied(app))).toEqual(UNAFFECTED);
+      expect(await deliveries(app)).toEqual({ ...doneAtFirstAttempt(UNAFFECTED), b2: culprit, b3: 'pending 0' });
+    },
+  );
 
   it('the other events are applied once after a timeout, and the timed-out call can no longer write', async () => {
     const { app, ledger } = await startLedger({ ...LATE_RETRY, publishTimeoutMs: 700 });
@@ -107,7 +110,7 @@ describe('an event that has timed out', () => {
 });
 
 describe('an outage during a batch', () => {
-  it('DestinationUnavailableError ends the claim after one call, and spends no attempt', async () => {
+  it('DestinationUnavailableError prevents further listener calls for the claimed events, and spends no attempt', async () => {
     const { app, ledger } = await startLedger({ maxAttempts: 1, batch: { groupBy: (event) => event.aggregateId } });
     ledger.work = () => Promise.reject(new DestinationUnavailableError('the search index is down'));
     await post(app, NAMES);

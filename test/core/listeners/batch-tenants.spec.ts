@@ -62,25 +62,31 @@ describe('a batch listener with aroundHandler', () => {
         }
       },
     ],
-  ])('gets a split batch, and the reason is logged, if the hook reads %s without groupBy', async (_, tenantOf) => {
-    const { app, calls } = await startTenants(tenantOf);
-    await post(app, ['a1', 'b1', 'a2']);
-    await drain(app);
-    expect(calls).toEqual(['a: a1', 'b: b1', 'a: a2']);
-    expect(await deliveries(app)).toEqual({ a1: 'done 1', b1: 'done 1', a2: 'done 1' });
-    expect(logs.join('\n')).toContain('return it from "batch.groupBy"');
-  });
+  ])(
+    'is called for each event separately, and the log suggests batch.groupBy, if aroundHandler reads %s',
+    async (_, tenantOf) => {
+      const { app, calls } = await startTenants(tenantOf);
+      await post(app, ['a1', 'b1', 'a2']);
+      await drain(app);
+      expect(calls).toEqual(['a: a1', 'b: b1', 'a: a2']);
+      expect(await deliveries(app)).toEqual({ a1: 'done 1', b1: 'done 1', a2: 'done 1' });
+      expect(logs.join('\n')).toContain('return it from "batch.groupBy"');
+    },
+  );
 
   it.each<[string, (event: HookEvent) => unknown]>([
     ['a header', ({ headers }) => headers.tenant],
     ['the payload', accountOf],
-  ])('gets separate batches for each tenant in %s, even if groupBy returns something else', async (_, tenantOf) => {
-    const { app, calls } = await startTenants(tenantOf, { batch: { groupBy: ({ type }) => type } });
-    await post(app, ['a1', 'a2'], { headers: { tenant: 'a' } });
-    await post(app, ['b1', 'b2'], { headers: { tenant: 'b' } });
-    await drain(app);
-    expect(calls).toEqual(['a: a1 a2', 'b: b1 b2']);
-  });
+  ])(
+    'gets separate batches for each tenant that aroundHandler reads from %s, even if groupBy ignores the tenant',
+    async (_, tenantOf) => {
+      const { app, calls } = await startTenants(tenantOf, { batch: { groupBy: ({ type }) => type } });
+      await post(app, ['a1', 'a2'], { headers: { tenant: 'a' } });
+      await post(app, ['b1', 'b2'], { headers: { tenant: 'b' } });
+      await drain(app);
+      expect(calls).toEqual(['a: a1 a2', 'b: b1 b2']);
+    },
+  );
 
   it('gets separate batches for each tenant that the hook looks up by event id', async () => {
     const { app, calls } = await startTenants(({ id }) => id.length);

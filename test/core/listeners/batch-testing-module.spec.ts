@@ -36,7 +36,7 @@ async function recorded(...names: string[]) {
 }
 
 describe('a batch listener in OutboxTestingModule', () => {
-  it('gets an array of one from deliver(), once for each id', async () => {
+  it('is called by deliver() with a one-element array, and is not called again for the same event id', async () => {
     const { listeners, sales } = await compile();
     const id = randomUUID();
     expect(await listeners.deliver(posted('a1'), { id })).toEqual({ sales: 'processed' });
@@ -59,7 +59,7 @@ describe('a batch listener in OutboxTestingModule', () => {
     expect(sales.calls).toEqual([[posted('a1')]]);
   });
 
-  it('throws the error of the failing event, and keeps the records and emitted events of the others', async () => {
+  it('makes deliverAll() reject if one event fails, while the other events stay processed and keep what they emitted', async () => {
     const { listeners, sales, outbox } = await compile();
     const events = await recorded('a1', 'b1', 'c1');
     sales.rejected = 'b1';

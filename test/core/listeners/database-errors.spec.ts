@@ -35,7 +35,7 @@ describe('a statement of a listener that fails with a transient error', () => {
   it.each([
     ['RetryLaterError', (cause: unknown) => new RetryLaterError('busy', 60_000, { cause })],
     ['DestinationUnavailableError', (cause: unknown) => new DestinationUnavailableError('busy', { cause })],
-  ])('spends no attempt if the listener throws %s for it', async (_, toError) => {
+  ])('spends no attempt if the listener wraps the database error in %s', async (_, toError) => {
     const stock = recordingListener('stock');
     const app = await start({ outbox: listening(), providers: [stock.provider] });
     stock.work = () => query(app, raise('lock_not_available')).catch((cause) => Promise.reject(toError(cause)));

@@ -10,19 +10,22 @@ const { start } = useApplications();
 it.each([
   ['automatic', automatic],
   ['manual', () => routedTo(['stock'])],
-])('a route with @Inbox above @OnOutboxEvent is a listener too, with %s routes', async (_, outbox) => {
-  const seen: ItemSold[] = [];
-  @Controller()
-  class Stock {
-    @Post('events')
-    @Inbox('stock')
-    @OnOutboxEvent('stock', ItemSold)
-    onSold(@InboxEvent(ItemSold) event: ItemSold) {
-      seen.push(event);
+])(
+  'a controller method with @Inbox above @OnOutboxEvent is also called as a listener, with %s outbox routes',
+  async (_, outbox) => {
+    const seen: ItemSold[] = [];
+    @Controller()
+    class Stock {
+      @Post('events')
+      @Inbox('stock')
+      @OnOutboxEvent('stock', ItemSold)
+      onSold(@InboxEvent(ItemSold) event: ItemSold) {
+        seen.push(event);
+      }
     }
-  }
-  const app = await start({ outbox: outbox(), controllers: [Stock], inbox: { allowUnsigned: true } });
-  await sell(app);
-  await drain(app);
-  expect(seen).toHaveLength(1);
-});
+    const app = await start({ outbox: outbox(), controllers: [Stock], inbox: { allowUnsigned: true } });
+    await sell(app);
+    await drain(app);
+    expect(seen).toHaveLength(1);
+  },
+);

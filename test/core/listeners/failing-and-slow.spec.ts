@@ -51,7 +51,7 @@ describe('slow listeners', () => {
     expect(await drained).toMatchObject({ delivered: 40, left: [] });
   });
 
-  it('keep their slot after a timeout, and waiting events spend no attempt', async () => {
+  it('still count toward listenerConcurrency after publishTimeoutMs, and waiting events spend no attempt', async () => {
     const app = await start({
       outbox: routedTo(['stock'], { publishTimeoutMs: 600 }),
       inbox: { listenerConcurrency: 1 },

@@ -18,7 +18,7 @@ it('a listener without a transaction that forgets @InboxAttempt() fails at class
   expect(define).toThrow('Mail.onSold: the second parameter has no decorator. Add @InboxAttempt()');
 });
 
-it('a batch listener that declares one event fails at startup', async () => {
+it('a batch listener whose parameter is typed as a single event instead of an array fails at startup', async () => {
   @Injectable()
   class Mail {
     @OnOutboxEvent('mail', ItemSold, { batch: {} })

@@ -48,7 +48,7 @@ describe.each([
     expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ delivered: 0, dead: 1 });
   });
 
-  it('is rolled back with that transaction if it does not return', async () => {
+  it('has its writes rolled back, and is retried, if it hangs beyond its timeout', async () => {
     const { opened, open } = gate();
     onTestFinished(open);
     @Injectable()

@@ -90,7 +90,7 @@ describe('OutboxModule.forFeature', () => {
     await expect(start({ imports: [feature('stok')] })).rejects.toThrow(/forFeature.*"stok"/);
   });
 
-  it('rejects routes that no outbox would read', async () => {
+  it('fails without OutboxModule.forRoot(), and in a module that is lazily loaded after startup', async () => {
     await expect(Test.createTestingModule({ imports: [feature('stock')] }).compile()).rejects.toThrow(/forRoot/);
     const app = await start({});
     await expect(app.get(LazyModuleLoader).load(() => feature('stock'))).rejects.toThrow(/after startup/);

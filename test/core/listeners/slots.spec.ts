@@ -83,18 +83,18 @@ describe('ListenerSlots', () => {
     return { requests, startedAfter: (ms: number) => vi.advanceTimersByTimeAsync(ms).then(() => started) };
   }
 
-  it('gives a consumer without a call one extra slot, once the other calls are slow', async () => {
+  it('gives one extra slot to each consumer that has no running call, once the running calls are slow', async () => {
     const { startedAfter } = request(3, 6, 'aaabbccd');
     expect(await startedAfter(10)).toBe('aab');
     expect(await startedAfter(1000)).toBe('aabcd');
   });
 
-  it('gives a consumer up to an equal share, although its own call is slow too', async () => {
+  it('gives a consumer extra slots up to an equal share, even if its own running call is slow', async () => {
     const { startedAfter } = request(5, 9, 'aaaaabcccc');
     expect(await startedAfter(1000)).toBe('aaaabccc');
   });
 
-  it('never exceeds the ceiling, and passes a freed slot on', async () => {
+  it('never exceeds the maximum number of slots, and gives a freed slot to the next waiting request', async () => {
     const { requests, startedAfter } = request(2, 3, 'abcde');
     expect(await startedAfter(1000)).toBe('abc');
     (await requests[0]?.slot)?.();

@@ -57,7 +57,7 @@ describe('a listener that outlasts its timeout', () => {
     ['fails', () => Promise.reject(new Error('no response'))],
     ['reports an outage', () => Promise.reject(new DestinationUnavailableError('no response'))],
     ['never returns', never],
-  ])('is called 12 times if it then %s', async (_, end) => {
+  ])('is called 12 times before its event becomes a dead letter if, after each timeout, it %s', async (_, end) => {
     const { app, mail } = await startMail({ publishTimeoutMs: 10 });
     mail.work = async (call) => {
       await untilAborted(call);
@@ -70,7 +70,7 @@ describe('a listener that outlasts its timeout', () => {
     );
   });
 
-  it('is reported as available again only after a delivery', async () => {
+  it('opens the circuit breaker, and onCircuitClosed is called only after a successful delivery', async () => {
     const hooks = { onCircuitOpened: vi.fn(), onCircuitClosed: vi.fn() };
     const { app, mail } = await startMail({ publishTimeoutMs: 100, maxAttempts: 3 }, hooks);
     mail.work = (call) => (call.number === 1 ? never() : Promise.reject(new Error('reset')));
@@ -109,26 +109,29 @@ describe('the transaction of a listener that never returns', () => {
     ['an open stream', {}],
     ['an open stream without an error handler', {}],
     ['a statement', { batch: {} }],
-  ] as const)('is rolled back at the hard limit, with its locks and its connection: %s %j', async (hang, form) => {
-    let calls = 0;
-    @Injectable()
-    class Stock {
-      constructor(private readonly dataSource: DataSource) {}
+  ] as const)(
+    'is eventually rolled back, which frees its locks and its connection, if the listener hangs on %s (options: %j)',
+    async (hang, form) => {
+      let calls = 0;
+      @Injectable()
+      class Stock {
+        constructor(private readonly dataSource: DataSource) {}
 
-      @OnOutboxEvent('stock', ItemSold, { publishTimeoutMs: 'batch' in form ? 1500 : 400, ...form })
-      async onSold(): Promise<void> {
-        await this.dataSource.query('update stock set sold = sold + 1');
-        if (++calls === 1) await hangs[hang](this.dataSource);
+        @OnOutboxEvent('stock', ItemSold, { publishTimeoutMs: 'batch' in form ? 1500 : 400, ...form })
+        async onSold(): Promise<void> {
+          await this.dataSource.query('update stock set sold = sold + 1');
+          if (++calls === 1) await hangs[hang](this.dataSource);
+        }
       }
-    }
-    const app = await start({ outbox: automatic(), inbox: { listenerConcurrency: 1 }, providers: [Stock] });
-    await query(app, 'create table stock as select 0 as sold');
-    await sell(app);
-    expect(await drain(app, RETRY_NOW)).toMatchObject({ retried: 1, delivered: 1, left: [] });
-    expect(await query(app, 'select sold from stock')).toEqual([{ sold: 1 }]);
-    const pool = Reflect.get(app.get(DataSource).driver, 'master');
-    expect(pool.idleCount).toBe(pool.totalCount);
-  });
+      const app = await start({ outbox: automatic(), inbox: { listenerConcurrency: 1 }, providers: [Stock] });
+      await query(app, 'create table stock as select 0 as sold');
+      await sell(app);
+      expect(await drain(app, RETRY_NOW)).toMatchObject({ retried: 1, delivered: 1, left: [] });
+      expect(await query(app, 'select sold from stock')).toEqual([{ sold: 1 }]);
+      const pool = Reflect.get(app.get(DataSource).driver, 'master');
+      expect(pool.idleCount).toBe(pool.totalCount);
+    },
+  );
 });
 
 describe('a process whose listener slots are taken', () => {
@@ -170,7 +173,7 @@ describe('a running call', () => {
     expect(mail.calls.filter(({ signal }) => signal.aborted && signal.reason.name !== 'TimeoutError')).toEqual([]);
   });
 
-  it('is not started again by its process after its lease has expired', async () => {
+  it('is not duplicated when its lease expires and the same process claims the event again', async () => {
     const { app, mail } = await startMail({});
     const release = mail.block();
     await sell(app);

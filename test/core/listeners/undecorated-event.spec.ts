@@ -103,7 +103,7 @@ describe('a listener without @InboxEvent', () => {
     expect(called.mock.calls).toStrictEqual([[{ ...INVALID }]]);
   });
 
-  it('validates nothing if it has no parameter, also when it overrides a listener that has one', async () => {
+  it('skips validation if it has no parameter, even if the method that it overrides has an event parameter', async () => {
     @Injectable()
     class Counting extends Plain {
       @OnOutboxEvent('prices', PriceSet, ItemRemoved)
@@ -115,7 +115,7 @@ describe('a listener without @InboxEvent', () => {
     expect(called).toHaveBeenCalledOnce();
   });
 
-  it('receives its own classes when it overrides another listener', async () => {
+  it('receives instances of the classes in its own @OnOutboxEvent when it overrides an inherited listener', async () => {
     @Injectable()
     class Removals extends Plain {
       @OnOutboxEvent('removals', ItemRemoved)

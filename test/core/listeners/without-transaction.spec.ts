@@ -105,7 +105,7 @@ describe('the destination of a listener without a transaction', () => {
     expect(mail.calls).toHaveLength(1);
   });
 
-  it('aborts its signal at the timeout, and retries with a new signal', async () => {
+  it("aborts the listener's signal after publishTimeoutMs, and retries with a new signal", async () => {
     const { app, mail } = await startMail({ publishTimeoutMs: 200, retryBaseMs: HOUR_MS, retryCapMs: HOUR_MS });
     mail.work = async ({ number, signal }) => {
       if (number === 1 && !signal.aborted) await once(signal, 'abort');

@@ -91,7 +91,7 @@ describe('a due event of an aggregate that always has a writer', () => {
 });
 
 describe('a dispatcher that waits for an aggregate', () => {
-  it('gets the lock before a later writer, and delivers in the same drain()', async () => {
+  it("gets the aggregate's lock before a later transaction, and delivers the due event in the same drain()", async () => {
     const app = await start();
     const [id] = await schedule(app, ['busy']);
     const holder = await hold(app, 'busy');
@@ -103,7 +103,7 @@ describe('a dispatcher that waits for an aggregate', () => {
     expect(deliveredIds(app)).toContain(id);
   });
 
-  it('delivers other events, and lets the writer cancel', async () => {
+  it('delivers events of other aggregates, and does not block cancel() in the transaction that holds the lock', async () => {
     const app = await start({ schedule: 'loop' });
     await emitSteps(app, 'busy', 0);
     const holder = await hold(app, 'busy');
@@ -115,7 +115,7 @@ describe('a dispatcher that waits for an aggregate', () => {
     await holder.commitTransaction();
   });
 
-  it('shuts down while the writer is open, and leaves the event scheduled', async () => {
+  it('can shut down while a transaction still locks the aggregate, and the event stays scheduled', async () => {
     const writer = await start({ enabled: false });
     const app = await startOutboxApp({ database: writer.database });
     const [id] = await schedule(writer, ['busy']);
@@ -135,7 +135,7 @@ describe('a dispatcher that waits for an aggregate', () => {
   });
 });
 
-it('a full batch of due events behind an open cancellation does not hold up other aggregates', async () => {
+it('250 due events that wait for an uncommitted cancel() in their aggregate do not delay other aggregates', async () => {
   const app = await start();
   const [head = ''] = await schedule(app, Array(250).fill('long'));
   const [free] = await schedule(app, ['free']);

@@ -25,26 +25,32 @@ describe('concurrent transactions that cancel with one key', () => {
     return app.outbox.emit(manager, noted(randomUUID()), LATER);
   }
 
-  it.each([0, 1])('leave only the last event if %i were scheduled before', async (before) => {
-    if (before > 0) await schedule();
-    const first = await beginTransaction(app);
-    await reschedule(first.manager);
-    const second = app.dataSource.transaction((manager) => reschedule(manager));
-    await hasLockWaiters(app, 1);
-    await first.commitTransaction();
-    expect(await second).toEqual(await scheduledIds());
-  });
+  it.each([0, 1])(
+    'if both schedule a replacement, only the second replacement remains (%i events scheduled beforehand)',
+    async (before) => {
+      if (before > 0) await schedule();
+      const first = await beginTransaction(app);
+      await reschedule(first.manager);
+      const second = app.dataSource.transaction((manager) => reschedule(manager));
+      await hasLockWaiters(app, 1);
+      await first.commitTransaction();
+      expect(await second).toEqual(await scheduledIds());
+    },
+  );
 
-  it.each(['key', 'id'])('cancel the replacement of an event that was canceled by %s', async (by) => {
-    const [id = ''] = await schedule();
-    const first = await beginTransaction(app);
-    await reschedule(first.manager, by === 'id' ? { id } : { key });
-    const second = app.outbox.transaction(() => app.outbox.cancel({ key }));
-    await hasLockWaiters(app, 1);
-    await first.commitTransaction();
-    expect(await second).toBe(true);
-    expect(await scheduledIds()).toEqual([]);
-  });
+  it.each(['key', 'id'])(
+    'if the first cancels an event by %s and schedules a replacement, the second cancels the replacement',
+    async (by) => {
+      const [id = ''] = await schedule();
+      const first = await beginTransaction(app);
+      await reschedule(first.manager, by === 'id' ? { id } : { key });
+      const second = app.outbox.transaction(() => app.outbox.cancel({ key }));
+      await hasLockWaiters(app, 1);
+      await first.commitTransaction();
+      expect(await second).toBe(true);
+      expect(await scheduledIds()).toEqual([]);
+    },
+  );
 
   it('cancel the original event if the first transaction rolls back', async () => {
     await schedule();
@@ -57,7 +63,7 @@ describe('concurrent transactions that cancel with one key', () => {
     expect(await scheduledIds()).toEqual([]);
   });
 
-  it('report to an operator that the event is gone, and keep its replacement', async () => {
+  it('EventLogService.cancel() returns false for an event that was concurrently replaced, and keeps the replacement', async () => {
     const [id = ''] = await schedule();
     const first = await beginTransaction(app);
     const replacement = await reschedule(first.manager);
@@ -69,7 +75,7 @@ describe('concurrent transactions that cancel with one key', () => {
   });
 
   it.each<IsolationLevel>(['REPEATABLE READ', 'SERIALIZABLE'])(
-    'fail with a retryable error at %s if the snapshot is older than the other commit',
+    'at %s, the second fails with a retryable error if its snapshot predates the commit of the first',
     async (isolation) => {
       const second = await beginTransaction(app, isolation);
       await second.query('select 1');
@@ -80,7 +86,7 @@ describe('concurrent transactions that cancel with one key', () => {
     },
   );
 
-  it('leave one event and do not deadlock, however many there are', async () => {
+  it('leave exactly one scheduled event, without a deadlock, when six callers repeatedly cancel and reschedule', async () => {
     const rescheduleOften = async (): Promise<void> => {
       for (let round = 0; round < 10; round += 1) await app.dataSource.transaction((manager) => reschedule(manager));
     };
@@ -88,14 +94,14 @@ describe('concurrent transactions that cancel with one key', () => {
     expect(await scheduledIds()).toHaveLength(1);
   });
 
-  it('do not hold up an emit with that key, or another key', async () => {
+  it('an uncommitted cancel() blocks neither an emit with the same cancelKey nor a cancel() with another key', async () => {
     const first = await beginTransaction(app);
     await app.outbox.cancel(first.manager, { key });
     expect(await schedule()).toEqual(await scheduledIds());
     expect(await app.outbox.transaction(() => app.outbox.cancel({ key: 'other' }))).toBe(false);
   });
 
-  it('keep an event that is emitted before the cancellation has resolved', async () => {
+  it('cancel() does not remove an event that its own transaction emits while the cancel() is still pending', async () => {
     await schedule();
     const [, ids] = await app.outbox.transaction(() =>
       Promise.all([app.outbox.cancel({ key }), app.outbox.emit(noted(randomUUID()), LATER)]),

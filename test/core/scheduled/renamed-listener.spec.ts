@@ -62,7 +62,7 @@ it('events that are scheduled for a renamed listener are reported at startup, an
   });
 });
 
-it('a listener that is restored without new events receives the scheduled ones, and the reports end', async () => {
+it("restoring a listener's old name behind when: () => false delivers its scheduled events and ends the orphan reports", async () => {
   await (await startRenamed()).close();
   logs.length = 0;
   const app = await start({
@@ -101,7 +101,7 @@ it('a dispatcher that cannot record its destinations logs that once, and still d
   expect(logs.filter((line) => line.includes('stays_marked'))).toEqual([expect.stringContaining('as unconfigured')]);
 });
 
-it('health is up while another process delivers to the destination, and once nothing is scheduled for it', async () => {
+it('an unconfigured destination does not degrade health if another process delivers to it, or if it has no scheduled events', async () => {
   const app = await startRenamed();
   const dataSource = app.get(DataSource);
   await dataSource.query("update outbox_destination set progressed_at = now() where destination = 'mail'");
@@ -116,7 +116,7 @@ it.each([
   ['polls', { schedule: 'loop', pollIntervalMs: 50 }],
   ['runs on a cron schedule', { schedule: '* * * * * *' }],
 ])(
-  'an idle destination is reported only after the other application that %s for it has stopped',
+  'a destination with scheduled events degrades health only after its own application, which %s, has stopped',
   async (_, dispatcher) => {
     const mailer = await start({ outbox: { ...automatic(), dispatcher }, providers: [Mail] });
     const outbox = mailer.get(OutboxService);

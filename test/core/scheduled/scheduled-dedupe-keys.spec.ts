@@ -40,7 +40,7 @@ describe.each([
 ])('the dedupe key of scheduled events in %s', (_name, outbox: () => OutboxService, advance) => {
   const cancel = (id = '') => outbox().transaction(() => outbox().cancel({ id }));
 
-  it('outlasts its window until they are due', async () => {
+  it('stays in use beyond dedupeWindowMs until the events are due', async () => {
     const first = await remind(outbox());
     await advance(25 * HOUR_MS);
     expect(await remind(outbox())).toEqual(first);
@@ -49,7 +49,7 @@ describe.each([
     expect(await remind(outbox())).not.toEqual(first);
   });
 
-  it('lasts for its window if they are due earlier', async () => {
+  it('stays in use for all of dedupeWindowMs, even if the events are due earlier', async () => {
     const first = await remind(outbox(), { delayMs: HOUR_MS });
     await advance(2 * HOUR_MS);
     expect(await remind(outbox())).toEqual(first);
@@ -57,21 +57,24 @@ describe.each([
     expect(await remind(outbox())).not.toEqual(first);
   });
 
-  it.each([1, 25])('is free once the last of them is canceled, %i hours later', async (hours) => {
-    const first = await remind(outbox());
-    await advance(hours * HOUR_MS);
-    await cancel(first[0]);
-    await advance(HOUR_MS);
-    expect(await remind(outbox())).toEqual(first);
-    await cancel(first[1]);
-    expect(await remind(outbox())).not.toEqual(first);
-  });
+  it.each([1, 25])(
+    'can be reused only after all of its events are canceled, starting %i hours after the emit',
+    async (hours) => {
+      const first = await remind(outbox());
+      await advance(hours * HOUR_MS);
+      await cancel(first[0]);
+      await advance(HOUR_MS);
+      expect(await remind(outbox())).toEqual(first);
+      await cancel(first[1]);
+      expect(await remind(outbox())).not.toEqual(first);
+    },
+  );
 });
 
 describe('the dedupe key of scheduled events', () => {
   const endWindow = () => app.database.query(`update outbox_event_dedupe set expires_at = now() - interval '1 hour'`);
 
-  it('stays in use while they are overdue, and is deleted afterwards', async () => {
+  it('stays in use while the events are overdue, and is deleted once they are dispatched', async () => {
     const first = await remind(app.outbox);
     await advanceSchedule(app.module, 2 * WEEK_MS);
     expect(await remind(app.outbox)).toEqual(first);
@@ -79,7 +82,7 @@ describe('the dedupe key of scheduled events', () => {
     expect(await app.database.query('select from outbox_event_dedupe')).toEqual([]);
   });
 
-  it('is respected by an emit that waited for their commit', async () => {
+  it('deduplicates a concurrent emit that waited for the first emit to commit, even with dedupeWindowMs 1', async () => {
     const runner = await beginTransaction(app);
     const first = await app.outbox.emit(runner.manager, [step('a', 1)], { ...REMINDER, dedupeWindowMs: 1 });
     const second = remind(app.outbox);
@@ -88,7 +91,7 @@ describe('the dedupe key of scheduled events', () => {
     expect(await second).toEqual(first);
   });
 
-  it('is free when an operator and the application cancel one each at the same time', async () => {
+  it('can be reused after an operator and the application each cancel one of its two events concurrently', async () => {
     const first = await remind(app.outbox);
     await advanceDatabase(25 * HOUR_MS);
     const runner = await beginTransaction(app);
@@ -99,7 +102,7 @@ describe('the dedupe key of scheduled events', () => {
     expect(await remind(app.outbox)).not.toEqual(first);
   });
 
-  it('stays in use if an earlier version stored it with its window only', async () => {
+  it('stays in use even if an earlier library version stored it with an expiry before the events are due', async () => {
     const first = await remind(app.outbox);
     await endWindow();
     expect(await remind(app.outbox)).toEqual(first);
@@ -107,7 +110,7 @@ describe('the dedupe key of scheduled events', () => {
     expect(await remind(app.outbox)).toEqual(first);
   });
 
-  it('is restored by the statement in the guide if an earlier version deleted it', async () => {
+  it('is restored by the SQL in the scheduled-events guide after an earlier library version deleted it', async () => {
     const guide = await readFile(new URL('../../../docs/guides/scheduled-events.md', import.meta.url), 'utf8');
     const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(guide) ?? [];
     const first = await remind(app.outbox);

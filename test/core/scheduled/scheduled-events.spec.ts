@@ -24,7 +24,7 @@ describe('scheduled events', () => {
     return app.memory.accepted.map(({ envelope }) => envelope.id);
   };
 
-  it('are not backlog, block no aggregate, and are numbered when they are due', async () => {
+  it('do not count as backlog or block their aggregate, and get their sequence numbers when they become due', async () => {
     const last = await emit(step('a', 4), { deliverAt: new Date(Date.now() + 2 * DAY_MS), headers: { tenant: 'ä' } });
     const middle = await emit([step('a', 2), step('a', 3)], { delayMs: DAY_MS });
     expect(await delivered()).toEqual([]);
@@ -58,7 +58,7 @@ describe('scheduled events', () => {
   });
 
   it.each(['new', 'known'])(
-    'are not delayed by a %s aggregate that is locked by a transaction, which can still cancel',
+    'are delivered while a transaction locks another, %s aggregate, and that transaction can still call cancel()',
     async (id) => {
       await emit(step('known', 0));
       await emit(step(id, 2), { delayMs: 0, cancelKey: 'held' });
@@ -72,7 +72,7 @@ describe('scheduled events', () => {
     },
   );
 
-  it('are not overtaken while a cancellation is open that then rolls back', async () => {
+  it('keep their order if a transaction cancels the first event and then rolls back', async () => {
     const ids = await emit([step('a', 1), step('a', 2)], { delayMs: 0 });
     const canceling = app.dataSource.transaction(async (manager) => {
       expect(await app.outbox.cancel(manager, { id: String(ids[0]) })).toBe(true);
@@ -101,7 +101,7 @@ describe('scheduled events', () => {
     expect(await delivered()).toEqual(tooLate);
   });
 
-  it('stay scheduled if the log rejects them', async () => {
+  it('stay scheduled if the insert into outbox_event fails, and are delivered once the insert succeeds', async () => {
     const ids = await emit(step('a', 1), { delayMs: 0 });
     await app.database.query('alter table outbox_event add constraint closed check (false)');
     expect(await delivered()).toEqual([]);

@@ -87,7 +87,7 @@ it("the caller's local role and settings apply during and after a library migrat
   expect(owners).toEqual([{ tableowner: role }]);
 });
 
-it("a library migration fails if the caller's changes block the session that it waits for", async () => {
+it("a library migration fails instead of waiting for a session that is blocked by the migration's own transaction", async () => {
   const writer = await openTransaction(database.url, FILL_QUEUE);
   const altered = gate();
   const alter = ownMigration(BEFORE_OURS, async (runner) => {
@@ -102,7 +102,7 @@ it("a library migration fails if the caller's changes block the session that it 
   expect(await versionsIn(database)).toEqual({ outbox: 3, inbox: 1 });
 });
 
-it('a migration of existing tables warns if newly created tables force it to stay in the transaction', async () => {
+it('a migration of existing tables warns that it holds its locks if the same transaction has created other outbox tables', async () => {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
   const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
@@ -111,14 +111,14 @@ it('a migration of existing tables warns if newly created tables force it to sta
   expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7']);
 });
 
-it('a migration is refused if an earlier one was only faked', async () => {
+it('a migration fails if the preceding migration was only recorded with fake: true', async () => {
   await database.query(FILL_QUEUE);
   await (await connect(database.url, outboxMigrations().slice(0, 5))).runMigrations({ fake: true });
   await expect((await connect(database.url, CURRENT)).runMigrations()).rejects.toThrow(/outbox 6 requires migration 5/);
   expect(await versionsIn(database)).toEqual({ outbox: 3, inbox: 1 });
 });
 
-it('reverting a migration does not drop the rows of a later migration that the history lacks', async () => {
+it("a revert fails instead of dropping rows from a table of a later migration that is missing from TypeORM's history", async () => {
   await database.query(`delete from migrations where name like 'Inbox%'`);
   await outboxHere(['migrate', '--yes', '--url', database.url]);
   await database.query(`insert into outbox_event_scheduled

@@ -41,17 +41,20 @@ async function deliverOne(
   }
 }
 
-it.each(['public', 'messaging'])('the application and the CLI create the tables in %s again', async (schema) => {
-  const database = await createDatabase();
-  await deliverOne(database, { schema });
-  await deliverOne(database, { schema });
-  const source = await new DataSource({ type: 'postgres', url: database.url, schema, dropSchema: true }).initialize();
-  onTestFinished(() => source.destroy());
-  const result = await outboxHere(['migrate', '--yes', '--schema', schema, '--url', database.url]);
-  expect(result).toMatchObject({ code: 0, out: expect.stringContaining('from version 0') });
-});
+it.each(['public', 'messaging'])(
+  "after TypeORM's dropSchema, startup and `outbox migrate` recreate the tables in the schema %s",
+  async (schema) => {
+    const database = await createDatabase();
+    await deliverOne(database, { schema });
+    await deliverOne(database, { schema });
+    const source = await new DataSource({ type: 'postgres', url: database.url, schema, dropSchema: true }).initialize();
+    onTestFinished(() => source.destroy());
+    const result = await outboxHere(['migrate', '--yes', '--schema', schema, '--url', database.url]);
+    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('from version 0') });
+  },
+);
 
-it('the WAL relay replaces the slot of dropped tables, and doctor reports it after a start with polling', async () => {
+it('after dropSchema, the WAL relay replaces its old slot, and in poll mode doctor reports the leftover slot', async () => {
   const database = await createDatabase();
   await deliverOne(database, { relay: 'wal' }, isReading);
   await deliverOne(database, { relay: 'wal' }, isReading);

@@ -68,19 +68,22 @@ describe('outbox migration 6', () => {
     ['select, insert, update', ['select', 'insert', 'update', 'delete']],
     ['select', ['select']],
     ['references', []],
-  ])('extends a grant of %s on the destination table to the new table', async (granted, expected) => {
-    const role = `Role ${randomUUID()}`;
-    await database.query(`create role "${role}"; grant ${granted} on outbox_destination to "${role}"`);
-    try {
-      await migrate();
-      const rows = await database.query(
-        `select privilege from unnest('{select,insert,update,delete}'::text[]) as privilege
+  ])(
+    'gives a role that has %s on outbox_destination the corresponding privileges on outbox_destination_receiver',
+    async (granted, expected) => {
+      const role = `Role ${randomUUID()}`;
+      await database.query(`create role "${role}"; grant ${granted} on outbox_destination to "${role}"`);
+      try {
+        await migrate();
+        const rows = await database.query(
+          `select privilege from unnest('{select,insert,update,delete}'::text[]) as privilege
         where has_table_privilege($1, 'outbox_destination_receiver', privilege)`,
-        [role],
-      );
-      expect(rows.map(({ privilege }) => privilege)).toEqual(expected);
-    } finally {
-      await database.query(`drop owned by "${role}"; drop role "${role}"`);
-    }
-  });
+          [role],
+        );
+        expect(rows.map(({ privilege }) => privilege)).toEqual(expected);
+      } finally {
+        await database.query(`drop owned by "${role}"; drop role "${role}"`);
+      }
+    },
+  );
 });

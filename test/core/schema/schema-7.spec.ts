@@ -56,22 +56,28 @@ it('a dispatcher that would be unable to record a delivery sends nothing, and sp
 it.each([
   { tables: 'outbox_delivery_archive', sent: 1 },
   { tables: 'outbox_delivery_archive, outbox_delivery', sent: 0 },
-])("with completion 'delete', a role that may not write $tables sends $sent", async ({ tables, sent }) => {
-  const database = await createTestDatabase();
-  onTestFinished(() => database.drop());
-  await migrate(database.url, 7);
-  await database.query(`${QUEUED_EVENT}; update outbox_delivery set history = '[{"error": "timeout"}]'`);
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  const restrict = (role: string): string => `revoke insert, delete on ${tables} from ${role}`;
+])(
+  "with completion 'delete', a dispatcher whose role cannot write to $tables sends $sent event(s)",
+  async ({ tables, sent }) => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    await migrate(database.url, 7);
+    await database.query(`${QUEUED_EVENT}; update outbox_delivery set history = '[{"error": "timeout"}]'`);
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    const restrict = (role: string): string => `revoke insert, delete on ${tables} from ${role}`;
 
-  await withRestrictedRole(database, restrict, async (url) => {
-    const destinations = { memory: { transport: new MemoryTransport() }, other: { transport: new MemoryTransport() } };
-    const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
-    expect(await app.dispatcher.drain().finally(() => app.close())).toMatchObject({ delivered: sent });
-    expect(destinations.memory.transport.received).toHaveLength(sent);
-    expect(await database.query('select from outbox_delivery')).toHaveLength(1 - sent);
-    const grant = 'grant insert on "public"."outbox_delivery_archive"';
-    expect(warn.mock.calls.filter(([line]) => String(line).includes(grant))).toHaveLength(sent);
-  });
-});
+    await withRestrictedRole(database, restrict, async (url) => {
+      const destinations = {
+        memory: { transport: new MemoryTransport() },
+        other: { transport: new MemoryTransport() },
+      };
+      const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
+      expect(await app.dispatcher.drain().finally(() => app.close())).toMatchObject({ delivered: sent });
+      expect(destinations.memory.transport.received).toHaveLength(sent);
+      expect(await database.query('select from outbox_delivery')).toHaveLength(1 - sent);
+      const grant = 'grant insert on "public"."outbox_delivery_archive"';
+      expect(warn.mock.calls.filter(([line]) => String(line).includes(grant))).toHaveLength(sent);
+    });
+  },
+);

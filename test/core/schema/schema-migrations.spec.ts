@@ -73,7 +73,7 @@ describe('the tables of the outbox', () => {
     }
   });
 
-  it('are reverted one set at a time, and the other sets keep their tables and versions', async () => {
+  it('stay intact when the migrations of another outbox with different table names are reverted', async () => {
     const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
     await (await connect({ migrations: outboxMigrations() })).runMigrations();
     const source = await connect({ migrations: outboxMigrations(named) });
@@ -112,7 +112,7 @@ describe('the tables of the outbox', () => {
     expect(columns).toEqual(expect.arrayContaining(ROUTER_COLUMNS));
   });
 
-  it('can be published with inserts only, with the id as replica identity', async () => {
+  it('allow an insert-only publication of outbox_event, with "id" as the replica identity', async () => {
     await database.query(outboxSchemaSql());
     await database.query(`create publication outbox_pub for table outbox_event with (publish = 'insert')`);
     const [identity] = await database.query(

@@ -118,7 +118,7 @@ describe('the alert rules, dashboard and metrics page, checked against the runni
     }
   });
 
-  it('every expression selects only this library among the metrics that other instrumentations also report', () => {
+  it('every query of a messaging_* metric filters on messaging_system="outbox"', () => {
     const ofPanels = dashboard.panels.flatMap(({ targets = [] }) => targets);
     const selectors = [...rules, ...ofPanels].flatMap(
       ({ expr = '' }) => expr.match(/\bmessaging_\w+(\{[^}]*\})?(?=\[)/g) ?? [],

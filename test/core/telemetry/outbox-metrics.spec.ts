@@ -98,7 +98,7 @@ describe('outbox metrics', () => {
     expect(await telemetry.value('outbox.unclassified.errors', destination)).toBe(1);
   });
 
-  it('an outcome that comes after the lease was taken over counts as lost', async () => {
+  it('outbox.lease.lost counts a publish that finishes after another claim took over its lease', async () => {
     answer = async () => {
       await queue.database.query('update outbox_delivery set lease_version = lease_version + 1 where status = 0');
       return { kind: 'delivered' };

@@ -42,7 +42,7 @@ describe.each([
       .toBe(1)
       .then(() => telemetry.span('process shipping'));
 
-  it('connects the request span to the emit span, and that to the publish and process spans', async () => {
+  it('makes the emit span a child of the request span, and the parent of the publish and process spans', async () => {
     const [id] = await telemetry.within('POST /orders', () => shop.emit(placed()));
     await shop.dispatcher.drain();
     const process = await processed();

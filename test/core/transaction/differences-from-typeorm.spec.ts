@@ -59,7 +59,7 @@ describe.each<[string, (sql: string) => Promise<unknown>]>([
   ['a call in outsideTransaction()', (sql) => outsideTransaction(() => call(() => dataSource.query(sql)))],
   ['a query runner', (sql) => onOwnRunner((manager) => manager.query(sql))],
 ])('a second connection for %s', (_, query) => {
-  it('times out if the waiting calls hold the whole pool', async () => {
+  it('times out with DatabaseUnreachableError if the transactions that wait for it hold every pooled connection', async () => {
     const full = gate();
     let started = 0;
     const calls = Array.from({ length: POOL_SIZE }, () =>
@@ -105,7 +105,7 @@ describe('a statement on a second connection', () => {
     await held;
   });
 
-  it('does not wait again in the calls that were queued behind an exhausted pool', async () => {
+  it('does not wait for the full timeout again in each transaction that was queued behind an exhausted pool', async () => {
     const query: Work = () => outsideTransaction(() => dataSource.query('select 1'));
     const results = await Promise.allSettled(Array.from({ length: 4 * POOL_SIZE }, () => call(query)));
     const waited = results.filter((result) => result.status === 'rejected' && /waited 1000 ms/.test(result.reason));
@@ -114,7 +114,7 @@ describe('a statement on a second connection', () => {
     await call(query);
   });
 
-  it('is served after an exhausted pool, although other traffic keeps its queue filled', async () => {
+  it("succeeds again after a pool-exhaustion timeout, even if other queries keep the pool's queue non-empty", async () => {
     const query: Work = () => outsideTransaction(() => dataSource.query('select 1'));
     const full = gate();
     let started = 0;
@@ -139,12 +139,12 @@ describe('a statement on a second connection', () => {
     }
   });
 
-  it('may wait longer than the timeout for a pool whose queue moves', async () => {
+  it('may wait for the pool longer than the timeout, as long as other waiting queries keep getting connections', async () => {
     const sleep: Work = () => outsideTransaction(() => dataSource.query('select pg_sleep(0.2)'));
     expect(await call(() => Promise.all(Array.from({ length: 16 }, sleep)))).toHaveLength(16);
   });
 
-  it('may wait for the enclosing call while that call makes progress', async () => {
+  it('may wait for a lock of the enclosing transaction while that transaction is still executing a statement', async () => {
     const { late } = await call(async () => {
       await dataSource.query('update account set balance = 1');
       const late = outsideTransaction(() => dataSource.query('update account set balance = balance + 1'));
@@ -176,7 +176,7 @@ describe.each<[string, (manager: EntityManager, tenant: string) => Promise<unkno
     expect(await notes()).toEqual({ inner: 'south', outer: 'north', after: null });
   });
 
-  it('outlasts a savepoint of manager.transaction(), as in TypeORM', async () => {
+  it('stays in effect after a nested manager.transaction() ends, as in plain TypeORM', async () => {
     await call((manager) => manager.transaction((inner) => set(inner, 'south')).then(() => note('after')));
     expect(await notes()).toEqual({ after: 'south' });
   });
@@ -196,7 +196,7 @@ describe.each<[string, (manager: EntityManager, tenant: string) => Promise<unkno
   });
 });
 
-it('the role and the time zone of a nested transaction end with it', async () => {
+it('SET LOCAL ROLE and SET LOCAL TIME ZONE in a nested dataSource.transaction() are undone when it ends', async () => {
   const read = (): Promise<unknown> => dataSource.query("select current_user, current_setting('timezone') as zone");
   const change = "set local role pg_monitor; set local time zone 'Asia/Tokyo'";
   const inCall = await call(() => dataSource.transaction((manager) => manager.query(change)).then(read));
@@ -227,14 +227,14 @@ describe('concurrent nested transactions', () => {
     expect(await database.query('select balance from account')).toEqual([{ balance: 20 }]);
   });
 
-  it('do not commit if the second has overtaken one that holds a lock', async () => {
+  it('make the outer transaction reject if the second runs while the first still holds a lock', async () => {
     const second = gate();
     const outer = call(() => Promise.allSettled([deposit(() => second.opened), deposit(async () => second.open())]));
     await expect(outer).rejects.toThrow('ran at the same time');
     expect(await database.query('select balance from account')).toEqual([{ balance: 0 }]);
   });
 
-  it('reject a read with an explanation if it runs while one of them has failed', async () => {
+  it('make a concurrent read reject with an explanation if one of them has an SQL error and has not rolled back yet', async () => {
     const [failed, read] = [gate(), gate()];
     const failing: Work = () =>
       dataSource.query('select 1 / 0').finally(() => Promise.resolve(failed.open()).then(() => read.opened));
@@ -259,7 +259,7 @@ describe('a write whose subscriber throws, and whose error is caught,', () => {
       'a query builder with useTransaction()',
       () => app.orders.createQueryBuilder().insert().values(order()).useTransaction(true).execute(),
     ],
-  ])('rejects the call after %s', async (_, write) => {
+  ])('makes the transaction reject with TransactionNotCommittedError if the write used %s', async (_, write) => {
     subscribe({ afterInsert: fail });
     const outer = call(() => write().catch(() => undefined));
     await expect(outer).rejects.toThrow(TransactionNotCommittedError);
@@ -267,7 +267,7 @@ describe('a write whose subscriber throws, and whose error is caught,', () => {
     expect(await app.orders.count()).toBe(0);
   });
 
-  it('does not commit an event that a subscriber has emitted for it', async () => {
+  it('makes the transaction reject if the subscriber emitted an event before it threw', async () => {
     subscribe({ beforeInsert: ({ manager }) => app.outbox.emit(manager, noted(randomUUID())).then(fail) });
     await expect(call(() => app.orders.save(order()).catch(() => undefined))).rejects.toThrow(
       TransactionNotCommittedError,
@@ -310,7 +310,7 @@ describe('the query cache', () => {
   it.each<[string, (id: string) => Promise<void> | undefined]>([
     ['remove()', (id) => dataSource.queryResultCache?.remove([id])],
     ['clear()', () => dataSource.queryResultCache?.clear()],
-  ])('drops the entries that the call cached before %s', async (_, invalidate) => {
+  ])('%s also drops the entries that were cached earlier in the same transaction', async (_, invalidate) => {
     const placed = await app.orders.save(order(1));
     const read = () =>
       app.orders.findOneOrFail({ where: { id: placed.id }, cache: { id: placed.id, milliseconds: 60_000 } });

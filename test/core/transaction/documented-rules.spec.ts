@@ -107,7 +107,7 @@ describe('the examples of the transaction rules', () => {
     await eventually(async () => expect(await amounts()).toEqual([1, 2]));
   });
 
-  it('a failed call is rolled back alone', async () => {
+  it('a failed nested transaction is rolled back, and the nested transactions before and after it are committed', async () => {
     await importAll(app.outbox, [() => save(1), () => save(2).then(fail), () => save(3)]);
     expect(await amounts()).toEqual([1, 3]);
   });
@@ -122,7 +122,7 @@ describe('the examples of the transaction rules', () => {
     await eventually(() => expect(seenTenants).toEqual([undefined]));
   });
 
-  it('an explicit manager commits the row only with its event', async () => {
+  it('with emit(manager, event), the business row is committed only if the event is stored too', async () => {
     await expect(placeExplicitly(app.dataSource, app.outbox, order(1), noted('not a UUID'))).rejects.toThrow(
       'not valid',
     );

@@ -97,7 +97,7 @@ describe('after the transaction has ended', () => {
     expect(await late).toBe(2);
   });
 
-  it('a transaction that is opened later in that context is a new one', async () => {
+  it('outbox.transaction() in leftover async work opens a new transaction', async () => {
     await runLate(() => app.outbox.transaction(() => app.outbox.emit(noted(randomUUID()))));
     expect(await app.database.query('select type from outbox_event')).toEqual([{ type: 'order.noted' }]);
   });
@@ -123,7 +123,7 @@ describe('after the transaction has ended', () => {
     expect(await app.authorsOnOwnManager.books().createQueryBuilder('b').getCount()).toBe(1);
   });
 
-  it('a query builder that was created inside the transaction is rejected in a later one', async () => {
+  it('a query builder from the ended transaction rejects if it is executed in a later transaction', async () => {
     const made = await app.outbox.transaction(async () => app.authors.createQueryBuilder().insert().values(author(2)));
     await expect(app.outbox.transaction(() => made.execute())).rejects.toThrow('Query runner already released');
     expect(await app.authors.count()).toBe(1);
@@ -132,7 +132,7 @@ describe('after the transaction has ended', () => {
   it.each([
     ['root manager', () => app.dataSource.manager],
     ['manager of a repository class', () => app.authorsOnOwnManager.manager],
-  ])('releasing the %s inside a transaction does not release its connection', async (_what, managerOf) => {
+  ])('release() on the %s rejects inside a transaction, and the transaction stays usable', async (_what, managerOf) => {
     await app.outbox.transaction(async () => {
       await expect(async () => managerOf().release()).rejects.toThrow('cannot be released');
       await app.authors.save(author(2));

@@ -81,7 +81,7 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 0, events: 0 });
   });
 
-  it('an event that one copy emits in a transaction of the other is stored with its change or not at all', async () => {
+  it('an event that the second copy emits in a transaction of the first copy commits or rolls back with that transaction', async () => {
     const placed = order();
     const place = async (): Promise<void> => {
       await first.orders.save(placed);
@@ -93,7 +93,7 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 1, events: 1 });
   });
 
-  it('a copy on a DataSource of its own takes no part in a transaction on another one', async () => {
+  it('a copy that uses a separate DataSource does not join the transactions of the other copy', async () => {
     const other = elsewhere.get(DataSource).getRepository(Order);
     await rollBack('first', async () => {
       await first.orders.save(order());

@@ -150,7 +150,7 @@ describe.each(clients)('with %s', (_kind, extra, prepare) => {
   });
 
   it.each(['commitTransaction', 'rollbackTransaction'] as const)(
-    'a first emit is rejected if %s() has already sent its command',
+    'the first emit of a transaction rejects with TransactionEndedError if %s() is already in progress',
     async (end) => {
       const runner = app.dataSource.createQueryRunner();
       try {

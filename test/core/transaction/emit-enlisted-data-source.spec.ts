@@ -124,7 +124,7 @@ describe('the DataSource in an ambient transaction', () => {
     }
   });
 
-  it('a query runner of the application stays independent, with its manager', async () => {
+  it('a query runner from createQueryRunner() and its manager do not join the transaction', async () => {
     await expect(
       app.outbox.transaction(async () => {
         const runner = app.dataSource.createQueryRunner();
@@ -137,7 +137,7 @@ describe('the DataSource in an ambient transaction', () => {
     expect(await app.database.query('select id from author')).toHaveLength(3);
   });
 
-  it('schema work of TypeORM runs on connections of its own', async () => {
+  it('showMigrations() and the schema builder do not disturb the transaction', async () => {
     await app.outbox.transaction(async () => {
       await app.authors.save(Object.assign(author(2), { books: [book(2)] }));
       await app.dataSource.showMigrations();

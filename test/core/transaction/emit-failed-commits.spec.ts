@@ -89,7 +89,7 @@ describe('a transaction that cannot commit', () => {
     await expectNothingLeft();
   });
 
-  it('emit after a swallowed database error is refused for that reason', async () => {
+  it('emit() after a swallowed database error rejects with TransactionNotCommittedError', async () => {
     const transaction = app.dataSource.transaction(async (manager) => {
       await manager.query('select 1 / 0').catch(() => undefined);
       await app.outbox.emit(manager, noted(randomUUID()));

@@ -72,7 +72,7 @@ describe(`${RACES} transactions that roll back while unawaited work continues`, 
     expect(started.length).toBeGreaterThanOrEqual(RACES);
   }
 
-  it('dataSource.transaction leaves no event of emit(manager, event)', async () => {
+  it('dataSource.transaction() stores no event from an unawaited emit(manager, event)', async () => {
     await race(() =>
       app.dataSource.transaction(async (manager: EntityManager) => {
         fireAndForget(chain(() => app.outbox.emit(manager, noted(randomUUID()))));

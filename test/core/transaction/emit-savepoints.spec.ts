@@ -38,7 +38,7 @@ describe('events in nested transactions', () => {
     expect(app.memory.received.map(({ envelope }) => envelope.aggregateId)).toEqual([sentinel]);
   }
 
-  it('an event of a nested transaction that was rolled back is gone, the outer one stays and is delivered', async () => {
+  it("a nested rollback removes only the nested transaction's events, and the outer transaction's event is delivered", async () => {
     await app.dataSource.transaction(async (outer) => {
       await app.outbox.emit(outer, noted(one));
       const nested = outer.transaction(async (inner) => {
@@ -67,7 +67,7 @@ describe('events in nested transactions', () => {
     await app.memory.waitForCount(2, 10_000);
   });
 
-  it('an event of a nested transaction that succeeded is gone when the outer one rolls back', async () => {
+  it('a rollback of the outer transaction removes the event of a successful nested transaction', async () => {
     const outer = app.dataSource.transaction(async (manager) => {
       await manager.transaction((inner) => app.outbox.emit(inner, noted(one)));
       throw new Error('outer failed');

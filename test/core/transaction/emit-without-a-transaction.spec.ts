@@ -69,7 +69,7 @@ describe('emit() without a transaction', () => {
     expect(await stored()).toEqual([]);
   });
 
-  it('a refused emit leaves the transaction that is open elsewhere usable, and never waits for a connection', async () => {
+  it("rejects in dataSource.transaction() without that transaction's manager, and leaves the transaction usable", async () => {
     const id = randomUUID();
     await app.dataSource.transaction(async (manager) => {
       await manager.insert(Order, { id, amountCents: 1 });
@@ -81,7 +81,7 @@ describe('emit() without a transaction', () => {
     expect(await app.orders.count()).toBe(1);
   });
 
-  it('a manager of another DataSource is refused with the names of both', async () => {
+  it('a manager of another DataSource causes a ForeignDataSourceError that names both databases', async () => {
     await foreign.transaction(async (manager) => {
       const emitted = app.outbox.emit(manager, noted(randomUUID()));
       await expect(emitted).rejects.toThrow(ForeignDataSourceError);

@@ -126,7 +126,7 @@ describe.each([
       expect(await effects()).toEqual(['kept', 'kept too']);
     });
 
-    it('REQUIRES_NEW records a failed statement of its caller', async () => {
+    it('REQUIRES_NEW can commit a write after an SQL error has aborted the enclosing transaction', async () => {
       const outer = call(() =>
         app.dataSource
           .query('select 1 / 0')
@@ -136,7 +136,7 @@ describe.each([
       expect(await effects()).toEqual(['audit']);
     });
 
-    it('REQUIRES_NEW is not awaited by the commit, and gets its isolation level', async () => {
+    it('an unawaited REQUIRES_NEW does not delay the enclosing commit, and runs at its own isolation level', async () => {
       const committed = gate();
       let separate: Promise<unknown> | undefined;
       await call(async () => {
@@ -160,7 +160,7 @@ describe.each([
       expect(await effects()).toEqual(name === 'nestjs-cls' ? [] : ['nested']);
     });
 
-    it("outsideTransaction() leaves the other library's transaction too", async () => {
+    it("the callback of outsideTransaction() also runs outside the other library's transaction", async () => {
       const leave = async () => {
         await write('written');
         await decorated(() => write('called'));
@@ -184,7 +184,7 @@ describe.each([
       expect(await effects()).toEqual(['a', 'b']);
     });
 
-    it('REQUIRED stores nothing after a rollback, and has its own transaction after a commit', async () => {
+    it('REQUIRED rejects if it starts after the enclosing rollback, and opens a new transaction if it starts after the commit', async () => {
       const over = gate();
       const late: Promise<unknown>[] = [];
       const leave = async (work: Work) => void late.push(over.opened.then(() => transactional('REQUIRED', work)));
@@ -213,7 +213,7 @@ describe.each([
     });
   });
 
-  it(`a decorated method in a plain transaction ${setting === 'with' ? 'needs its manager' : 'joins it'}`, async () => {
+  it(`a decorated method without a manager argument ${setting === 'with' ? 'does not join' : 'joins'} a plain dataSource.transaction()`, async () => {
     const outer = app.dataSource.transaction(() => decorated(() => write('called')).then(fail));
     await expect(outer).rejects.toBe(failure);
     expect(await effects()).toEqual(setting === 'with' ? ['called'] : []);
@@ -221,7 +221,7 @@ describe.each([
 
   if (name === 'nestjs-cls') return;
 
-  it('the hooks of a second DataSource follow its own transaction', async () => {
+  it("the commit and rollback hooks of a second DataSource fire for that DataSource's own transaction", async () => {
     const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
     addTransactionalDataSource({ name: 'second', dataSource });
     const inSecond = (work: Work) => runInTransaction(work, { connectionName: 'second' });
@@ -271,7 +271,7 @@ describe.each([
       (register) => decorated(() => recordAttempt(register).then(fail)),
       ['commit', 'complete'],
     ],
-  ])('the hooks report %s', async (_, program, expected) => {
+  ])('the matching runOnTransaction*() hooks fire after %s', async (_, program, expected) => {
     const fired: string[] = [];
     const register = () =>
       transactional('REQUIRED', async () => {

@@ -11,7 +11,7 @@ const PROGRAM = `
   });
   login.catch(() => setImmediate()).then(() => setImmediate()).then(() => Promise.reject(new Error('unrelated')));`;
 
-it('with --unhandled-rejections=strict, refused work is logged once and another rejection ends the process', () => {
+it('with --unhandled-rejections=strict, unawaited work that the library rejects is logged once, and an unrelated rejection ends the process', () => {
   const args = ['--unhandled-rejections=strict', '--eval', PROGRAM];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr.match(/work that was not awaited/g)).toHaveLength(1);

@@ -98,7 +98,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
   ['@EmitsEvent', decorated, DatabaseUnreachableError],
   ['outbox.transaction()', explicit, DatabaseUnreachableError],
 ])('%s', (_, call, Unavailable) => {
-  it('leaves nothing in the transaction of a caller that catches its failure', async () => {
+  it('has its writes rolled back if it fails, even if the caller catches the error and commits', async () => {
     await app.dataSource.transaction(async (manager) => {
       await write('before', manager);
       await expect(call(() => writeAndFail('debit'), manager)).rejects.toBe(failure);
@@ -107,7 +107,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expectCommitted(['before', 'later'], 0);
   });
 
-  it('rejects the statements that its failed work left running', async () => {
+  it('rejects, with OUTBOX_TRANSACTION_ENDED, an unawaited write that starts after the call has failed', async () => {
     const failed = gate();
     let late: Promise<unknown> | undefined;
     await app.dataSource.transaction(async (manager) => {
@@ -120,7 +120,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expectCommitted([], 0);
   });
 
-  it("keeps the caller's work when it swallowed an SQL error", async () => {
+  it("rejects if it swallows an SQL error, and the caller's own writes still commit", async () => {
     await app.outbox.transaction(async () => {
       await write('before');
       const swallowing = call(() => app.dataSource.query('select 1 / 0').catch(() => undefined));
@@ -137,7 +137,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expect(outer).rejects.toThrow(TransactionNotCommittedError);
   });
 
-  it('commits only the successful ones of concurrent and nested calls', async () => {
+  it('commits the writes of successful calls only, when calls run concurrently and are nested', async () => {
     await app.outbox.transaction(() =>
       Promise.allSettled([
         call(() => write('a')),
@@ -168,7 +168,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expectCommitted([], 0);
   });
 
-  it("rejects the commit when its failed work is interleaved with the caller's", async () => {
+  it('makes the outer commit reject if it fails after the caller wrote concurrently in the same transaction', async () => {
     const [started, written] = [gate(), gate()];
     const outer = app.dataSource.transaction(async (manager) => {
       const failing = call(async () => {
@@ -184,16 +184,19 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expectCommitted([], 0);
   });
 
-  it('commits as a whole when the caller does not await it', async () => {
+  it('has all of its writes committed, even if the enclosing transaction does not await it', async () => {
     await app.dataSource.transaction(async (manager) => void call(() => write('a').then(() => write('b')), manager));
     await expectCommitted(['a', 'b'], 1);
   });
 
-  it.each(ABANDONED)('commits only its own work when pooled connections are in %s transaction', async (_, sql) => {
-    await leaveInPool(sql);
-    await call(() => write('own'));
-    await expectCommitted(['own'], 1);
-  });
+  it.each(ABANDONED)(
+    'commits only its own writes if connections were returned to the pool in %s transaction',
+    async (_, sql) => {
+      await leaveInPool(sql);
+      await call(() => write('own'));
+      await expectCommitted(['own'], 1);
+    },
+  );
 
   it('replaces pooled connections that are dead', async () => {
     await leaveInPool('select 1');
@@ -203,16 +206,19 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
     await expectCommitted(['own'], 1);
   });
 
-  it.each(['opens', 'joins'])('discards a read-only connection of a transaction that it %s', async (how) => {
-    const once = (manager?: EntityManager): Promise<unknown> => call(() => write('own'), manager);
-    const attempt = how === 'opens' ? once : () => app.dataSource.transaction(once);
-    await leaveInPool('set default_transaction_read_only = on');
-    for (let used = 0; used < POOL_SIZE; used += 1) {
-      await expect(attempt()).rejects.toThrow(call === receive ? InboxUnavailableError : Error);
-    }
-    await attempt();
-    await expectCommitted(['own'], 1);
-  });
+  it.each(['opens', 'joins'])(
+    'removes a read-only connection from the pool after a write fails in a transaction that it %s',
+    async (how) => {
+      const once = (manager?: EntityManager): Promise<unknown> => call(() => write('own'), manager);
+      const attempt = how === 'opens' ? once : () => app.dataSource.transaction(once);
+      await leaveInPool('set default_transaction_read_only = on');
+      for (let used = 0; used < POOL_SIZE; used += 1) {
+        await expect(attempt()).rejects.toThrow(call === receive ? InboxUnavailableError : Error);
+      }
+      await attempt();
+      await expectCommitted(['own'], 1);
+    },
+  );
 
   it('stops waiting for an exhausted pool and leaks no connection', async () => {
     await withWholePool(() => expect(call(() => write('own'))).rejects.toThrow(Unavailable));
@@ -229,7 +235,7 @@ describe.each<[string, Call, new (...args: never[]) => Error]>([
 describe('an @EmitsEvent method', () => {
   const call = decorated;
 
-  it('joins a plain dataSource.transaction() without its manager', async () => {
+  it('joins a plain dataSource.transaction() even if the manager is not passed as an argument', async () => {
     const outer = app.dataSource.transaction(async () => {
       await call(() => write('joined'));
       await outsideTransaction(() => call(() => write('outside')));

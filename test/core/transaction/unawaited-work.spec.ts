@@ -114,14 +114,14 @@ describe.each<[string, (work: Work) => Promise<unknown>]>([
 });
 
 describe('work that was rolled back', () => {
-  it('takes effect once after the redelivery of its message', async () => {
+  it("an inbox handler's write is stored once after redelivery, although the failed attempt left the same write running", async () => {
     const id = randomUUID();
     await Promise.allSettled([failBeside((work) => receive(work, id), save)]);
     await receive(save, id);
     await expectStored(1, 0);
   });
 
-  it('includes a decorated method that starts after a plain transaction has rolled back', async () => {
+  it('a decorated method rejects if it starts after the enclosing dataSource.transaction() has rolled back', async () => {
     const late = failBeside(
       (work) => app.dataSource.transaction(work),
       () => decorated(save),
@@ -130,7 +130,7 @@ describe('work that was rolled back', () => {
     await expectStored(0, 0);
   });
 
-  it('includes what a successful call left running in a transaction that then rolled back', async () => {
+  it('an unawaited write of a successful decorated method is rolled back with the enclosing transaction', async () => {
     const [returned, written] = [gate(), gate()];
     const outer = app.dataSource.transaction(async () => {
       await decorated(async () => void returned.opened.then(save).then(written.open));
@@ -142,7 +142,7 @@ describe('work that was rolled back', () => {
     await expectStored(0, 0);
   });
 
-  it('includes a statement that a subscriber delays until after the failure', async () => {
+  it('an INSERT that a beforeQuery subscriber delays until after the method has thrown is not stored', async () => {
     const [delayed, failed] = [gate(), gate()];
     subscribe({
       beforeQuery: ({ query }) => {
@@ -178,7 +178,7 @@ describe('work that outlives a commit', () => {
   });
 
   it.each(['save', 'insert'] as const)(
-    '%s() in progress commits together with the event of its subscriber',
+    'an unawaited %s() commits together with the event that its afterInsert subscriber emits',
     async (method) => {
       subscribe({
         afterInsert: ({ manager }) =>
@@ -216,7 +216,7 @@ describe('a transaction', () => {
     await expectStored(1, 1);
   });
 
-  it('commits a call that was not awaited and depends on a late write', async () => {
+  it('commits an unawaited decorated method that waits for an unawaited write of its caller', async () => {
     const called = gate();
     await app.outbox.transaction(async () => {
       const written = called.opened.then(save);
@@ -248,7 +248,7 @@ describe('a transaction', () => {
   });
 
   it.each(['select pg_advisory_xact_lock(1)', 'select from orders for update'])(
-    'does not commit if a failed call has removed the effect of "%s"',
+    'does not commit if the rollback of a concurrent decorated method has undone "%s"',
     async (sql) => {
       const [started, done] = [gate(), gate()];
       const outer = decorated(() =>
@@ -295,7 +295,7 @@ describe('a transaction', () => {
     await expectStored(1, 1);
   });
 
-  it('does not commit a call whose work was removed by the rollback of a concurrent nested transaction', async () => {
+  it('rejects if the rollback of a concurrent nested transaction has undone the writes of a successful decorated method', async () => {
     const called = gate();
     const outer = app.dataSource.transaction((manager) =>
       Promise.allSettled([
@@ -307,7 +307,7 @@ describe('a transaction', () => {
     await expectStored(0, 0);
   });
 
-  it('holds no lock per item for concurrent calls that alternate with other statements', async () => {
+  it('holds no more transactionid locks after 200 concurrent decorated calls and inserts than after one', async () => {
     const locksAfter = (items: number) =>
       app.outbox.transaction(async (manager) => {
         await Promise.all(Array.from({ length: items }, () => decorated(save).then(() => app.orders.insert(order()))));
@@ -347,7 +347,7 @@ describe('a subscriber', () => {
     await expectStored(2, 2);
   });
 
-  it('may send a statement before each query', async () => {
+  it('may run its own query in beforeQuery without breaking nested transactions', async () => {
     subscribe({
       beforeQuery: ({ query, queryRunner }) => (query === 'select 2' ? undefined : queryRunner.query('select 2')),
     });
@@ -366,7 +366,7 @@ describe('a subscriber', () => {
     await expectStored(1, 0);
   });
 
-  it('may emit for a query builder that was not awaited', async () => {
+  it('may emit in afterInsert of a query builder whose execute() was not awaited', async () => {
     subscribe({
       afterInsert: ({ manager }) => manager.query('select 1').then(() => app.outbox.emit(manager, noted(randomUUID()))),
     });
@@ -396,15 +396,18 @@ describe.each<[string, (manager: EntityManager) => EntityManager]>([
   ['a proxy of a manager', (manager) => new Proxy(manager, {})],
   ['an object derived from a manager', (manager) => Object.create(manager)],
 ])('%s', (_, derive) => {
-  it.each(['outbox', 'dataSource'] as const)('stays in the transaction of %s', async (opener) => {
-    const outer = app[opener].transaction(async (manager) => {
-      expect({ ...manager }.queryRunner).toBe(manager.queryRunner);
-      await derive(manager).save(Order, order());
-      await derive(manager).getRepository(Order).insert(order());
-      await app.outbox.emit(derive(manager), noted(randomUUID()));
-      throw failure;
-    });
-    await expect(outer).rejects.toBe(failure);
-    await expectStored(0, 0);
-  });
+  it.each(['outbox', 'dataSource'] as const)(
+    'writes and emits inside the %s.transaction() whose manager it was derived from',
+    async (opener) => {
+      const outer = app[opener].transaction(async (manager) => {
+        expect({ ...manager }.queryRunner).toBe(manager.queryRunner);
+        await derive(manager).save(Order, order());
+        await derive(manager).getRepository(Order).insert(order());
+        await app.outbox.emit(derive(manager), noted(randomUUID()));
+        throw failure;
+      });
+      await expect(outer).rejects.toBe(failure);
+      await expectStored(0, 0);
+    },
+  );
 });

@@ -73,13 +73,13 @@ describe('refused work that is not awaited', () => {
     await expectLogged('after its transaction had committed');
   });
 
-  it('leaves other unhandled rejections to Node', async () => {
+  it('an unhandled rejection that the library did not cause still reaches Node', async () => {
     await app.outbox.transaction(async () => void Promise.reject(failure));
     expect({ logged, unhandled }).toEqual({ logged: [], unhandled: [failure] });
   });
 });
 
-it('a call that rejects with the error of its emit causes an unhandled rejection if nothing catches it', async () => {
+it('an uncaught outbox.transaction() that rejects with the error of emit() causes an unhandled rejection', async () => {
   void app.outbox.transaction(() => app.outbox.emit(noted('not a UUID')));
   await eventually(() => expect(unhandled).toEqual([expect.any(InvalidEventError)]));
 });

@@ -94,7 +94,7 @@ describe.each(PLATFORMS)('a source on %s', (platform) => {
     expect(payloads()).toEqual([BINARY.toString('hex')]);
   });
 
-  it('leaves a form in @Body() as the platform provides it', async () => {
+  it('does not change what @Body() receives for a form: an object on Express, a Buffer on Fastify', async () => {
     await receiver.post('/text', 'a[b]=1', { 'content-type': FORM });
     expect(receiver.bodies).toEqual([platform === 'express' ? { a: { b: '1' } } : Buffer.from('a[b]=1')]);
   });

@@ -76,7 +76,7 @@ describe('a number that JavaScript would round', () => {
     await expect(read(nestClientSource({ map: ({ id }) => ({ id: Number(id) }) }), BODY)).rejects.toThrow('event id');
   });
 
-  it('is read as a string from a Nest packet that an earlier version parked whole', async () => {
+  it('is read as a string from a message that an earlier library version parked with its Nest { pattern, data } wrapper', async () => {
     const event = await read(fromData, `{"pattern":"paid","data":${BODY}}`, 'Redis channel "paid"');
     expect(event).toMatchObject({ id: LARGE, type: 'paid', payload: PAYLOAD });
   });

@@ -51,7 +51,7 @@ describe.each(PLATFORMS)('a repeated id header on %s', (platform) => {
     expect(ids()).toEqual(['a,b', 'a, b', '1,1', '2, 2', '3, 3', 'x, y', '4, 4']);
   });
 
-  it('never changes a signed id', async () => {
+  it('a signed webhook-id such as "Z, Z" is verified and used verbatim, and is not collapsed to "Z"', async () => {
     expect(await receiver.post('/events', BODY, { ...BINARY, ...signed('Z, Z'), 'ce-id': 'Z' })).toBe(400);
     expect(await receiver.post('/standard', BODY, { ...signed('Z'), 'webhook-id': 'Z, Z' })).toBe(401);
     await receiver.post('/events', BODY, { ...BINARY, ...signed('Z, Z'), 'ce-id': 'Z, Z' });
@@ -84,7 +84,7 @@ describe('a repeated id header of a broker message', () => {
     expect(readWithSource(nestClientSource(), message({ 'message-id': sent }))).toMatchObject({ id });
   });
 
-  it("is one id after Nest's Kafka parser", () => {
+  it("is read as a single id after Nest's KafkaParser has parsed the record", () => {
     const parser = new KafkaParser({});
     keepOriginalRecords(parser);
     const headers = attributes('ce_', [Buffer.from('Z'), Buffer.from('Z')]);

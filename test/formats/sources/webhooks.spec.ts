@@ -165,7 +165,7 @@ describe.each(PLATFORMS)('webhooks on %s', (platform) => {
       expect([seen, (await app.counts()).records]).toEqual([[], 0]);
     });
 
-    it('another type is acknowledged; a missing type and excessive nesting are rejected', async () => {
+    it('an unsubscribed event type is acknowledged and ignored, and a missing type or excessive nesting gets 400', async () => {
       expect([await send({ type: 'ping' }), await send({ type: '' })]).toEqual(['ignored', 400]);
       expect(await send({ data: JSON.parse('['.repeat(1001) + ']'.repeat(1001)) })).toBe(400);
       expect([seen, (await app.counts()).records]).toEqual([[], 0]);

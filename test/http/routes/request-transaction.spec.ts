@@ -71,7 +71,7 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 1, records: 0 });
   });
 
-  it("keeps the settings of the middleware's transaction, responds with 503, and acknowledges the next delivery", async () => {
+  it("runs in the middleware's transaction if that has local settings, responds with 503, and acknowledges the redelivery", async () => {
     const { app, deliver } = await start(TENANT);
     const first = await deliver();
     expect(first).toMatchObject({ status: 503, text: expect.stringContaining('Exclude the route') });
@@ -103,7 +103,7 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
-  it('still waits for the commit after a rollback by middleware that usually commits', async () => {
+  it('keeps responding with 503 while middleware that has committed before rolls its transactions back', async () => {
     const { app, deliver, afterResponse } = await start(TENANT);
     await deliver(orderPlaced());
     afterResponse.mockRejectedValue(new Error('the access log is unavailable'));
@@ -111,7 +111,7 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('still waits for the commit of later events if the first request was rolled back by accident', async () => {
+  it('still responds with 503 until an event is committed, even if the middleware rolled back the very first request', async () => {
     const { deliver, afterResponse } = await start(TENANT);
     afterResponse.mockRejectedValueOnce(new Error('the access log is unavailable'));
     await deliver(orderPlaced());
@@ -125,7 +125,7 @@ describe('an inbox route behind middleware that commits after the response', () 
   });
 });
 
-it('a request that a test injects in rollBackAfter() is acknowledged, and rolled back with it', async () => {
+it('a request from app.inject() inside rollBackAfter() gets 201, and its writes are rolled back afterwards', async () => {
   const inbox = await startInboxApp({ platform: 'fastify', controllers: [Orders], imports: [outboxModule()] });
   onTestFinished(() => inbox.close());
   const app = inbox.app as NestFastifyApplication; // by its platform

@@ -47,7 +47,7 @@ it('with the documented per-tenant secrets, each tenant can verify only its own 
   expect(() => verify('/a', secrets.b)).toThrow('No matching signature');
 });
 
-it('a single event outlasts a token outage with maxAttempts 1, and no secret is stored or logged', async () => {
+it('an event with maxAttempts 1 is delivered after repeated OAuth token failures, and no secret is stored or logged', async () => {
   const { withOAuth } = await loadExample<Example<'withOAuth'>>('transports/http.md', 'OAuth tokens');
   const getToken = vi.fn().mockRejectedValue(new TypeError('invalid client_secret hunter2'));
   const logs = (['log', 'warn', 'error', 'debug'] as const).map((level) => vi.spyOn(Logger.prototype, level));

@@ -44,7 +44,7 @@ function open(options: HttpTransportOptions | HttpTransport): HttpTransport {
 }
 
 describe('client certificates', () => {
-  it('the documented setup is accepted by a receiver that requires one', async () => {
+  it('the documented setup delivers to a receiver that requires a client certificate', async () => {
     const { withCertificate } = await loadExample<{ withCertificate(url: string, directory: string): HttpTransport }>(
       'transports/http.md',
       'Client certificates',
@@ -80,7 +80,7 @@ describe('client certificates', () => {
 });
 
 describe('a proxy', () => {
-  it('gets its credentials in the documented setup, and the receiver does not', async () => {
+  it('gets Proxy-Authorization in the documented setup, and that header does not reach the receiver', async () => {
     const server = await startRecordingServer();
     onTestFinished(() => server.close().finally(vi.unstubAllEnvs));
     const proxy = await startConnectProxy(Number(new URL(server.url).port));
@@ -111,7 +111,7 @@ describe('a proxy', () => {
     expect(proxy.requests.map(({ url }) => url)).toEqual(hosts.map((host) => `${host}:${port}`));
   });
 
-  it('does not replace the name that the certificate must match', async () => {
+  it("does not prevent the receiver's certificate from being checked against the host name in the url", async () => {
     const port = await startReceiver();
     const proxy = `http://127.0.0.1:${(await startConnectProxy(port)).port}`;
     const outcome = await publishOne(

@@ -195,7 +195,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
       await expectSocketsClosed();
     });
 
-    it('holds an event that was not sent yet, and it is not sent later', async () => {
+    it('gives an event that still waits for a connection the outcome "held", and its request is never sent', async () => {
       const ids: unknown[] = [];
       const waiting: (() => void)[] = [];
       respond = ({ headers }, response) => {

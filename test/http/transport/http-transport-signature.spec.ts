@@ -56,7 +56,7 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
     expect(JSON.parse(String(first.body)).data).toEqual(payload);
   });
 
-  it('the timestamp is that of this attempt, in whole seconds', async () => {
+  it('webhook-timestamp is the time of the current attempt, in whole seconds', async () => {
     const earliest = Math.floor(Date.now() / 1000);
     const { headers } = await requestOf({ secret: OLD_SECRET });
     expect(headers['webhook-timestamp']).toMatch(/^\d{10}$/);
@@ -85,7 +85,7 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
     expect(() => stranger.verify(String(request.body), headers)).toThrow();
   });
 
-  it('a tampered body no longer matches', async () => {
+  it('webhook-signature does not match a tampered body', async () => {
     const request = await requestOf({ secret: OLD_SECRET });
     const tampered = { ...request, body: Buffer.from(String(request.body).replace('4200', '4201')) };
     expect(tampered.body).not.toEqual(request.body);

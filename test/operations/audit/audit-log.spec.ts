@@ -48,26 +48,29 @@ const DATABASES = {
 };
 
 describe('the audit log of an inbox without an outbox', () => {
-  it.each(Object.entries(DATABASES))('%s: records direct calls, including one that throws', async (_, open) => {
-    const { parked } = await open();
-    await expect(parked.discard({}, { by: ' ' })).rejects.toThrow('Nothing was changed');
-    await parked.redrive({ consumer: 'shipping' }, { by: 'anna', reason: 'fixed' });
-    await expect(parked.redrive()).rejects.toThrow('no handler');
-    expect([await parked.discard({}), await parked.discard({})]).toEqual([1, 0]);
-    const entries = await parked.operations();
-    expect(entries).toMatchObject([
-      { action: 'inbox-discard', by: 'the application', reason: 'no reason given', affected: 1 },
-      { action: 'inbox-redrive', affected: 0 },
-      { action: 'inbox-redrive', by: 'anna', reason: 'fixed', affected: 1, at: expect.any(Date) },
-    ]);
-    expect(entries.map(({ details }) => details)).toEqual([
-      { consumers: ['retired'], messageIds: ['m2'] },
-      { consumers: ['retired'], messageIds: ['m2'], unfinished: true },
-      { consumers: ['shipping'], messageIds: ['m1'] },
-    ]);
-  });
+  it.each(Object.entries(DATABASES))(
+    '%s: records redrive() and discard() calls of ParkedMessageService, including a redrive() that throws',
+    async (_, open) => {
+      const { parked } = await open();
+      await expect(parked.discard({}, { by: ' ' })).rejects.toThrow('Nothing was changed');
+      await parked.redrive({ consumer: 'shipping' }, { by: 'anna', reason: 'fixed' });
+      await expect(parked.redrive()).rejects.toThrow('no handler');
+      expect([await parked.discard({}), await parked.discard({})]).toEqual([1, 0]);
+      const entries = await parked.operations();
+      expect(entries).toMatchObject([
+        { action: 'inbox-discard', by: 'the application', reason: 'no reason given', affected: 1 },
+        { action: 'inbox-redrive', affected: 0 },
+        { action: 'inbox-redrive', by: 'anna', reason: 'fixed', affected: 1, at: expect.any(Date) },
+      ]);
+      expect(entries.map(({ details }) => details)).toEqual([
+        { consumers: ['retired'], messageIds: ['m2'] },
+        { consumers: ['retired'], messageIds: ['m2'], unfinished: true },
+        { consumers: ['shipping'], messageIds: ['m1'] },
+      ]);
+    },
+  );
 
-  it('lets a role without a grant on it redrive and discard, with a warning', async () => {
+  it('is skipped with a warning if the role has no privilege on its table, and redrive() and discard() still work', async () => {
     const { dataSource } = await DATABASES.PostgreSQL();
     const role = `inbox_${randomUUID().slice(0, 8)}`;
     await dataSource.query(`create role ${role}; grant create on schema public to ${role};

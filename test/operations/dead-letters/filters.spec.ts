@@ -64,24 +64,27 @@ it('the text "false" does not include discarded events in a replay', async () =>
   await expect(replaying).rejects.toThrow('needs "includeDiscarded" as true or false');
 });
 
-it.each([null, '', '  '])('no dashboard route treats the condition %j as absent', async (blank) => {
-  const change = { ...BILLING, ...CHANGE };
-  const requests = {
-    'dead-letters/count': { ...BILLING, aggregateId: blank },
-    'dead-letters/discard': { ...change, atMost: 10, aggregateId: blank },
-    'dead-letters/redrive': { ...change, atMost: 10, createdBefore: blank },
-    'events/retry/count': { ...BILLING, eventId: blank },
-    'events/retry': { ...change, eventId: blank },
-    'replay/preview': { ...BILLING, type: blank },
-    replay: { ...change, atMost: 10, type: blank },
-    'inbox/preview': { consumer: blank },
-  };
-  for (const [path, body] of Object.entries(requests)) {
-    const response = await app.post(path, body);
-    expect([response.status, await response.text()], path).toEqual([400, expect.stringContaining('is empty')]);
-  }
-  expect(await stored()).toEqual(before);
-});
+it.each([null, '', '  '])(
+  'dashboard routes respond with 400 to the blank filter value %j instead of ignoring it',
+  async (blank) => {
+    const change = { ...BILLING, ...CHANGE };
+    const requests = {
+      'dead-letters/count': { ...BILLING, aggregateId: blank },
+      'dead-letters/discard': { ...change, atMost: 10, aggregateId: blank },
+      'dead-letters/redrive': { ...change, atMost: 10, createdBefore: blank },
+      'events/retry/count': { ...BILLING, eventId: blank },
+      'events/retry': { ...change, eventId: blank },
+      'replay/preview': { ...BILLING, type: blank },
+      replay: { ...change, atMost: 10, type: blank },
+      'inbox/preview': { consumer: blank },
+    };
+    for (const [path, body] of Object.entries(requests)) {
+      const response = await app.post(path, body);
+      expect([response.status, await response.text()], path).toEqual([400, expect.stringContaining('is empty')]);
+    }
+    expect(await stored()).toEqual(before);
+  },
+);
 
 it('numeric ids, timestamps in text and undefined conditions are understood', async () => {
   const deadLetters = app.app.get(DeadLetterService);

@@ -21,12 +21,15 @@ it.each([
   ['dead-letters discard --destination shipping', '2 dead letters discarded'],
   ['dead-letters redrive --all --limit 1', '1 dead letter redriven'],
   ['keys release --all', '2 aggregates released'],
-])('%s skips an older delivery that becomes a dead letter during the prompt', async (command, result) => {
-  expect((await confirm(command, () => changeOldest('status = 1'))).out).toContain(result);
-  expect(await oldest()).toEqual([{ status: 1, holds_key: true }]);
-});
+])(
+  '`%s` skips a delivery that became a dead letter while the confirmation prompt was open',
+  async (command, result) => {
+    expect((await confirm(command, () => changeOldest('status = 1'))).out).toContain(result);
+    expect(await oldest()).toEqual([{ status: 1, holds_key: true }]);
+  },
+);
 
-it('events discard skips an older delivery whose attempt ends during the prompt', async () => {
+it('`events discard` skips a delivery that was in flight when the confirmation prompt counted the events', async () => {
   await changeOldest("lease_until = now() + interval '1 hour'");
   const { out } = await confirm('events discard --destination shipping', () => changeOldest('lease_until = null'));
   expect(out).toContain('2 pending events discarded');

@@ -66,7 +66,7 @@ describe('a blocked aggregate', () => {
     expect(await blocked().list()).toMatchObject([{ aggregateId: other }]);
   });
 
-  it('is released by passing its entry of list(), even if its event is gone', async () => {
+  it('is released by passing an entry from list() to release(), even if the blocking event was deleted from the event log', async () => {
     const [order, other] = [randomUUID(), randomUUID()];
     answers.set(order, 'dead').set(other, 'dead');
     await placed(order);

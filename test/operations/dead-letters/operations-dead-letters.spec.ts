@@ -79,7 +79,7 @@ describe('a receiver that fails', () => {
     expect(await deadLetters().list()).toEqual([]);
   });
 
-  it('a redriven event of an ordered aggregate goes before those that waited for it', async () => {
+  it('a redriven event is delivered before the later events of its aggregate that it was blocking', async () => {
     failures = 4;
     const order = randomUUID();
     const ids = await emit(step(order, 1), step(order, 2), step(order, 3));

@@ -53,7 +53,7 @@ describe('a destination that an operator pauses', () => {
     expect((await stateOf('memory'))?.pause).toBeUndefined();
   });
 
-  it('is not probed while it is paused, although it could not be reached before', async () => {
+  it('gets no circuit-breaker probe while paused, even if the breaker was open', async () => {
     await app.database.query(
       `insert into outbox_destination (destination, failures, resume_at) values ('memory', 3, 'epoch')
        on conflict (destination) do update set failures = 3, resume_at = 'epoch'`,

@@ -41,7 +41,7 @@ beforeAll(async () => {
 });
 afterAll(() => app.close());
 
-it('a role with an append-only log dispatches, records an outage and replays', async () => {
+it('a role without UPDATE and DELETE on outbox_event can dispatch, record an outage and replay', async () => {
   const role = `role_${randomUUID().replaceAll('-', '')}`;
   await app.database.query(`create role ${role} login password 'secret';
     grant select, insert, update, delete on all tables in schema public to ${role};
@@ -73,7 +73,7 @@ it('a role with an append-only log dispatches, records an outage and replays', a
   expect(errors).toEqual([{ last_error: 'down' }]);
 });
 
-it('an erasure removes the deliveries of a replay that it waited for', async () => {
+it('erase() waits for a concurrent replay, and then removes the deliveries that the replay queued', async () => {
   await emit('replayed', 'before');
   await app.dispatcher.drain();
   const pending = await app.dataSource.transaction(async (manager) => {
@@ -111,7 +111,7 @@ it.for(CALLS)('an erasure that is not awaited commits $title', { timeout: 10_000
   expect(await notesOf(id)).toEqual([]);
 });
 
-it.for(CALLS)('an emit that follows a running erasure is kept $title', async ({ open, erase }) => {
+it.for(CALLS)('an event that is emitted after an unawaited erase() is not erased, $title', async ({ open, erase }) => {
   const id = randomUUID();
   await emit(id, 'before');
   await open((manager) =>
@@ -124,7 +124,7 @@ it.for(CALLS)('an emit that follows a running erasure is kept $title', async ({ 
   expect(await notesOf(id)).toEqual(['after']);
 });
 
-it('the event of an @EmitsEvent method survives an erasure, and the event of an earlier call is erased', async () => {
+it("erase() in an @EmitsEvent method removes the event of an earlier call, but not the method's own event", async () => {
   const customers = app.module.get(Customers);
   await app.outbox.transaction(() => Promise.all([customers.rename('decorated'), customers.forget('decorated')]));
   expect(await notesOf('decorated')).toEqual(['after']);

@@ -109,7 +109,7 @@ it.each(['prune', 'enforce'] as const)('%s() removes the errors of a discarded e
   expect(await columnsWith(app.database, SECRET)).toEqual([]);
 });
 
-it("a batch's outage error is erased from the other events of the batch", async () => {
+it("erase() removes an event's values from the outage error that was stored for other events of its batch", async () => {
   @Injectable()
   class Mailer {
     @OnOutboxEvent('mailer', CustomerChanged, { batch: {} })
@@ -124,7 +124,7 @@ it("a batch's outage error is erased from the other events of the batch", async 
   expect(await columnsWith(app.database, SECRET)).toEqual([]);
 });
 
-it("an address is erased from a batch's error even if another event has a longer one that contains it", async () => {
+it("erase() removes an address from another event's error, even if it is a substring of that event's own address", async () => {
   const error = `cannot send to jo${SECRET}, ${SECRET}`;
   const app = await start({ memory: new MemoryTransport({ respond: () => ({ kind: 'dead', error }) }) });
   await emit(app, changed('a', { note: SECRET }), changed('b', { note: `jo${SECRET}` }));

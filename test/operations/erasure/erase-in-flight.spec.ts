@@ -13,7 +13,7 @@ it.each([
   ['succeeds', 'archive'],
   ['fails', 'delete'],
 ] as const)(
-  'an event emitted after an erasure waits for the call in flight, which %s, with completion %s',
+  'an event emitted after erase() waits until the running listener call of an erased event %s (completion %s)',
   async (end, completion) => {
     const finished: (string | undefined)[] = [];
     let duringCall = async (): Promise<void> => undefined;
@@ -62,7 +62,7 @@ it.each([
   },
 );
 
-it('an erased delivery whose dispatcher died holds its aggregate only until the lease ends', async () => {
+it('an erased delivery whose dispatcher died blocks later events of its aggregate only until its lease expires', async () => {
   const app = await startOutboxApp({ events: [CustomerChanged] });
   onTestFinished(() => app.close());
   await app.outbox.transaction(() => app.outbox.emit([changed('a'), changed('a')]));

@@ -37,7 +37,7 @@ it('an emit that follows a running erasure is kept', async () => {
   expect(recorded()).toEqual(['b #1', 'a #2']);
 });
 
-it('a dry run only counts, and includeCaused follows what an event caused', async () => {
+it('erase() only counts with dryRun, and follows causation-id transitively with includeCaused', async () => {
   const causedBy = (id = '') => ({ headers: { 'causation-id': id } });
   const [copy] = await outbox.emit(changed('b'), causedBy(outbox.events[0]?.id));
   await outbox.emit(changed('c'), causedBy(copy));

@@ -108,7 +108,7 @@ describe.each(['plain', 'partitioned'])('erasing from a %s log', (layout) => {
     expect(sent).toEqual(['restored #1']);
   });
 
-  it('an open erasure blocks no emit, and a replay that waits for it queues nothing', async () => {
+  it('an uncommitted erase() does not block emits of other aggregates, and a concurrent replay queues no erased event', async () => {
     await emit('open', 'delivered');
     await app.dispatcher.drain();
     const { replaying } = await app.dataSource.transaction(async (manager) => {

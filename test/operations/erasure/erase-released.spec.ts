@@ -11,7 +11,7 @@ import { startRecordingServer } from '../../support/recording-server.js';
 const PATIENT = { timeoutMs: 60_000 };
 
 it.for(releases)(
-  'a dispatcher of %s sends later events after the one in flight was erased',
+  'a dispatcher of %s delivers new events of an aggregate that was erased during a publish',
   { timeout: 120_000 },
   async (release) => {
     const program = new URL('released-dispatcher-for-erasure.mjs', dispatcherProgram);

@@ -29,7 +29,7 @@ it("an erasure sends nothing through the Debezium guide's publication", async ()
   expect(await readChanges()).toEqual([]);
 });
 
-it('the relay queues no erased event, even if it reads one before the erasure commits', {
+it('the WAL relay does not queue an erased event, even if it reads the event before erase() commits', {
   timeout: 90_000,
 }, async () => {
   const database = await server.createDatabase();

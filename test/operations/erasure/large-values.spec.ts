@@ -50,7 +50,7 @@ it('overlapping sensitive values are both masked completely', () => {
   expect(maskText('no Anna Maria Lopez here', ['Anna Maria', 'Maria Lopez'])).toBe('no [sensitive] here');
 });
 
-it('the sensitive-field markers of a large dictionary stay small, and mask all of it', async () => {
+it('a dictionary with 10,000 sensitive entries is masked as a whole, and the stored headers stay under 4 KiB', async () => {
   const contact = Object.assign(new Contact(), { phone: '496 0000', label: 'home' });
   const id = await emit({
     relatives: Object.fromEntries(Array.from({ length: 10_000 }, (_, n) => [`r${n}`, contact])),

@@ -141,6 +141,6 @@ it("a parked message is masked by its handler's class, and completely if it cann
   expect(JSON.parse(await read(`inbox/parked/${broken?.id}/body`)).payload).toBe('[sensitive]');
 });
 
-it('an empty member name is rejected', () => {
+it('@Sensitive() rejects a path with an empty segment, such as "geo."', () => {
   expect(() => Sensitive('geo.')(CustomerChanged.prototype, 'address')).toThrow('takes member names');
 });

@@ -52,7 +52,7 @@ describe('a destination whose failures can be an outage or bad events', () => {
   it.each([
     ['unordered', noted(randomUUID())],
     ['ordered', step('other', 1)],
-  ])('is down once another %s event has been due for long without any delivery', async (_kind, event) => {
+  ])('is down if an untried %s event has been due for two minutes and nothing was delivered', async (_kind, event) => {
     await emitDue(noted(randomUUID()), 'HTTP 500');
     await emitDue(event);
     expect(await health()).toMatchObject({
@@ -69,7 +69,7 @@ describe('a destination whose failures can be an outage or bad events', () => {
     expect(await health()).toMatchObject({ status: 'up', lastError: 'HTTP 500' });
   });
 
-  it('is reported as failing once its failures spend attempts', async () => {
+  it('is degraded with the condition "failing" once its failures count as attempts', async () => {
     await emitDue(noted(randomUUID()), 'HTTP 500');
     await app.database.query(`update outbox_delivery set attempts = 3,
       history = (select jsonb_agg(jsonb_build_object('at', now(), 'attempt', n, 'error', 'HTTP 500')) from generate_series(1, 3) n)`);
@@ -144,7 +144,7 @@ describe('the error of a destination', () => {
     expect(await health()).toMatchObject({ status: 'up', lastError: undefined });
   });
 
-  it('is part of its state only while the circuit breaker is open', async () => {
+  it('is omitted by DestinationService.list() while the circuit breaker is closed', async () => {
     await destinationHas(FAILING);
     const states = await app.app.get(DestinationService).list();
     expect(states).toMatchObject([{ failures: 0, error: undefined, failingSince: expect.any(Date) }]);
@@ -152,7 +152,7 @@ describe('the error of a destination', () => {
 });
 
 describe('failing endpoints and hosts', () => {
-  it('degrade their destination, which names the three that have failed longest', async () => {
+  it('make their destination degraded, and the health reason names the three that have been failing longest', async () => {
     await addFailingReceiver(app.database, { name: 'acme', failures: 1, delivery: 'postponed' });
     expect(await health()).toMatchObject({
       status: 'degraded',
@@ -170,7 +170,7 @@ describe('failing endpoints and hosts', () => {
     expect(out).toContain(`shipping: ${reason}. Run "outbox endpoints" to list them.`);
   });
 
-  it('do not count after a recovery, after a few failures, or without pending events', async () => {
+  it('do not affect health if they have recovered, have failed only twice, or have no pending events', async () => {
     await addFailingReceiver(app.database, { name: 'a', failedCount: 9, failingFor: null, delivery: 'postponed' });
     await addFailingReceiver(app.database, { name: 'b', failedCount: 2, delivery: 'retrying' });
     await addFailingReceiver(app.database, { name: 'c', failures: 5, failedCount: 9 });

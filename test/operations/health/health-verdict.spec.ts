@@ -106,7 +106,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
     });
   });
 
-  it('report that nothing is dispatched, unless a flag allows the wait', async () => {
+  it('report "stopped" for overdue events, but `outbox status` passes with a larger --stalled-after or --max-age', async () => {
     await waiting(`available_at = now() - interval '2 minutes'`);
     expect(await verdicts()).toMatchObject({
       page: { status: 'stopped' },

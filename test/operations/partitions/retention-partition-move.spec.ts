@@ -108,7 +108,7 @@ describe('partitioning the event log', { timeout: 60_000 }, () => {
     expect(await query(CONSTRAINTS)).toEqual([]);
   });
 
-  it('does not swap the tables if the bound constraint is unvalidated or belongs to another attempt', async () => {
+  it('does not swap the tables while the constraint for the partition bound is unvalidated or has a different bound', async () => {
     await emit();
     const until = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 7 * DAY_MS;
     await conversion().addBound(until, 1000);

@@ -73,7 +73,7 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('keeps and reports an old partition with a pending event and a dead letter, and drops it when they are done', async () => {
+  it('keeps and reports an old partition until its pending event and its dead letter are both delivered', async () => {
     await makeDay(app, 30);
     await logEvents(app, { daysAgo: 30, delivered: 1000, pending: 1, dead: 1 });
     const kept = { name: partitionOf(30), contents: { undelivered: 1, deadLetters: 1, kept: 0, young: 0 } };
@@ -98,17 +98,20 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 within the retention period' }] });
   });
 
-  it.each(['keep', 'archive'])('keeps the events of deliveries that are kept (%s)', async (how) => {
-    await makeDay(app, 30);
-    await logEvents(app, { daysAgo: 30, pending: 1 });
-    await app.database.query(
-      how === 'keep'
-        ? 'update outbox_delivery set status = 2, done_at = now()'
-        : `with gone as (delete from outbox_delivery returning id, event_id, destination)
+  it.each(['keep', 'archive'])(
+    'keeps an old partition while one of its events still has a delivery record (completion %s)',
+    async (how) => {
+      await makeDay(app, 30);
+      await logEvents(app, { daysAgo: 30, pending: 1 });
+      await app.database.query(
+        how === 'keep'
+          ? 'update outbox_delivery set status = 2, done_at = now()'
+          : `with gone as (delete from outbox_delivery returning id, event_id, destination)
            insert into outbox_delivery_archive select id, event_id, destination, 1, now() from gone`,
-    );
-    expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 delivered and kept' }] });
-  });
+      );
+      expect(await maintain()).toMatchObject({ dropped: [], kept: [{ reason: '1 delivered and kept' }] });
+    },
+  );
 
   it('keeps a partition if a delivery is inserted for it while maintenance waits for the lock', async () => {
     await makeDay(app, 30);

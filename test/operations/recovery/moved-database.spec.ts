@@ -143,22 +143,25 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
       expect(stepsOf(app)).toEqual([1, 2, 3]);
     });
 
-    it.each(['repair', 'startup'])('after %s, a new event does not overtake those that were unread', async (by) => {
-      await stop(await start(blue, {}, startWalApp));
-      await emitSteps(await start(blue), 'a', 1, 2);
-      await copySchema();
-      const running = await start(green);
-      await createSubscription();
-      expect(await healthOf(running)).toMatchObject({ status: 'down' });
-      if (by === 'repair') expect(await cli(green, 'repair', '--yes')).toMatchObject({ code: 0 });
-      await emitSteps(by === 'repair' ? running : await start(green), 'a', 3);
+    it.each(['repair', 'startup'])(
+      'after %s, a new event is delivered after the events that the WAL relay had not read before the move',
+      async (by) => {
+        await stop(await start(blue, {}, startWalApp));
+        await emitSteps(await start(blue), 'a', 1, 2);
+        await copySchema();
+        const running = await start(green);
+        await createSubscription();
+        expect(await healthOf(running)).toMatchObject({ status: 'down' });
+        if (by === 'repair') expect(await cli(green, 'repair', '--yes')).toMatchObject({ code: 0 });
+        await emitSteps(by === 'repair' ? running : await start(green), 'a', 3);
 
-      const app = await start(green, {}, startWalApp);
-      await untilDelivered(app, 3);
-      expect(stepsOf(app)).toEqual([1, 2, 3]);
-    });
+        const app = await start(green, {}, startWalApp);
+        await untilDelivered(app, 3);
+        expect(stepsOf(app)).toEqual([1, 2, 3]);
+      },
+    );
 
-    it('every table can be published with its updates and deletes', async () => {
+    it('every table has a primary key, so that its updates and deletes can be replicated', async () => {
       await blue.query(inboxSchemaSql());
       await start(blue);
       const withoutKey = await blue.query(`select relname from pg_class c
@@ -175,7 +178,7 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
       await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
     }
 
-    it('delivered events stay done after a dump and restore, also when the next slot is lost', async () => {
+    it("delivered events are not sent again after a dump and restore, even if the new server's slot is then lost", async () => {
       const before = await start(blue, {}, startWalApp);
       await emitSteps(before, 'a', 1, 2);
       await untilDelivered(before, 2);

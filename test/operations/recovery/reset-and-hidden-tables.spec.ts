@@ -77,7 +77,7 @@ describe('tables that a test tool resets', () => {
     expect((await outboxHere(['status', '--url', database.url])).code).toBe(0);
   });
 
-  it('ordered events are delivered after only the lanes were truncated', async () => {
+  it('ordered events are still delivered after outbox_lane alone was truncated', async () => {
     const app = await start();
     await emitSteps(app, 'a', 1);
     await app.dispatcher.drain();
@@ -143,7 +143,7 @@ describe('tables that a test tool resets', () => {
     expect(stepsOf(app).filter(Boolean)).toEqual([1, 2, 3, 4]);
   });
 
-  it('startup advances the sequence of scheduled events when only that one is behind', async () => {
+  it('startup advances the PostgreSQL sequence of outbox_event_scheduled, even if no other sequence is behind', async () => {
     const schedule = (app: OutboxApp, ...numbers: number[]) => {
       const events = numbers.map((number) => step('a', number));
       return app.dataSource.transaction((manager) => app.outbox.emit(manager, events, { deliverAt }));
@@ -204,7 +204,7 @@ describe('row-level security on all tables', () => {
     database.query((await tablesOf(database)).map(statement).join(';'));
   const enable = () => onEveryTable((table) => `alter table ${table} enable row level security`);
 
-  it('health, startup, status and doctor report it, and their advice restores delivery', async () => {
+  it('is reported by health, startup, status and doctor, and the suggested CREATE POLICY restores delivery', async () => {
     const running = await start({ database: asRole });
     await emitSteps(running, 'a', 1, 2);
     await enable();
@@ -232,7 +232,7 @@ describe('row-level security on all tables', () => {
     expect(await healthOf(running)).toMatchObject({ status: 'up' });
   });
 
-  it('a policy with a condition makes health degraded, and the owner is not affected', async () => {
+  it('a conditional policy makes health degraded for a restricted role, but not for the table owner', async () => {
     const [app, owner] = [await start({ database: asRole }), await start()];
     await database.query(`alter table outbox_delivery enable row level security;
       create policy tenant on outbox_delivery using (destination = current_setting('app.tenant', true))`);
@@ -284,7 +284,7 @@ describe('row-level security on all tables', () => {
     },
   );
 
-  it('a role that cannot advance a sequence starts, reports it and names the command that does', async () => {
+  it('if the role cannot advance an outdated sequence, the application starts, is down and suggests `outbox repair`', async () => {
     await emitSteps(await start(), 'a', 1, 2);
     await database.query('alter table outbox_delivery alter id restart');
     const log = recordLog();
@@ -325,7 +325,7 @@ describe('row-level security on all tables', () => {
     await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(/"processed_events_failed"/);
   });
 
-  it('health and doctor report a listener whose inbox is hidden', async () => {
+  it('is reported by health and doctor if it hides processed_events from a listener', async () => {
     @Injectable()
     class Listener {
       @OnOutboxEvent('local', OrderNoted)
@@ -355,7 +355,7 @@ describe('row-level security on all tables', () => {
     });
   });
 
-  it('an inbox reports it at startup and in its health, and asks the sender to retry', async () => {
+  it('is reported by the inbox at startup and in its health, and requests get 503', async () => {
     @Controller()
     class Events {
       @Post('events')

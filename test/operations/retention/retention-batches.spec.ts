@@ -68,7 +68,7 @@ describe('retention row by row', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: orders.length + 1 });
   });
 
-  it('a replica does nothing while another is pruning, and reports that', async () => {
+  it('prune() deletes nothing and returns yielded: true while another replica is pruning', async () => {
     await logEvents(app, { daysAgo: 30, delivered: 10 });
     const other = await open(TURN);
     expect(await retention.prune(OLD)).toEqual({ deliveries: 0, events: 0, yielded: true });

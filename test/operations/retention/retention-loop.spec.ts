@@ -115,7 +115,7 @@ describe('automatic retention', () => {
     );
   });
 
-  it('warns at startup, with the total, if delivery can take longer than the retention period', async () => {
+  it('warns at startup if deliveredForMs is less than the longest delivery time, and shows the calculation', async () => {
     const app = await start({ retention: { deliveredForMs: DAY_MS } });
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     expect(said).toEqual([

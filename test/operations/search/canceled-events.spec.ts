@@ -48,7 +48,7 @@ describe('a canceled event', () => {
     expect(await cli('show', first, '--payload')).toMatch(/: canceled.*Emitted.*Z {2}Canceled by the application\n/s);
   });
 
-  it('leaves neither its payload nor its key, and is not listed as an operator action', async () => {
+  it('is audited without its payload and its cancelKey, and is not listed as an operator action', async () => {
     await schedule('A');
     await cancel('A');
     expect(await auditText()).toContain('order.step');
@@ -76,7 +76,7 @@ describe('a canceled event', () => {
     expect((await log.search()).events).toMatchObject([{ id, deliveries: [{ state: 'scheduled' }] }]);
   });
 
-  it('names the operator and the reason, also from an entry of an earlier release', async () => {
+  it('shows who canceled it and why, even if an earlier release wrote the audit entry', async () => {
     const id = await schedule('A');
     await log.cancel(id, CHANGE);
     expect((await log.timeline(id))?.steps.at(-1)?.text).toBe('Canceled by anna: billing is fixed');
@@ -109,7 +109,7 @@ describe('a canceled event', () => {
   });
 
   it.each(['outbox', 'dataSource'] as const)(
-    'is recorded if a transaction of the %s does not await it',
+    'is recorded as canceled even if the callback of %s.transaction() does not await cancel()',
     async (owner) => {
       const id = await schedule('A');
       let canceling: Promise<boolean> | undefined;
@@ -169,7 +169,7 @@ describe('a canceled event', () => {
       1,
       (role: string) => `${SECURED}; create policy outbox on outbox_delivery_operation to ${role} using (true)`,
     ],
-  ])('is canceled by a role with %s', async (_, records, restrict) => {
+  ])('cancel(), search() and prune() work for a role with %s', async (_, records, restrict) => {
     await withRestrictedRole(app.database, restrict, async (url) => {
       const restricted = await startOutboxApp({ database: { ...app.database, url } });
       try {

@@ -16,7 +16,7 @@ describe('discarding a pending event of an ordered aggregate', () => {
   const billed = (): unknown[] =>
     app.billing.accepted.filter(({ envelope }) => envelope.aggregateId === 'A-1042').map(({ envelope }) => envelope.id);
 
-  it('archives it for one destination, records the operator, and unblocks the later events', async () => {
+  it('affects only the selected destination, records the operator, and unblocks the later events', async () => {
     const filter = { eventIds: [app.ids.retrying], destination: 'billing' };
     expect(await app.events.discardPending(filter, CHANGE)).toEqual({ discarded: 1, inFlight: 0 });
     app.recover();
@@ -94,7 +94,7 @@ describe('discarding pending events', () => {
     }
   });
 
-  it('reports the events that an endpoint filter leaves because they have no label yet', async () => {
+  it('with an endpoint filter, skips events that have no endpoint label yet and counts them as "unlabeled"', async () => {
     await app.emit(step('acmeRetrying', 2), step('acmeRetrying', 3), step('acmeRetrying', 4));
     const filter = { endpoint: 'acme' };
     expect(await app.events.countPending(filter)).toEqual({ discardable: 2, inFlight: 0, unlabeled: 3 });
@@ -104,7 +104,7 @@ describe('discarding pending events', () => {
     expect(await discarded()).toEqual(['acmePostponed', 'acmeRetrying']);
   });
 
-  it('takes the oldest ones up to a limit', async () => {
+  it('discards at most "limit" events, oldest first', async () => {
     const result = await app.events.discardPending({ destination: 'shipping' }, byHand, { limit: 1 });
     expect(result).toEqual({ discarded: 1, inFlight: 0 });
     expect(await discarded()).toEqual(['acmeRetrying']);

@@ -49,7 +49,7 @@ describe('the label of an endpoint', () => {
     expect((await app.cli('events', 'show', app.ids.acmeDead)).out).toContain('shipping (acme): dead');
   });
 
-  it('separates groups of failures, and the printed command retries one group', async () => {
+  it("splits the groups of failures(), and the command that `outbox failures` prints retries only that endpoint's group", async () => {
     expect(await app.events.failures()).toHaveLength(4);
     const groups = await app.events.failures({ endpoint: 'globex' });
     expect(groups).toMatchObject([
@@ -89,7 +89,7 @@ describe('a postponed delivery', () => {
     ]);
   });
 
-  it('has a timeline that shows what it waits for instead of its fallback time', async () => {
+  it('has a timeline that says that it waits for its endpoint or host, and shows no nextAttemptAt', async () => {
     const timeline = await app.events.timeline(app.ids.acmePostponed);
     expect(timeline?.deliveries).toMatchObject([{ state: 'pending', isPostponed: true }]);
     expect(timeline?.deliveries[0]?.nextAttemptAt).toBeUndefined();

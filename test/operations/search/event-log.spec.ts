@@ -92,7 +92,7 @@ describe('the event log during an incident', () => {
     expect((await app.cli('status')).out).toMatch(/\nbilling .*\naccounts .*\nshipping /);
   });
 
-  it('retries one event now, in order, and leaves the others', async () => {
+  it('`events retry` makes a retrying event due now, and retryNow() ignores blocked events and dead letters', async () => {
     const { retrying, waiting, dead } = app.ids;
     app.recover();
     app.billing.clear();

@@ -28,7 +28,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     faults.push((await openPage(page, app, { section, ...options })).faults);
   };
 
-  it('leads from an order id to the blocking event, and retries it', async () => {
+  it('an operator can search by aggregate id, follow the link to the blocking event, and retry that event', async () => {
     await open('events?emittedAfter=2020-01-31T10:00:05Z');
     await page.getByLabel('Aggregate id').fill(' A-1042 ');
     await page.getByLabel('State').selectOption('Waiting');
@@ -94,7 +94,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByRole('row', { name: app.ids.scheduled }).getByText('Canceled').first().waitFor();
   });
 
-  it('redrives groups after a dedupe warning, and lists that in the audit log', async () => {
+  it('an operator is warned before redriving failures older than the dedupe window, and sees the redrive in the audit log', async () => {
     await app.database.query(
       "update outbox_event set created_at = now() - interval '25 days'; update processed_events_failed set parked_at = now() - interval '25 days'",
     );

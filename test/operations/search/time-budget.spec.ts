@@ -17,17 +17,20 @@ describe('a search that no index serves', () => {
       id,
     ]);
 
-  it.each(['2 days', '11 years'])('finds an event of %s ago, and what it caused since', async (interval) => {
-    const { retrying, caused } = app.ids;
-    await age(interval, retrying);
-    expect((await app.cli('events', 'list', '--aggregate-id', 'A-1042')).out).toContain(retrying);
-    expect(await app.events.search({ aggregateId: 'A-1042' })).toMatchObject({
-      next: undefined,
-      searchedFrom: undefined,
-      notes: [],
-    });
-    expect(await app.events.timeline(retrying)).toMatchObject({ caused: [{ id: caused }], notes: [] });
-  });
+  it.each(['2 days', '11 years'])(
+    'finds an event that was emitted %s ago, and the timeline lists the later events that it caused',
+    async (interval) => {
+      const { retrying, caused } = app.ids;
+      await age(interval, retrying);
+      expect((await app.cli('events', 'list', '--aggregate-id', 'A-1042')).out).toContain(retrying);
+      expect(await app.events.search({ aggregateId: 'A-1042' })).toMatchObject({
+        next: undefined,
+        searchedFrom: undefined,
+        notes: [],
+      });
+      expect(await app.events.timeline(retrying)).toMatchObject({ caused: [{ id: caused }], notes: [] });
+    },
+  );
 
   it('finds an old event in a partitioned log', async () => {
     await age('40 days');
@@ -64,7 +67,7 @@ describe('a search that no index serves', () => {
     });
   });
 
-  it('has no time budget if a start time, a queue state or the search index applies', async () => {
+  it('ignores timeBudgetMs if the filter has emittedAfter or a queue state, or once the search index exists', async () => {
     await age('40 days');
     const complete = { events: [{ id: app.ids.dead }], searchedFrom: undefined, notes: [] };
     const search = (filter: object) => app.events.search({ aggregateId: 'B-7', ...filter }, { timeBudgetMs: 1 });

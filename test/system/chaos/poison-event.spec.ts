@@ -47,7 +47,7 @@ describe('an event that kills the process', { timeout: 180_000 }, () => {
     await untilLeft([{ eventId, status: 1, attempts: 3 }]);
   });
 
-  it('needs one redrive for its whole aggregate', async () => {
+  it('blocks its aggregate as the only dead letter, and redriving it delivers all events in order', async () => {
     const ids = await queue.emitOrdered('o', 8);
     await supervise(ids[0]);
     await untilLeft(ids.map((_, index) => (index === 0 ? { status: 1 } : { status: 0, attempts: 0, hasLease: false })));

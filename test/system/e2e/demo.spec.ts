@@ -40,7 +40,7 @@ describe('the demo', () => {
     return rows.map(({ datname }) => datname);
   };
 
-  it('shows 8 received, 5 distinct and 5 shipped after a crash, a dual write that loses nothing, and runs until it is stopped', async () => {
+  it('ships 5 orders once each after a crash, compares a dual write with the outbox, and runs until it is stopped', async () => {
     const child = start(['--json']);
     const figures = await child.waitForLine(/^\{"transport":/, 400_000);
     expect(child.lines.join('\n')).toMatch(

@@ -96,7 +96,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect([callsFor(event), await failureOf(event)]).toEqual([3, expect.objectContaining({ is_parked: false })]);
   });
 
-  it('ordered events wait for the retries of an earlier one', async () => {
+  it('ordered events wait while an earlier event of their aggregate is retried', async () => {
     const aggregateId = randomUUID();
     const events = [2, 0, 1, 0].map((failures, index) =>
       outgoingEvent({ aggregateId, sequence: BigInt(index + 1), payload: { orderId: randomUUID(), failures } }),
@@ -169,7 +169,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     expect([callsFor(other), await failureOf(other)]).toEqual([0, undefined]);
   });
 
-  it('an event whose consumer is killed before its commit is applied once by the next one', async () => {
+  it('if a consumer is killed before its commit, the next consumer applies the event once', async () => {
     const event = order({ lock: 1 });
     const letGo = await holdLock(1);
     await publish(event);

@@ -88,7 +88,7 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
     expect(members).toBe(1);
   });
 
-  it('a failed message is not skipped when its leader moves before an interceptor returns', async () => {
+  it('a failed message is not skipped if the partition leader changes before an interceptor returns', async () => {
     await start({
       inHandler: vi.fn().mockRejectedValueOnce(new Error('the handler failed')),
       afterInbox: vi.fn().mockImplementationOnce(async (context: KafkaContext) => {

@@ -139,7 +139,7 @@ describe('tables that the roles of a data API can use', { timeout: 60_000 }, () 
     await owner.destroy();
   }
 
-  it('are reported at startup and by doctor; the advice removes all access, and events are still delivered', async () => {
+  it('are reported at startup and by doctor, and the suggested SQL revokes that access without stopping delivery', async () => {
     const { database, warnings } = await exposedDatabase();
     const shop = await startShop(database.url, { startUpChecks: 'refuse' });
     onTestFinished(() => shop.app.close());

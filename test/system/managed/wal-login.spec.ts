@@ -59,8 +59,9 @@ describe('the WAL relay of a member of rds_replication', { timeout: 120_000 }, (
     ['', true],
     ['?sslmode=verify-full', true],
     ['?sslmode=disable', false],
-  ])("takes what wal.connection omits from the DataSource: the password, and TLS with '%s'", (query, ssl) =>
-    expectToRead(`${database.url.replace(`:${PASSWORD}@`, '@')}${query}`, { ssl }),
+  ])(
+    "uses the DataSource's password and TLS settings unless wal.connection sets them (query string '%s')",
+    (query, ssl) => expectToRead(`${database.url.replace(`:${PASSWORD}@`, '@')}${query}`, { ssl }),
   );
 
   it("uses wal.connection as written if its server does not accept the DataSource's TLS settings", async () => {

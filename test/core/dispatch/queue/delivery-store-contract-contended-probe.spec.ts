@@ -18,7 +18,7 @@ describe('a probe whose only due delivery is locked by another dispatcher', () =
   });
   afterEach(() => queue.close());
 
-  it('claims nothing and can be released, so that the next probe does not wait for a whole lease', async () => {
+  it('claims nothing, and giveProbeBack() allows the next probe without waiting for the lease to expire', async () => {
     await queue.emitOrdered(randomUUID(), 1);
     const pause = { destination: DESTINATION, isProbe: false, baseMs: 0, capMs: 0, jitter: 1, error: 'refused' };
     await store.breakers.trip(pause);

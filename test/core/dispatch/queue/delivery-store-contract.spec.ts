@@ -39,7 +39,7 @@ describe.each([
   });
 });
 
-it('finalizeMany() fences each claim separately, and then claims what the outcomes have released', async () => {
+it('finalizeMany() checks the fencing token of each claim, and reclaims released deliveries in the same call', async () => {
   const store = await openPostgresStore();
   onTestFinished(() => store.close());
   await store.deliveries.prepare(DESTINATION);

@@ -86,7 +86,7 @@ describe('a claim with an outdated snapshot', () => {
     expect((await queue.deliveries()).every((row) => row.token === token && row.attempts === 1)).toBe(true);
   });
 
-  it('leaves the followers of an event that was delivered meanwhile to the next claim', async () => {
+  it('takes nothing of an aggregate whose first event was delivered meanwhile; the next claim takes the rest', async () => {
     const [, ...followers] = await queue.emitOrdered('o', 3);
     const store = queue.openStore();
     const late = await mustClaim(store, { batchSize: 1 });

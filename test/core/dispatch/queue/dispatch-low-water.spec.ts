@@ -9,7 +9,7 @@ describe('the low-water mark of claims', () => {
   });
   afterEach(() => vi.useRealTimers());
 
-  it('is where the next claim starts if the previous one left due deliveries', () => {
+  it('makes a claim start scanning where the previous claim stopped, if due deliveries remained', () => {
     const first = low.next();
     expect(first.fromUs).toBeUndefined();
     low.note(first, 100);
@@ -24,13 +24,13 @@ describe('the low-water mark of claims', () => {
     expect(low.next().fromUs).toBe(300);
   });
 
-  it('is reset after a claim that left nothing, so that the next claim scans from the start', () => {
+  it('is reset when no due deliveries remain, so that the next claim scans from the start', () => {
     low.note(low.next(), 100);
     low.note(low.next(), undefined);
     expect(low.next().fromUs).toBeUndefined();
   });
 
-  it('is ignored by one claim every second, and moves back to what that claim finds', () => {
+  it('is bypassed once a second by a full scan, and moves back if that scan finds earlier deliveries', () => {
     low.note(low.next(), 500);
     vi.advanceTimersByTime(999);
     const late = low.next();

@@ -53,15 +53,18 @@ describe.each([
     ['new', 'redrives = 0'],
     ['redriven', 'redrives = 1'],
     ['left by a process that died', "attempts = 1, lease_version = 1, lease_owner = 'gone', lease_until = now()"],
-  ])('is not rewritten to reach later events that are %s, and does not delay them', async (_, state) => {
-    const others = await queue.emit(...Array.from({ length: 30 }, (_, index) => step(`other-${index % 10}`, index)));
-    await queue.database.query(`update outbox_delivery set ${state} where event_id = any ($1)`, [others]);
-    const slow = gate();
-    const drained = drain(slow.opened);
-    await eventually(async () => expect(published.toSorted()).toEqual(others.toSorted()));
-    slow.open();
-    await drained;
-    expect(published.slice(others.length)).toEqual(long);
-    expect(await rewrites()).toBeLessThan(LENGTH / 10);
-  });
+  ])(
+    'does not delay events of other aggregates that are %s, and few of its rows are updated to reach them',
+    async (_, state) => {
+      const others = await queue.emit(...Array.from({ length: 30 }, (_, index) => step(`other-${index % 10}`, index)));
+      await queue.database.query(`update outbox_delivery set ${state} where event_id = any ($1)`, [others]);
+      const slow = gate();
+      const drained = drain(slow.opened);
+      await eventually(async () => expect(published.toSorted()).toEqual(others.toSorted()));
+      slow.open();
+      await drained;
+      expect(published.slice(others.length)).toEqual(long);
+      expect(await rewrites()).toBeLessThan(LENGTH / 10);
+    },
+  );
 });

@@ -37,7 +37,7 @@ describe('dispatchers that compete for the aggregates of a backlog', () => {
     return new BareDispatcher({ store, transport, batchSize: BATCH_SIZE, batchesInFlight, retryBaseMs: 1 });
   };
 
-  it('fill their batches from few aggregates, which leaves the others free', async () => {
+  it('fill each batch from few aggregates, so that other dispatchers can claim the remaining aggregates', async () => {
     await emit(80 * 10, (index) => `a${index % 80}`);
     await holdElsewhere(16);
     await dispatcher().drain();

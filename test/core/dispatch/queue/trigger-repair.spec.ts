@@ -34,7 +34,7 @@ it.each([
   expect(app.memory.received.map(({ envelope }) => envelope.sequence)).toEqual([1n, 2n, 3n].slice(-delivered));
 });
 
-it('polls find the stuck aggregates among many that are rightly blocked', async () => {
+it('polling unblocks only the 10 of 1,000 blocked aggregates whose dead letters were deleted with triggers disabled', async () => {
   const { queue, withoutTriggers } = await blockAggregates(1000);
   await withoutTriggers('delete from outbox_delivery where status = 1 and id % 100 = 0');
   const dispatcher = { schedule: 'loop', pollIntervalMs: 20 };

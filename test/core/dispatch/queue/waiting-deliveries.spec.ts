@@ -31,14 +31,17 @@ describe('deliveries behind a dead letter', () => {
     'delete from outbox_delivery where id = 1',
     'update outbox_delivery set holds_key = false where id = 1',
     'update outbox_delivery set status = 2, holds_key = false where id = 1',
-  ])('are set aside, and resume after plain SQL changes the dead letter: %s', async (statement) => {
-    expect(await tryClaim(store)).toBeUndefined();
-    expect(await queue.database.query('select id from outbox_delivery where is_waiting')).toHaveLength(3);
-    await queue.database.query(statement);
-    expect(eventIdsOf(await mustClaim(store))).toEqual(events.slice(1));
-  });
+  ])(
+    'are marked is_waiting, and can be claimed again after plain SQL changes the dead letter: %s',
+    async (statement) => {
+      expect(await tryClaim(store)).toBeUndefined();
+      expect(await queue.database.query('select id from outbox_delivery where is_waiting')).toHaveLength(3);
+      await queue.database.query(statement);
+      expect(eventIdsOf(await mustClaim(store))).toEqual(events.slice(1));
+    },
+  );
 
-  it('resume if the dead letter is deleted while they are being set aside', async () => {
+  it('can be claimed if the dead letter is deleted while another transaction marks them is_waiting', async () => {
     let deleting: Promise<unknown> | undefined;
     await queue.dataSource.transaction(async (manager) => {
       await manager.query(setAsideSql(tableNames), ['memory', null, 100, []]);
@@ -50,7 +53,7 @@ describe('deliveries behind a dead letter', () => {
     expect(eventIdsOf(await mustClaim(store))).toEqual(events.slice(1));
   });
 
-  it('are claimed after a redrive, even if they became dead letters while they were set aside', async () => {
+  it('are claimed after a redrive, even if they became dead letters while marked is_waiting', async () => {
     await tryClaim(store);
     await queue.database.query('update outbox_delivery set status = 1 where id = 3');
     await queue.database.query('delete from outbox_delivery where id <> 3');
@@ -58,7 +61,7 @@ describe('deliveries behind a dead letter', () => {
     expect(eventIdsOf(await mustClaim(store))).toEqual([events[2]]);
   });
 
-  it('are never in flight together with that dead letter when it is skipped and then redriven', async () => {
+  it('must finish their running claim before a skipped dead letter that was redriven can be claimed', async () => {
     await queue.database.query('update outbox_delivery set holds_key = false, lease_version = 1 where id = 1');
     const later = await mustClaim(store);
     await queue.module.get(DeadLetterService).redrive({ ids: ['1'] }, byHand);

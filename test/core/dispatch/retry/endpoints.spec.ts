@@ -28,21 +28,24 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
   it.each([
     ['503', { status: 503 }],
     ['Retry-After', { status: 429, headers: { 'retry-after': '600' } }],
-  ])('are not delayed by an endpoint on their host that responds %s, which gets few requests', async (_, answer) => {
-    const sender = await openSender();
-    const receiver = await startReceiver(({ url }) => (url.startsWith('/bad') ? answer : { status: 204 }));
-    const bad = await sender.emit('bad', 300);
-    await sender.start(on(receiver), LONG, LOOP);
-    await eventually(async () =>
-      expect((await sender.queue.deliveries()).every(({ dueInMs }) => dueInMs > 0)).toBe(true),
-    );
-    await sender.emit('good', 20);
-    await sender.untilLeft(bad, { status: 0, attempts: 0 });
-    expect(sentTo(receiver, 'bad').length).toBeLessThanOrEqual(32);
-    receiver.answerWith(() => ({ status: 204 }));
-    await sender.passTime('21 minutes');
-    await sender.untilLeft([]);
-  });
+  ])(
+    'are not delayed if another endpoint on their host responds %s, and the failing endpoint gets few requests',
+    async (_, answer) => {
+      const sender = await openSender();
+      const receiver = await startReceiver(({ url }) => (url.startsWith('/bad') ? answer : { status: 204 }));
+      const bad = await sender.emit('bad', 300);
+      await sender.start(on(receiver), LONG, LOOP);
+      await eventually(async () =>
+        expect((await sender.queue.deliveries()).every(({ dueInMs }) => dueInMs > 0)).toBe(true),
+      );
+      await sender.emit('good', 20);
+      await sender.untilLeft(bad, { status: 0, attempts: 0 });
+      expect(sentTo(receiver, 'bad').length).toBeLessThanOrEqual(32);
+      receiver.answerWith(() => ({ status: 204 }));
+      await sender.passTime('21 minutes');
+      await sender.untilLeft([]);
+    },
+  );
 
   it.each([404, 410, 500])('receive each event 12 times if they respond %i', async (status) => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
@@ -142,7 +145,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     ['on their host', 10, 1],
     ['on other hosts', 40, 40],
   ])(
-    'are not delayed by unresponsive endpoints %s that use up their concurrency shares one after another',
+    'are not delayed by many unresponsive endpoints %s whose backlogs are ahead in the queue',
     async (_, silentOnes, hosts) => {
       const sender = await openSender();
       const answer = ({ url }: { url: string }) => (url.startsWith('/other') ? { status: 204 } : ('hang' as const));
@@ -190,7 +193,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     },
   );
 
-  it('let drain() return if their events alternate between two hosts that are down', async () => {
+  it('do not keep drain() running forever if the function alternates between two hosts that are down', async () => {
     const [sender, ...hosts] = [await openSender(), await startReceiver(), await startReceiver()];
     await Promise.all(hosts.map((host) => host.close()));
     let calls = 0;
@@ -206,7 +209,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(calls).toBeLessThan(1000);
   });
 
-  it('keep their label if the URL is invalid', async () => {
+  it('are recorded by label on a dead letter, even if the function returned an invalid URL', async () => {
     const sender = await openSender();
     const app = await sender.start({ url: () => 'example.com/hook', endpoint: customerOf });
     await sender.emit('acme');
@@ -225,7 +228,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
   });
 
-  it('are not delayed when the probe of their host goes to an unresponsive endpoint', async () => {
+  it('are not delayed if the circuit-breaker probe of their host hangs on another endpoint', async () => {
     const [sender, before] = [await openSender(), await startReceiver()];
     await before.close();
     await sender.emit('silent');
@@ -270,7 +273,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(await (await sender.start(on(receiver))).dispatcher.drain()).toMatchObject({ delivered: 100 });
   });
 
-  it('get a whole batch from dispatchOnce()', async () => {
+  it('receive all 100 events of a batch from one dispatchOnce() call', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver()];
     await sender.emit('acme', 100);
     const app = await sender.start(on(receiver));
@@ -287,7 +290,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     await sender.untilLeft([]);
   });
 
-  it('spend the attempts of a bad event while other endpoints are busy', async () => {
+  it('receive a failing event exactly maxAttempts times while another endpoint has a backlog', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(({ url }) => ({ status: url.startsWith('/bad') ? 500 : 204 }));
     const ids = await sender.emit('bad');
@@ -297,7 +300,7 @@ describe('the endpoints of a url function', { timeout: 90_000 }, () => {
     expect(sentTo(receiver, 'bad')).toHaveLength(3);
   });
 
-  it('have their failure state deleted a day after their last failure, unless an event waits for them', async () => {
+  it('lose their row in outbox_destination_receiver a day after their last failure, unless they have pending events', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     await sender.emit('recovered');
     await sender.emit('waiting');

@@ -130,7 +130,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
     },
   );
 
-  it('gets a new event before a backlog of events that time out', async () => {
+  it('receives a new event without waiting for a backlog of 300 events that all time out', async () => {
     receiver.answerWith(({ body }) => (body.includes('"bad-') ? 'hang' : { status: 204 }));
     const bad = await emit('bad', 300);
     await start({ timeoutMs: 500 }, { concurrency: 1 });

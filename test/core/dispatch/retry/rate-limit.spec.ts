@@ -36,7 +36,7 @@ describe('a rate limit', () => {
     expect(await withLimit({ limit: 100, intervalMs: 1000 }).drain()).toMatchObject({ delivered: 4 });
   });
 
-  it('is not reported as a stopped dispatcher', async () => {
+  it('keeps health up while overdue events wait for the limit', async () => {
     await queue.emitUnordered(2);
     await queue.database.query("update outbox_delivery set available_at = now() - interval '2 minutes'");
     const health = queue.module.get(OutboxHealthService);
@@ -46,7 +46,7 @@ describe('a rate limit', () => {
     expect(await health.check()).toMatchObject({ status: 'up' });
   });
 
-  it('does not make dispatchOnce wait, and a waiting drain ends with its dispatcher', async () => {
+  it('does not block dispatchOnce(), and a drain() that waits for the limit resolves at shutdown', async () => {
     await queue.emitUnordered(3);
     const rateLimit = { limit: 1, intervalMs: 3_600_000 };
     const dispatcher = new BareDispatcher({ store: queue.openStore(), transport: new MemoryTransport(), rateLimit });

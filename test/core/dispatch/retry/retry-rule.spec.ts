@@ -24,7 +24,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: count });
   });
 
-  it('makes no dead letter with three processes and one attempt', async () => {
+  it('makes no dead letter during a 503 outage, even with maxAttempts 1 and three dispatchers', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 503 }))];
     const destination = { maxAttempts: 1, pauseBaseMs: 10, pauseCapMs: 50, batchSize: 1 };
     await Promise.all([1, 2, 3].map(() => sender.start({ url: receiver.url }, destination, LOOP)));
@@ -100,7 +100,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
       return { sender, receiver, app, ids };
     }
 
-    it('the first delivery makes the waiting retries due', async () => {
+    it('the first successful delivery makes all waiting retries due immediately', async () => {
       const { sender, receiver, app, ids } = await failSevenTimes(5);
       await sender.emit('more', 1100);
       await sender.queue.database.query(`update outbox_delivery d set (attempts, available_at, failed_at, receiver) =
@@ -110,7 +110,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
       expect(await app.dispatcher.drain()).toMatchObject({ delivered: ids.length + 1101 });
     });
 
-    it('a retry that is ahead of its schedule keeps its backoff', async () => {
+    it('an event that fails its early retry is not retried early again after the next successful delivery', async () => {
       const { sender, receiver, app, ids } = await failSevenTimes(5);
       receiver.answerWith(({ body }) => ({ status: body.includes('"new/') ? 204 : 500 }));
       for (const retried of [5, 0]) {
@@ -121,12 +121,15 @@ describe('the retry rule', { timeout: 90_000 }, () => {
       await sender.untilLeft(ids, { attempts: 8 });
     });
 
-    it.each([{ backoff: () => 60_000 }, { retryCapMs: 600_000 }])('a delay of %o is kept', async (destination) => {
-      const { sender, receiver, app } = await failSevenTimes(5, destination);
-      receiver.answerWith(() => ({ status: 204 }));
-      await sender.emit('new');
-      expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
-    });
+    it.each([{ backoff: () => 60_000 }, { retryCapMs: 600_000 }])(
+      'a successful delivery does not shorten retry delays that were configured with %o',
+      async (destination) => {
+        const { sender, receiver, app } = await failSevenTimes(5, destination);
+        receiver.answerWith(() => ({ status: 204 }));
+        await sender.emit('new');
+        expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+      },
+    );
   });
 
   it('dead-letters an event after maxOutageMs if it is the only one that gets 503', async () => {
@@ -188,7 +191,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     expect(await app.dispatcher.drain()).toMatchObject({ deferred: 1, dead: 0 });
   });
 
-  it('honors Retry-After when every failure counts, and keeps to the rate limit after it', async () => {
+  it('honors Retry-After with maxOutageMs 0, and still applies rateLimit when that delay has passed', async () => {
     const sender = await openSender();
     const receiver = await startReceiver(() => ({ status: 429, headers: { 'retry-after': '1' } }));
     await sender.emit('o', 100);
@@ -216,7 +219,7 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     await sender.untilLeft(ids, { status: 0, attempts: 0 });
   });
 
-  it('keeps the pause of Retry-After when a running call fails after maxOutageMs', async () => {
+  it('keeps the circuit breaker open for Retry-After, even if a concurrent request gets 503 after maxOutageMs', async () => {
     const sender = await openSender();
     const isOpen = async () =>
       (await sender.queue.database.query('select from outbox_destination where failures > 0')).length === 1;
@@ -253,12 +256,15 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     await sender.untilLeft(ids, { status: 0, attempts: 0 });
   });
 
-  it.each([500, 503])("is skipped by the testing kit's drain with retries: 'now': %i", async (status) => {
-    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
-    const app = await sender.start({ url: receiver.url });
-    await sender.emit('o', 8);
-    expect(await drain(app.module, { retries: 'now' })).toMatchObject({ dead: 8 });
-  });
+  it.each([500, 503])(
+    "does not delay the testing kit's drain() with retries: 'now', which dead-letters events that always get %i",
+    async (status) => {
+      const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status }))];
+      const app = await sender.start({ url: receiver.url });
+      await sender.emit('o', 8);
+      expect(await drain(app.module, { retries: 'now' })).toMatchObject({ dead: 8 });
+    },
+  );
 
   it.each(['url', 'endpoint', 'headers', 'secret', 'encode', 'classify', 'backoff'])(
     'does not apply to a NonRetryableError of the %s function, which makes a dead letter at once',

@@ -164,7 +164,7 @@ describe('the wake-up listener', () => {
     expect(told.lost[0]).toContain('did not respond');
   });
 
-  it('is not woken by test notifications, and sends no more of its own while those of another listener arrive', async () => {
+  it("does not treat test notifications as wake-ups, and stops sending them while it receives another listener's", async () => {
     const slow = counting();
     const quick = counting();
     const other = listen({ checkIntervalMs: 1000 }, slow);

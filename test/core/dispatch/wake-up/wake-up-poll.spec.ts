@@ -68,7 +68,7 @@ describe('the fallback poll', () => {
     expect(Math.max(...waits())).toBeGreaterThan(990);
   });
 
-  it('runs at different times in instances that startup, or lose their wake-ups, simultaneously', async () => {
+  it('is staggered across instances that start, or stop receiving wake-ups, at the same moment', async () => {
     const all = await Promise.all(Array.from({ length: 20 }, (_, index) => start(index)));
     for (const { schedule } of all) schedule.relyOnWakeUps(true);
     vi.advanceTimersByTime(60_000);
@@ -136,7 +136,7 @@ describe('a dispatcher at its defaults', () => {
     return at.slice(1).map((time, index) => time - (at[index] ?? 0));
   };
 
-  it('sends as many statements for 100 idle destinations as for one, and finds an event in any of them', async () => {
+  it('polls 100 idle destinations without running a claim for each, and still finds a new event', async () => {
     const transport = new MemoryTransport();
     const names = Array.from({ length: 100 }, (_, index) => `idle-${index}`);
     const outbox = {

@@ -36,7 +36,7 @@ describe("the event log as a source for Debezium's Outbox Event Router", () => {
     ]);
   });
 
-  it('identifies a row by its id, which a replica needs', async () => {
+  it('has "id" as its primary key, which logical replication uses as the replica identity', async () => {
     expect(
       await app.database.query(
         `select a.attname as column_name from pg_index i

@@ -29,31 +29,34 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
 }
 
 for (const broker of [REDIS, JETSTREAM]) {
-  it.skipIf(broker.mayLack)(`${broker.name}: events that another process received run before later ones`, async () => {
-    const [queue, ledger] = [await broker.open(), await openLedger()];
-    const resume = gate();
-    const started = gate();
-    await publish(queue, 'b:1');
-    await ledger.start(queue.consumer({ activeConsumer: true }), {
-      work() {
-        started.open();
-        return resume.opened;
-      },
-    });
-    await started.opened;
-    // Like a former active consumer, this one receives without the lease.
-    const proxy = closedAfterTest(await startTcpProxy(queue.url));
-    await ledger.start(queue.consumer({ url: proxy.through(queue.url) }), {
-      work: (step) => step !== 'c:1' && Promise.reject(new RetryLaterError('not here', 3_600_000)),
-    });
-    await publish(queue, ...STEPS.slice(0, 3), 'c:1');
-    await expect.poll(ledger.effects, PATIENT).toEqual(['c:1']);
-    proxy.refuse(/^/);
-    await publish(queue, ...STEPS.slice(3));
-    resume.open();
-    await expect.poll(ledger.effects, PATIENT).toHaveLength(7);
-    expect(await ledger.effects()).toEqual(['c:1', 'b:1', ...STEPS]);
-  });
+  it.skipIf(broker.mayLack)(
+    `${broker.name}: the active consumer applies events that a disconnected process had received before it applies later events`,
+    async () => {
+      const [queue, ledger] = [await broker.open(), await openLedger()];
+      const resume = gate();
+      const started = gate();
+      await publish(queue, 'b:1');
+      await ledger.start(queue.consumer({ activeConsumer: true }), {
+        work() {
+          started.open();
+          return resume.opened;
+        },
+      });
+      await started.opened;
+      // Like a former active consumer, this one receives without the lease.
+      const proxy = closedAfterTest(await startTcpProxy(queue.url));
+      await ledger.start(queue.consumer({ url: proxy.through(queue.url) }), {
+        work: (step) => step !== 'c:1' && Promise.reject(new RetryLaterError('not here', 3_600_000)),
+      });
+      await publish(queue, ...STEPS.slice(0, 3), 'c:1');
+      await expect.poll(ledger.effects, PATIENT).toEqual(['c:1']);
+      proxy.refuse(/^/);
+      await publish(queue, ...STEPS.slice(3));
+      resume.open();
+      await expect.poll(ledger.effects, PATIENT).toHaveLength(7);
+      expect(await ledger.effects()).toEqual(['c:1', 'b:1', ...STEPS]);
+    },
+  );
 }
 
 it.skipIf(JETSTREAM.mayLack)('JetStream: health is down while another process keeps an earlier message', async () => {

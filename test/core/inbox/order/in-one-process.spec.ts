@@ -25,7 +25,7 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
     });
 
     it.each(['handler', 'guard', 'deferral'])(
-      'wait for the retries of an earlier one (%s), while other events run',
+      'wait while an earlier event of their aggregate is retried (cause: %s), and unrelated events still run',
       async (cause) => {
         const [queue, ledger] = [await broker.open(), await openLedger()];
         let failing = 'a:1';
@@ -81,7 +81,7 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       expect(await ledger.effects()).toEqual(['a:1', 'a:2', 'a:3']);
     });
 
-    it('continue after a parked event, which a redrive applies last', async () => {
+    it('are not blocked by a parked event of their aggregate, and a redrive applies the parked event after them', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       await publish(queue, 'a:1', 'a:2');
       const service = await ledger.start(queue.consumer(), {

@@ -46,7 +46,7 @@ function watchWarnings(): () => unknown[] {
 describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
   "after the producer's database is restored from a backup, with an inbox on %s",
   (store) => {
-    it('new events are kept when only the last sequence is reused and the old events arrive late', async () => {
+    it('if only the last sequence number was reused, late events from before the restore are parked and new events applied', async () => {
       const app = await start(store);
       await deliver(app, 'skip', [1, 10], [2, 20], [2, 100]);
       expect(await deliver(app, 'skip', [3, 30], [4, 40], [3, 100])).toEqual(['parked', 'parked', 'applied']);
@@ -112,7 +112,7 @@ describe.each(['PostgreSQL', 'SQLite'] as const)(
 on conflict (consumer_name, aggregate_digest) do update set sequence = excluded.sequence
 where (length(s.sequence), s.sequence) <= (length(excluded.sequence), excluded.sequence) returning 1`);
 
-    it('still causes old events to be skipped, while events that may be new are parked or applied', async () => {
+    it('makes the inbox skip events with an older time, and park or apply events with a newer time', async () => {
       const app = await start(store);
       await recordAsEarlierVersion(app, 4);
       const now = Date.now() + 1000;
@@ -124,7 +124,7 @@ where (length(s.sequence), s.sequence) <= (length(excluded.sequence), excluded.s
       ]);
     });
 
-    it('is shared with processes of that version', async () => {
+    it('is compared and advanced by both the earlier and the current version', async () => {
       const app = await start(store);
       await deliver(app, 'skip', [2, 20]);
       expect(await recordAsEarlierVersion(app, 1)).toHaveLength(0);

@@ -46,7 +46,7 @@ describe('onStale', () => {
     },
   );
 
-  it('waits for a later event that is still being applied', async () => {
+  it('skips an older event after waiting for the commit of a newer event that is still being applied', async () => {
     const { app, database } = closedAfterTest(await startInboxApp({ controllers: [] }));
     const [started, commit] = [gate(), gate()];
     const apply = (step: string) =>
@@ -64,13 +64,16 @@ describe('onStale', () => {
   it.skipIf(REDIS.mayLack).each([
     ['skip', []],
     ['park', [{ error: expect.stringContaining('is stale') }]],
-  ] as const)('%s: a broker handler is not called, and later events continue', async (onStale, parked) => {
-    const [queue, ledger] = [await REDIS.open(), await openLedger()];
-    await publish(queue, 'a:2', 'a:1', 'a:3');
-    const service = await ledger.start(queue.consumer(), { consumer: { onStale } });
-    await expect.poll(ledger.effects, PATIENT).toEqual(['a:2', 'a:3']);
-    expect(await service.get(ParkedMessageService).list()).toMatchObject(parked);
-  });
+  ] as const)(
+    '%s: a stale event does not reach the broker handler, and later events are applied',
+    async (onStale, parked) => {
+      const [queue, ledger] = [await REDIS.open(), await openLedger()];
+      await publish(queue, 'a:2', 'a:1', 'a:3');
+      const service = await ledger.start(queue.consumer(), { consumer: { onStale } });
+      await expect.poll(ledger.effects, PATIENT).toEqual(['a:2', 'a:3']);
+      expect(await service.get(ParkedMessageService).list()).toMatchObject(parked);
+    },
+  );
 
   it('applies to listeners', async () => {
     @Injectable()

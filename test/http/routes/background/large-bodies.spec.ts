@@ -110,7 +110,7 @@ describe('a large event of a background route', () => {
     expect([(await app.github({ payload: bodyOf(32 * MIB + 1) })).status, await app.stored()]).toEqual([413, 0]);
   });
 
-  it('does not grow in the database, which writes out the digits of 1e308', async () => {
+  it('is stored at less than twice its size, even with numbers such as 1e308 that jsonb would expand', async () => {
     const sizes: number[] = [];
     const app = await startBackgroundApp({
       controllers: [route('github', GITHUB, (call) => sizes.push(sizeOf(call)))],

@@ -217,7 +217,7 @@ describe('the method of a background route', () => {
 });
 
 describe('an event that only the route of a newer process handles', () => {
-  it('is left to that process, and spends no attempt', async () => {
+  it('is deferred by the older process without spending an attempt, and is delivered by the newer process', async () => {
     const release = (events: string[]) => [route('github', { ...GITHUB, events })];
     const newer = await start({ controllers: release(['issues', 'push']) });
     const older = await start({ controllers: release(['issues']), database: newer.database });

@@ -137,7 +137,7 @@ describe.each(PLATFORMS)('a request to a background route on %s', (platform) => 
     expect([outcomeOf(await app.github({ path: '/guarded' })), await app.stored()]).toEqual([403, 0]);
   });
 
-  it('passes the guards and interceptors of a class with @Inbox once, and gets the status of its route', async () => {
+  it("runs the guards and interceptors of an @Inbox controller only once, and gets the route's HTTP status", async () => {
     const id = randomUUID();
     const { status, text } = await app.github({ id, path: '/guarded', headers: { 'x-key': 'right' } });
     await app.drain();

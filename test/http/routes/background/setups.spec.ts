@@ -83,7 +83,7 @@ describe('a background route', () => {
     await eventually(() => expect(calls).toBe(2));
   });
 
-  it('keeps its events when a worker lists its class but does not provide it', async () => {
+  it('keeps its events queued if a worker has the controller in listeners.classes but does not instantiate it', async () => {
     const controller = route('github', GITHUB);
     await send(await listen({ imports: modules(), controllers: [controller] }));
     const listeners = { transport: new InProcessTransport(), classes: [controller] };
@@ -93,7 +93,7 @@ describe('a background route', () => {
     expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
   });
 
-  it('works with a destination of its name instead of the listeners option', async () => {
+  it('works without the "listeners" option if a destination is named after its consumer', async () => {
     let calls = 0;
     const imports = modules({
       listeners: undefined,
@@ -177,7 +177,7 @@ describe('a misconfigured background route', () => {
   it('fails at startup without the listeners option', () =>
     expectFailure({ imports: modules({ listeners: undefined }) }, /no outbox has an in-process destination "github"/));
 
-  it('fails at startup with a disabled dispatcher and no list of classes', () =>
+  it('fails at startup if the dispatcher is disabled and listeners.classes is not set', () =>
     expectFailure({ imports: modules({ dispatcher: { enabled: false } }) }, /Set "listeners\.classes"/));
 
   it('fails at startup with a list of classes that omits the controller', () => {

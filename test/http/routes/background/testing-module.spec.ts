@@ -28,7 +28,7 @@ describe('a background route in OutboxTestingModule', () => {
     expect(ids).toEqual(['a', 'b']);
   });
 
-  it('throws the error of the method, and makes the next attempt in the next call', async () => {
+  it("runBackground() rejects with the method's error, and the next runBackground() retries the event", async () => {
     const attempts: number[] = [];
     const { send, listeners } = await start(({ attempt }) => {
       if (attempts.push(attempt.number) === 1) throw new Error('not yet');

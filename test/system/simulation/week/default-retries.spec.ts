@@ -80,7 +80,7 @@ describe.each(CASES)('the default retries at $rate ($form)', { timeout: 300_000 
     expect(longestMs).toBeLessThan(failure === 'timeout' ? 8 * MINUTE : MINUTE);
   });
 
-  it('retry a good event that fails once behind 300 bad ones within a minute', async () => {
+  it('deliver an event that fails once within a minute, even behind 300 events that always fail', async () => {
     const respond: Week['respond'] = ({ isBad, calls }) => (isBad || calls === 0 ? 'error' : 'success');
     const fates = await simulate(300, respond, 15 * MINUTE, 20 * MINUTE);
     const longestMs = most(fates.filter(({ isBad }) => !isBad).map(lifeOf));

@@ -37,7 +37,7 @@ describe('the oracle of the generated programs', () => {
     ]);
   });
 
-  it('reports half of a cascade that the commit did not wait for', () => {
+  it('reports a cascading save() that is only partly stored because the commit did not wait for it', () => {
     const spans = { 1: scopeSpan(1, 10), 2: { start: 3, end: 11, error: 'too late' } };
     expect(violatedRules([call(1, cascade(2))], spans, { rows: [2] })).toEqual([
       'work that rejected is not stored',
@@ -63,7 +63,7 @@ describe('the oracle of the generated programs', () => {
     ]);
   });
 
-  it('allows a failed commit only if the failed call overlapped with another statement', () => {
+  it('accepts a failed commit after a failed nested call only if that call overlapped with another statement', () => {
     const program = [call(1, call(2), insert(3))];
     const spans = { 1: { ...scopeSpan(1, 20), error: NOT_COMMITTED }, 2: scopeSpan(3, 10, 'planned') };
     expect(violatedRules(program, { ...spans, 3: { start: 5, end: 6 } })).toEqual([]);
@@ -72,7 +72,7 @@ describe('the oracle of the generated programs', () => {
     ]);
   });
 
-  it('allows a failed commit only if no joined call has undone the SQL error', () => {
+  it('accepts a failed commit after an SQL error only if no nested call has rolled that error back', () => {
     const badWrite: Statement = { id: 3, kind: 'bad-write', via: 'insert' };
     const spans = { 1: { ...scopeSpan(1, 20), error: NOT_COMMITTED }, 3: { start: 5, end: 6, error: 'constraint' } };
     expect(violatedRules([call(1, badWrite)], spans)).toEqual([]);

@@ -18,7 +18,7 @@ it('OutboxTestingModule records valid events', async () => {
   expect(module.get(RecordingOutbox).events).toMatchObject([{ payload: { name: 'ada' } }]);
 });
 
-it('the error names the missing import', async () => {
+it('a test module without an outbox fails with an error that suggests OutboxTestingModule', async () => {
   await expect(Test.createTestingModule({ imports: [OutboxExampleModule] }).compile()).rejects.toThrow(
     'OutboxTestingModule',
   );
