@@ -65,7 +65,13 @@ describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
     version: 2,
     upcast: { 1: (old) => ({ ...old, cents: 5 }) },
   })
-  class Paid extends Base {}
+  class Paid extends Base {
+    readonly #currency = 'EUR';
+
+    price() {
+      return `${this.cents / 100} ${this.#currency}`;
+    }
+  }
 
   @Injectable()
   class Orders {
@@ -98,6 +104,7 @@ describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
     await orders.pay();
     await drain(app);
     expect(orders.seen).toStrictEqual([createEvent(Paid, OUTPUT), createEvent(Paid, OUTPUT)]);
+    expect(orders.seen[0]?.price()).toBe('1 EUR');
     const [{ id }] = await query("select id from outbox_event where aggregateid = '7'");
     const shown = await app.get(EventLogService).payload(id);
     expect(JSON.parse(String(shown?.payload))).toMatchObject({ cents: 1, email: '[sensitive]' });
@@ -179,6 +186,13 @@ describe('a schema at the emit', () => {
       user,
     );
     expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.password'));
+  });
+
+  it('names a key that a union strips, even after a renamed key', async () => {
+    const warn = warnings();
+    const either = z.union([z.object({ login: z.string(), password: z.string() }), named]);
+    await emit(z.object({ renamed, either }), { renamed: { name: 'Ann' }, either: user });
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.either.password'));
   });
 
   it('names the fix for z.date(), which rejects its own JSON', async () => {

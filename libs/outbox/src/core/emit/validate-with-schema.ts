@@ -7,7 +7,9 @@ import { InvalidEventError } from '../support/errors/event-errors.js';
 import { logLine } from '../support/runtime/log-line.js';
 
 const MOST_LISTED = 10;
-const WARNED = new WeakSet<EventDefinition>();
+/** The keys of a record can differ in every event. */
+const MOST_WARNED = 100;
+const WARNED = new WeakMap<EventDefinition, readonly string[]>();
 
 /**
  * Validates the JSON that will be stored, and discards the schema's output, so that a handler's transforms apply once.
@@ -39,10 +41,13 @@ export async function validateWithSchema(
     const keys = [...unread].slice(0, MOST_LISTED).join(', ');
     reject(`its schema does not declare ${keys}. Remove those keys from the event, or add them to the schema`);
   }
-  const dropped = WARNED.has(definition) ? undefined : findDroppedKey(payload, output);
-  if (dropped === undefined) return;
-  WARNED.add(definition);
-  const fields = { event: definition.eventClass.name, property: dropped };
+  const warned = WARNED.get(definition) ?? [];
+  const dropped = [...new Set(droppedKeys(payload, output))]
+    .filter((key) => !warned.includes(key))
+    .slice(0, MOST_WARNED - warned.length);
+  if (dropped.length === 0) return;
+  WARNED.set(definition, [...warned, ...dropped]);
+  const fields = { event: definition.eventClass.name, property: dropped.join(', ') };
   new Logger('Outbox').warn(logLine('a key that the schema removes from its output is stored and sent', fields));
 }
 
@@ -75,13 +80,11 @@ function readEverything(output: object): void {
   }
 }
 
-/** A key that was read and is not in the output. A transform may have used it, or a copy of the input may have stripped it. */
-function findDroppedKey(input: unknown, output: unknown): string | undefined {
-  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return undefined;
-  for (const [key, member] of Object.entries(input)) {
-    if (!(key in output)) return key;
-    const below = findDroppedKey(member, Reflect.get(output, key));
-    if (below !== undefined) return `${key}.${below}`;
-  }
-  return undefined;
+/** Keys that were read and are not in the output. A transform may have used one, or a union or a copy may have stripped it. */
+function droppedKeys(input: unknown, output: unknown): string[] {
+  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return [];
+  return Object.entries(input).flatMap(([key, member]) => {
+    const name = Array.isArray(input) ? '*' : key;
+    return key in output ? droppedKeys(member, Reflect.get(output, key)).map((below) => `${name}.${below}`) : name;
+  });
 }

@@ -124,7 +124,7 @@ interface BlankFactory {
  * Prefers the constructor, which sets the defaults of fields: without arguments, then with an empty object to
  * destructure. If neither gives a writable instance, the constructor is skipped. Each class is examined once.
  */
-function blankFactoryOf(type: EventClass): BlankFactory {
+export function blankFactoryOf(type: EventClass): BlankFactory {
   const known = FACTORIES.get(type);
   if (known !== undefined) return known;
   const constructing: BlankFactory[] = [

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { chooseVersion, type EventDefinition, upcastPayload } from '../event/event-definition.js';
 import { applySchema } from '../event/event-schema.js';
-import { instantiate } from '../event/instantiate.js';
+import { blankFactoryOf, instantiate } from '../event/instantiate.js';
 import { copyJson, isObject } from '../event/json-object.js';
 import { marksOf } from '../event/sensitive/sensitive.decorator.js';
 import { findViolations } from '../event/violations.js';
@@ -96,7 +96,10 @@ async function validInstance(definition: EventDefinition, event: ReceivedEvent):
     const input = await convertPayload(definition, event, copyJson);
     const { output, problems } = await applySchema(schema, input, marksOf(eventClass.prototype));
     if (problems !== undefined) throw invalid(problems);
-    return Object.setPrototypeOf({ ...output }, eventClass.prototype);
+    return Object.defineProperties(
+      blankFactoryOf(eventClass).create(),
+      Object.getOwnPropertyDescriptors({ ...output }),
+    );
   }
   const { instance, complete } = await convertPayload(definition, event, (payload) => instantiate(eventClass, payload));
   const violations = await findViolations(instance);
