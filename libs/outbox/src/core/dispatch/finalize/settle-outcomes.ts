@@ -15,6 +15,8 @@ import { deferralMs } from '../retry/retry-rule.js';
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
 const POSTPONED_FALLBACK_MS = 3_600_000;
+/** Longer than the time between two sweeps, which resume a postponed delivery as the probe. */
+const PROBE_HEAD_START_MS = 2000;
 
 /** An outcome, and whether the transport classified it or just threw. */
 export interface CallOutcome {
@@ -118,7 +120,10 @@ function settle(result: Published, rules: SettlementRules): Settlement {
       if (postponement === undefined) return { kind: 'released' };
       return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
     case 'defer': {
-      const delayMs = deferralMs(outcome.delayMs, destination);
+      // An event that is refused again and again, and is due just as the pause ends, would take every probe of its endpoint.
+      const yieldsProbe =
+        outcome.scope === 'endpoint' && result.endpoint !== undefined && delivery.failedAtMs !== undefined;
+      const delayMs = deferralMs(outcome.delayMs, destination) + (yieldsProbe ? PROBE_HEAD_START_MS : 0);
       const wait: Settlement = { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs };
       // A pause of the whole receiver is an outage, so `maxOutageMs` limits it instead of the event's age.
       if (failure !== undefined)
