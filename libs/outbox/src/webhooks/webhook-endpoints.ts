@@ -144,8 +144,11 @@ export class TenantWebhooks {
     checkFields(fields, ['url', 'types']);
     const types = this.checkTypes(fields.types);
     const url = fields.url === undefined ? undefined : await sender.checkUrl(fields.url);
-    return this.withLock(id, async () => {
-      if (url !== undefined) await store.setUrl(id, url);
+    return this.withLock(id, async ({ endpoint }) => {
+      if (url !== undefined && url !== endpoint.url) {
+        await store.setUrl(id, url);
+        await this.emitChange({ endpointId: endpoint.id, change: 'moved' });
+      }
       if (fields.types !== undefined) await store.setTypes(id, types);
       return this.get(id);
     });

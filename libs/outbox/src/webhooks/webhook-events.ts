@@ -60,11 +60,11 @@ export class WebhookEndpointDisabled {
   reason: 'gone' | 'failing';
 }
 
-/** An endpoint was enabled or deleted, so its unsent messages have to be sent or discarded. */
+/** An endpoint was enabled, moved to a new URL or deleted, so its unsent messages have to be sent or discarded. */
 @OutboxEvent('webhook.endpoint-changed', { aggregate: ENDPOINT_AGGREGATE })
 export class EndpointChanged {
   @AggregateId() endpointId: string;
-  change: 'enabled' | 'deleted';
+  change: 'enabled' | 'moved' | 'deleted';
   /** Messages from before this time are not sent. */
   sinceMs?: number;
 }

@@ -63,9 +63,10 @@ export class UnsentMessages {
   async onChanged({ endpointId, change, sinceMs = 0 }: EndpointChanged): Promise<void> {
     const record = { by: 'WebhooksModule', reason: `the endpoint was ${change}` };
     const ofEndpoint = { destination: DESTINATION, endpoint: endpointId };
-    if (change === 'enabled') {
+    if (change !== 'deleted') {
       await this.events.retryNow(ofEndpoint, record);
-      await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: new Date(sinceMs) }, record);
+      if (change === 'enabled')
+        await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: new Date(sinceMs) }, record);
       return;
     }
     // A message has its endpoint's label only after a failure, but always its correlation id.

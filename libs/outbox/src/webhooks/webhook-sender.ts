@@ -18,6 +18,8 @@ import type { WebhooksModuleOptions } from './webhook-options.js';
 /** A little less than the default retry schedule, so that an endpoint is reported even if it has only one message. */
 const DISABLE_AFTER_MS = 48 * 3_600_000;
 const MAX_URL_LENGTH = 2000;
+/** A pause belongs to the endpoint's id, so it also holds back a new URL, a test message and `retry()`. */
+const MAX_RETRY_AFTER_MS = 60_000;
 
 const GONE: PublishOutcome = { kind: 'retry', error: 'the server responded 410.' };
 const DISABLED: PublishOutcome = { kind: 'dead', error: 'the endpoint is disabled.' };
@@ -43,6 +45,7 @@ export class WebhookSender {
   private readonly allowsHttp: boolean;
   private readonly disableAfterMs: number;
   private readonly targets = new WeakMap<EventEnvelope, Target>();
+  private readonly writes = new Map<string, Promise<void>>();
   private lookup: { readonly ids: Set<string>; readonly found: Promise<StoredEndpoint[]> } | undefined;
 
   constructor(
@@ -58,6 +61,7 @@ export class WebhookSender {
     this.disableAfterMs = disableAfterMs;
     this.http = new HttpTransport({
       timeoutMs: 15_000,
+      maxRetryAfterMs: MAX_RETRY_AFTER_MS,
       ...http,
       url: ({ envelope }) => this.targets.get(envelope)?.endpoint?.url ?? '',
       secret: ({ envelope }) => this.targets.get(envelope)?.secrets,
@@ -144,21 +148,34 @@ export class WebhookSender {
     return outcome.kind === 'dead' ? { kind: 'retry', error: outcome.error } : outcome;
   }
 
-  private async record(endpoint: WebhookEndpoint, outcome: PublishOutcome, { attempt }: OutgoingEvent): Promise<void> {
-    if (outcome.kind === 'held') return;
-    if (outcome === GONE) return this.disable(endpoint, 'gone');
-    if (outcome.kind === 'delivered') {
-      if (endpoint.failingSince !== undefined || attempt > 1) await this.store.recordSuccess(endpoint);
-    } else if ((await this.store.recordFailure(endpoint)) >= this.disableAfterMs) {
-      await this.disable(endpoint, 'failing');
-    }
+  /** Equal outcomes share a running write. Each would otherwise hold a connection while it waits for the endpoint's row. */
+  private async record(endpoint: WebhookEndpoint, outcome: PublishOutcome, event: OutgoingEvent): Promise<void> {
+    const isStillHealthy = outcome.kind === 'delivered' && endpoint.failingSince === undefined && event.attempt <= 1;
+    if (outcome.kind === 'held' || isStillHealthy) return;
+    const key = `${endpoint.id} ${endpoint.url} ${outcome === GONE ? 'gone' : outcome.kind}`;
+    const write =
+      this.writes.get(key) ?? this.write(endpoint, outcome, event.envelope).finally(() => this.writes.delete(key));
+    this.writes.set(key, write);
+    return write;
   }
 
-  private disable(endpoint: WebhookEndpoint, reason: WebhookEndpointDisabled['reason']): Promise<void> {
+  private async write(endpoint: WebhookEndpoint, outcome: PublishOutcome, message: EventEnvelope): Promise<void> {
+    if (outcome === GONE) return this.disable(endpoint, 'gone', message);
+    if (outcome.kind === 'delivered') return this.store.recordSuccess(endpoint);
+    if ((await this.store.recordFailure(endpoint)) >= this.disableAfterMs)
+      await this.disable(endpoint, 'failing', message);
+  }
+
+  /** A transport runs in an empty async context, so the notice takes the application's headers from the message. */
+  private disable(
+    endpoint: WebhookEndpoint,
+    reason: WebhookEndpointDisabled['reason'],
+    { headers }: EventEnvelope,
+  ): Promise<void> {
     const { id: endpointId, tenant, url } = endpoint;
     return this.outbox.transaction(async () => {
       if (!(await this.store.disable(endpoint, reason))) return;
-      await this.outbox.emit(createEvent(WebhookEndpointDisabled, { endpointId, tenant, url, reason }));
+      await this.outbox.emit(createEvent(WebhookEndpointDisabled, { endpointId, tenant, url, reason }), { headers });
     });
   }
 
