@@ -96,6 +96,12 @@ describe('outbox doctor', () => {
       create table outbox_event_rest partition of outbox_event default;
       create table outbox_event_one partition of outbox_event for values ${bounds}`);
 
+  it('does not compare the dead letters of external endpoints with the dedupe window', async () => {
+    await queued(1, 'memory', '20 days');
+    await database.query('update outbox_destination set is_external = true');
+    expect((await ask('dedupe window'))?.found).toContain('the longest redelivery is');
+  });
+
   const CASES: readonly Case[] = [
     [
       'outbox tables',

@@ -43,12 +43,14 @@ where c.oid = to_regclass(${literal(names.delivery)})`;
 
 /**
  * Age in ms of the oldest event of the log, by its primary key, and of the oldest dead letter; null without one. Locks
- * nothing; reads every dead letter.
+ * nothing; reads every dead letter. Those of external endpoints are left out, because no inbox of ours receives them.
  */
 export function readAgesSql(names: OutboxNames): string {
   const age = (since: string): string => `(extract(epoch from clock_timestamp() - ${since}) * 1000)::float8`;
+  // Through JSON, because the doctor also examines tables from before the column.
+  const external = `select t.destination from ${names.destination} t where to_jsonb(t) ->> 'is_external' = 'true'`;
   return `select ${age(`(select e.created_at from ${names.event} e order by e.id limit 1)`)} as oldest_event_ms,
-  ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD})`)} as oldest_dead_ms`;
+  ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD} and d.destination not in (${external}))`)} as oldest_dead_ms`;
 }
 
 /** The conditions of the partial indexes that begin with the destination. */
