@@ -18,7 +18,6 @@ const OPERATIONS = Symbol('OutboxModule:operations');
 
 export const OPERATING_SERVICES = Object.values(OPERATOR_SERVICES);
 
-/** The private injection tokens of OutboxModule. */
 export interface ModuleTokens {
   readonly DATA_SOURCE: symbol;
   readonly OPTIONS: symbol;
@@ -27,7 +26,6 @@ export interface ModuleTokens {
   readonly TELEMETRY: symbol;
 }
 
-/** Providers of the operating services of one outbox. */
 export function operatingProviders(
   dataSource: InjectionToken,
   { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }: ModuleTokens,

@@ -33,7 +33,6 @@ function optionParser<Value>(parse: (text: string) => Value): (text: string) => 
   };
 }
 
-/** Adds the flags of a change that is recorded in the audit log. */
 export function withRecordedChange(command: Command): Command {
   return withChange(command)
     .option('--reason <text>', 'reason for the audit log')

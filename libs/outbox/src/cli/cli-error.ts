@@ -17,7 +17,6 @@ export class Failure extends CliError {
   }
 }
 
-/** The arguments or the configuration are invalid; nothing was changed. */
 export class UsageError extends CliError {
   constructor(message: string, cause?: unknown) {
     super(message, 2, cause);

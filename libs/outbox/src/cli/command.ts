@@ -22,18 +22,15 @@ interface CommonOptions extends ConnectionOptions, OutputOptions {}
 export interface Invocation<Options> {
   readonly session: Session;
   readonly options: Options & CommonOptions;
-  /** The positional arguments. */
   readonly args: readonly string[];
   readonly terminal: Terminal;
 }
 
 type CommandAction<Options> = (call: Invocation<Options>) => Promise<CommandResult>;
 
-/** The state that all commands of one run share. */
 export interface CommandContext {
   readonly program: Command;
   readonly terminal: Terminal;
-  /** Called when a command's result has `hasProblem`. */
   readonly onProblem: () => void;
 }
 

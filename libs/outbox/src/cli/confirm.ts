@@ -14,7 +14,6 @@ export interface RecordedChangeOptions extends ChangeOptions {
   readonly reason?: string;
 }
 
-/** What a command is about to do. */
 interface Plan {
   /** A sentence: `Redrive 3 dead letters.` */
   readonly summary: string;

@@ -3,7 +3,7 @@ import { ConsoleLogger, Logger } from '@nestjs/common';
 import { runProgram } from './program.js';
 import { processTerminal } from './terminal.js';
 
-/** A configuration file can cause warnings, and the standard output may be JSON. */
+/** Logs to standard error, so that warnings from a configuration file do not corrupt JSON output. */
 class StandardErrorLogger extends ConsoleLogger {
   override warn(message: unknown): void {
     process.stderr.write(`warning: ${String(message)}\n`);

@@ -80,7 +80,6 @@ interface Explanation {
   readonly exitCode: 0 | 1 | 2;
 }
 
-/** Converts an error to a message and an exit code. */
 export function explain(error: unknown): Explanation {
   // Commander has already printed the error or the help.
   if (error instanceof CommanderError) return { message: undefined, exitCode: error.exitCode === 0 ? 0 : 2 };

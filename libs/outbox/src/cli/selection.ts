@@ -7,7 +7,6 @@ import { UsageError } from './cli-error.js';
 import type { Invocation } from './command.js';
 import type { Session } from './session.js';
 
-/** Adds the flags of these conditions. */
 export function withFilter(command: Command, keys: readonly ConditionKey[]): Command {
   for (const [key, { type, flag }] of Object.entries(CONDITIONS)) {
     if (flag === undefined || !keys.some((wanted) => wanted === key)) continue;

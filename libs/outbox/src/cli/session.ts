@@ -32,7 +32,6 @@ export interface ConnectionOptions {
   readonly schema?: string;
 }
 
-/** Whether a command changes the database. */
 export type Access = 'read' | 'write';
 
 /** The configuration of one command, and its lazily opened connection. */

@@ -5,7 +5,6 @@ import { createInterface } from 'node:readline/promises';
 export interface Terminal {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
-  /** Whether the CLI can prompt for confirmation. */
   readonly isInteractive: boolean;
   /** Whether standard error is a TTY. */
   readonly showsProgress: boolean;
@@ -15,7 +14,6 @@ export interface Terminal {
   log(text: string): void;
   /** Overwrites the progress line; an empty text clears it. */
   showProgress(text: string): void;
-  /** True for yes. */
   ask(question: string): Promise<boolean>;
 }
 

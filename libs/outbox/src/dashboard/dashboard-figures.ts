@@ -17,7 +17,7 @@ export interface DestinationFigures {
   readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
   readonly pending: number;
-  /** Of `pending`: tried before. */
+  /** The number of pending deliveries that have already been attempted. */
   readonly retrying: number;
   readonly processing: number;
   readonly expiredLeases: number;
@@ -30,7 +30,6 @@ export interface DestinationFigures {
   readonly pause: DestinationState['pause'];
 }
 
-/** Combines the state, backlog and health of each destination. */
 export class DashboardFigures {
   constructor(
     private readonly services: Pick<DashboardServices, 'destinations' | 'backlog' | 'health'>,
@@ -46,7 +45,7 @@ export class DashboardFigures {
     return (await this.readWithDatabase(options)).destinations;
   }
 
-  /** The same, with the `database` problem of the health check. */
+  /** Like `read`, and includes the `database` problem of the health check. */
   async readWithDatabase(
     options: { readonly maxAgeMs?: number } = {},
   ): Promise<{ destinations: readonly DestinationFigures[]; database: string | undefined }> {
@@ -92,7 +91,6 @@ export class DashboardFigures {
 
 type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
 
-/** The label of a destination's card. */
 function statusOf(health: DestinationHealth | undefined): DestinationStatus {
   if (health === undefined || health.status === 'up') return 'healthy';
   return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';

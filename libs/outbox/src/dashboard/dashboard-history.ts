@@ -12,7 +12,6 @@ const KEPT_MS = 3_600_000;
 /** A sample may reuse the count that an open page has just requested. */
 const MAX_CACHE_AGE_MS = 1000;
 
-/** The chart values of all destinations at one time. */
 export interface Sample {
   readonly atMs: number;
   /** By destination: deliveries a second since the sample before (null when unknown), and the age of the oldest in ms. */

@@ -71,7 +71,6 @@ const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
   stalledAfterMs: true,
 };
 
-/** Options with every default applied. */
 export interface ResolvedDashboardOptions {
   readonly path: string;
   readonly operator: ((request: unknown) => string) | undefined;
@@ -81,7 +80,6 @@ export interface ResolvedDashboardOptions {
   readonly stalledAfterMs: number;
 }
 
-/** @throws ConfigurationError for a missing guard or an invalid option. */
 export function resolveDashboardOptions(options: OutboxDashboardOptions): ResolvedDashboardOptions {
   warnAboutUnknownOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
   refuseWithoutGuard(options);

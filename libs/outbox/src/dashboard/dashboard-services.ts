@@ -12,7 +12,7 @@ export interface DashboardServices extends OutboxOperations {
         readonly dedupeWindowMs: number | undefined;
       }
     | undefined;
-  /** Of the consumers of this outbox; undefined if unknown. */
+  /** The dedupe window of this outbox's consumers; undefined if unknown. */
   readonly dedupeWindowMs: number | undefined;
 }
 

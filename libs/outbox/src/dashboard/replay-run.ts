@@ -4,7 +4,6 @@ import { describeError } from '../core/support/errors/describe-error.js';
 import { runDetached } from '../core/support/runtime/detached.js';
 import type { ReplayFilter, ReplayService } from '../operations/replay/replay.service.js';
 
-/** The progress of a replay that was started from the dashboard. */
 interface ReplayProgress {
   readonly by: string;
   readonly reason: string;

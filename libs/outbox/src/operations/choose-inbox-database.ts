@@ -25,7 +25,6 @@ import {
   sqliteProcessedEventRetention,
 } from './retention/inbox-retention.service.js';
 
-/** The inbox on the database of one DataSource. */
 export interface InboxDatabase {
   readonly store: InboxStore;
   readonly component: SchemaComponent;

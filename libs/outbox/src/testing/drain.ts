@@ -9,7 +9,6 @@ import type { UnfinishedDelivery } from './test-store.js';
 
 /** The pause after a round that claimed nothing, as happens while a destination is unreachable. */
 const ROUND_WAIT_MS = 20;
-/** Most deliveries that a message lists. */
 const SHOWN_DELIVERIES = 20;
 
 /** The retry handling, timeout and outbox of `drain()`. */

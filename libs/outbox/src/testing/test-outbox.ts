@@ -77,7 +77,6 @@ export interface OutboxChoice {
   readonly dataSource?: InjectionToken<DataSource>;
 }
 
-/** An outbox of an application under test. */
 export interface TestOutbox {
   readonly dataSource: DataSource;
   readonly service: OutboxService;

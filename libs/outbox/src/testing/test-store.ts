@@ -56,7 +56,6 @@ interface EventRow {
   readonly deliver_at?: string;
 }
 
-/** The database access of the test helpers. */
 export class PostgresTestStore {
   constructor(
     private readonly client: SqlClient,

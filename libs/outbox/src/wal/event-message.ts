@@ -3,7 +3,6 @@ import type { OutboxNames } from '../core/database/table-names.js';
 /** The version of the message format. Increase it if older readers could not read the new format. */
 export const MESSAGE_FORMAT = 1;
 
-/** Prefix of the messages in the WAL that are events of this outbox. */
 export function eventPrefixOf(names: OutboxNames): string {
   return `${names.event} event`;
 }

@@ -53,7 +53,6 @@ export interface ResolvedBullmqOptions {
   readonly source: string;
 }
 
-/** @throws ConfigurationError */
 export function resolveBullmqOptions(options: BullmqTransportOptions): ResolvedBullmqOptions {
   warnAboutUnknownOptions('BullmqTransport', options, OPTION_NAMES);
   const { redis, queue, prefix = 'bull', jobOptions = {} } = options;

@@ -56,7 +56,6 @@ const NO_CONNECTION = new Set<unknown>([
   'KafkaJSNoBrokerAvailableError',
 ]);
 
-/** What an error of the producer means for the events that it was given. */
 export function kafkaFailure(error: unknown): PublishOutcome {
   // A client wraps what the application's partitioner or serializer throws.
   const retryControl = causesOf(error).find(isRetryControl);

@@ -44,7 +44,6 @@ export interface ResolvedKafkaOptions {
   readonly source: string;
 }
 
-/** @throws ConfigurationError */
 export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKafkaOptions {
   warnAboutUnknownOptions('KafkaTransport', options, OPTION_NAMES);
   return {

@@ -117,7 +117,7 @@ export class KafkaTransport implements Transport {
 /** The events of one call to the producer. */
 export type KafkaRequest = readonly EncodedEvent<KafkaRecord>[];
 
-/** Below the default limits of brokers and clients, in case only some topics accept more. */
+/** Stays below the default request limits of brokers and clients, because only some topics may accept more. */
 const MAX_REQUEST_BYTES = 1_000_000;
 
 /** Each rejection costs a new producer, so more parts per step are cheaper than bisection. */

@@ -39,7 +39,6 @@ export interface ResolvedNatsOptions {
   readonly source: string;
 }
 
-/** @throws ConfigurationError */
 export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsOptions {
   warnAboutUnknownOptions('NatsTransport', options, OPTION_NAMES);
   return {
@@ -51,7 +50,6 @@ export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsO
   };
 }
 
-/** @throws ConfigurationError */
 export function connector(user: string, nats: NatsTransportOptions['nats']): () => Promise<NatsConnection> {
   if (typeof nats === 'function') return nats;
   // Reconnecting is off, because buffered messages would be sent after their timeout. The dispatcher retries instead.

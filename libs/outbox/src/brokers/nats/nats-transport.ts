@@ -159,7 +159,6 @@ const NOT_WRITABLE = new Set([10002, 10109]);
 /** Overloaded, or unable to store, which includes a full stream. */
 const OUTAGE_STATUSES = new Set([429, 503]);
 
-/** What an error of a publish means for its event. */
 function natsFailure(error: unknown, subject: string): Dead | Retry | Unreachable {
   return withCause(classify(error, subject), error);
 }

@@ -65,7 +65,6 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 /** RabbitMQ's own default. Older versions of amqplib ask for 4,096 bytes, which RabbitMQ 4.1 and later reject. */
 const FRAME_MAX = 131_072;
 
-/** @throws ConfigurationError */
 export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): ResolvedRabbitmqOptions {
   warnAboutUnknownOptions('RabbitmqTransport', options, OPTION_NAMES);
   const { url, exchange = 'outbox', unroutable = 'retry' } = options;

@@ -52,7 +52,6 @@ const STALE_CONNECTION = /\b(READONLY|MASTERDOWN|MOVED|ASK|NOAUTH)\b/;
 const OUTAGE =
   /\b(WRONGPASS|NOPERM|LOADING|CLUSTERDOWN|OOM|MISCONF|NOREPLICAS|BUSY)\b|user executing the script|ACL failure/;
 
-/** Converts the script's reply for one event. */
 export function replyOutcome(reply: string | undefined): PublishOutcome {
   if (reply?.startsWith('+')) return delivered;
   if (reply === 'held') return held;

@@ -47,7 +47,6 @@ export interface ResolvedRedisStreamsOptions {
   readonly source: string;
 }
 
-/** @throws ConfigurationError */
 export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions): ResolvedRedisStreamsOptions {
   warnAboutUnknownOptions('RedisStreamsTransport', options, OPTION_NAMES);
   return {
@@ -61,7 +60,6 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
   };
 }
 
-/** @throws ConfigurationError */
 export function clientFactory(user: string, redis: RedisStreamsTransportOptions['redis']): () => Redis | Cluster {
   if (typeof redis === 'function') return redis;
   if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...WITHOUT_RETRIES });

@@ -1,6 +1,5 @@
 import type { Position } from '../../core/inbox/stale-events.js';
 
-/** One message's place in the queue of its aggregate. */
 export interface Place {
   /** Takes the turn. Returns undefined if it is free now, and otherwise a promise that resolves when it is. */
   takeTurn(): Promise<void> | undefined;

@@ -2,7 +2,7 @@ import { Module } from '@nestjs/common';
 import { SHUTDOWN_MODULES } from '../../core/support/runtime/shutdown.module.js';
 import { ShutdownOrder } from '../../core/support/runtime/shutdown-order.js';
 
-/** The messages that a crash took with it return within this time. */
+/** Brokers redeliver the messages that were in progress during a crash within this time. */
 const REMEMBER_CRASH_MS = 60_000;
 
 /** What the CrashWatches of an application share, across its inboxes. */
@@ -45,7 +45,7 @@ export class CrashGuard {
 
 type Mode = 'shared' | 'exclusive';
 
-/** A holder that is stuck must not stop every other message. */
+/** Limits the wait for the lock, so that a stuck handler does not block every other message. */
 const LONGEST_WAIT_MS = 30_000;
 
 /**

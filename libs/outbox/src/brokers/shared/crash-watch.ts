@@ -10,7 +10,7 @@ import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
 import { contentId } from './parking/failed-messages.js';
 
-/** Marks that a message may leave behind. The first can be a neighbour's fault; the second is its own. */
+/** A crash leaves a mark on a running message. Another message may cause the first crash, but not the second. */
 const MAX_MARKS = 2;
 const MARK_TEXT = 'The handler has started. If this row stays, the process ended before the handler did.';
 

@@ -40,7 +40,7 @@ type CallHandlers<T> = (data: unknown) => Promise<T>;
 export class RetryLoop implements Sender {
   /** One for each handler. */
   readonly messages: readonly InboundMessage[];
-  /** All inboxes of an application shut down together, so that of the first handler stands for the others. */
+  /** The first handler's inbox. Any inbox would do, because they all shut down together. */
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
   private readonly stopping: AbortSignal;
@@ -96,7 +96,6 @@ export class RetryLoop implements Sender {
     return lastCall?.value;
   }
 
-  /** Whether the current round is meant for this handler. */
   isDue(handler: GuardedHandler): boolean {
     return this.messages.some((message) => message.handler === handler && !message.hasReachedInbox);
   }
@@ -144,7 +143,7 @@ export class RetryLoop implements Sender {
     return this.place !== undefined;
   }
 
-  /** Step 1. Resolves with false if no round may begin. Handlers whose retry is not due yet sit the round out. */
+  /** Step 1. Resolves with false if no round may begin. Handlers whose retry is not due yet skip the round. */
   private async waitForRound(): Promise<boolean> {
     const [next] = this.retries.toSorted((one, other) => one.dueAtMs - other.dueAtMs);
     this.isInOutage = next?.reason === 'outage';

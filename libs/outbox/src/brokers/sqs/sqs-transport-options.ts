@@ -40,7 +40,6 @@ export interface ResolvedSqsOptions {
   readonly source: string;
 }
 
-/** @throws ConfigurationError */
 export function resolveSqsOptions(user: string, options: SqsTransportOptions): ResolvedSqsOptions {
   const { queueUrl, sqs = {} } = options;
   if (typeof queueUrl !== 'string' || !URL.canParse(queueUrl)) {

@@ -180,7 +180,7 @@ interface ChunkLimits<T> {
   bytesOf(item: T): number;
 }
 
-/** The items in their order, in as few chunks as the limits allow; an item above the limit of bytes is alone. */
+/** Splits the items into as few chunks as the limits allow, in order. An oversized item gets its own chunk. */
 export function chunksOf<T>(items: readonly T[], { items: maxItems, bytes: maxBytes, bytesOf }: ChunkLimits<T>): T[][] {
   const chunks: T[][] = [];
   let current: T[] = [];
@@ -214,7 +214,6 @@ const INVALID_VALUE = /(^|\.)Invalid(Attribute|Parameter)Value$/;
 /** No connection was made, so nothing can have been sent on it. */
 const NO_CONNECTION = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
-/** What an error of a whole request means for its events. */
 function sqsFailure(error: unknown): Dead | Retry | Unreachable {
   return withCause(classify(error), error);
 }
@@ -240,7 +239,6 @@ function maySucceedIndividually(error: unknown): boolean {
   return error instanceof Error && (INVALID_MESSAGE.test(error.name) || INVALID_VALUE.test(error.name));
 }
 
-/** What the failure of one entry means for its event. */
 function entryFailure({
   Code = 'unknown',
   Message = '',

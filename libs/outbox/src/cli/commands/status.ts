@@ -79,7 +79,7 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
   };
 }
 
-/** The counts of tables that are hidden or missing would mislead. */
+/** Reports only the problem, because counts from hidden or missing tables would be misleading. */
 function databaseProblem(database: string): CommandResult {
   const data = { isWrong: true, status: 'down', destinations: [], database };
   return { data, text: `Events cannot be delivered: ${database}`, hasProblem: true };

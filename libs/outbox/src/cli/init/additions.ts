@@ -23,7 +23,7 @@ export function withImports(additions: readonly Addition[], code: string): strin
   return statements.length === 0 ? code : `${statements.join('\n')}\n\n${code}`;
 }
 
-/** Adds elements to an array, or properties to an object, one a line, behind those that are there. */
+/** Appends elements to an array, or properties to an object, one per line. */
 export function addToList(
   source: SourceText,
   list: ts.ArrayLiteralExpression | ts.ObjectLiteralExpression,

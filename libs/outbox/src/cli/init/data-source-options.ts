@@ -3,7 +3,6 @@ import { descendants, type SourceText } from './source-text.js';
 import type { Sources } from './sources.js';
 import { CannotEdit } from './steps.js';
 
-/** The object literal with the options of a DataSource. */
 export interface DataSourceLiteral {
   readonly source: SourceText;
   readonly options: ts.ObjectLiteralExpression;
@@ -69,7 +68,7 @@ function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourc
     }));
 }
 
-/** `type: 'postgres'`, also with `as const`. Columns and other things have a type too, but not this one. */
+/** Matches `type: 'postgres'`, also with `as const`. Other objects, such as columns, never have this type. */
 function isOfPostgres({ compiler }: SourceText, options: ts.ObjectLiteralExpression): boolean {
   const type = property(options, 'type');
   if (type === undefined || !compiler.isPropertyAssignment(type)) return false;

@@ -2,7 +2,6 @@ import type { Project } from './project.js';
 
 export const EXAMPLE_FOLDER = 'outbox-example';
 
-/** The example's source files by name: an event, a controller that emits it, a listener and their module. */
 export function exampleFiles({ isEsm }: Project): ReadonlyMap<string, string> {
   const extension = isEsm ? '.js' : '';
   return new Map(

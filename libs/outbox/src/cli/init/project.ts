@@ -11,7 +11,6 @@ export interface Project {
   /** Its files are ES modules: relative imports need their extension. */
   readonly isEsm: boolean;
   readonly dependencies: ReadonlySet<string>;
-  /** The command lines of its scripts. */
   readonly scripts: readonly string[];
 }
 
@@ -55,7 +54,6 @@ function parsed(path: string): Manifest {
   }
 }
 
-/** The compiler as a library. */
 export type TypeScript = typeof ts;
 
 /**

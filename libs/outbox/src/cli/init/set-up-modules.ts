@@ -36,7 +36,6 @@ interface ModuleChoices {
   readonly example: Addition | undefined;
 }
 
-/** Imports the modules that are missing. The options of a module that is already imported are never edited. */
 export function setUpModules(project: Project, sources: Sources, { retention, example }: ModuleChoices): Setup {
   const { rootModule, all } = sources;
   const managers = currentManagerOptions(project, all);
@@ -130,7 +129,6 @@ interface RootModule {
   readonly imports: ts.ArrayLiteralExpression | undefined;
 }
 
-/** @throws CannotEdit unless the file has one module with a literal of options. */
 function findRootModule(source: SourceText): RootModule {
   const { compiler, tree, path } = source;
   const modules = tree.statements.filter(compiler.isClassDeclaration).flatMap((statement) => {
@@ -180,7 +178,6 @@ interface CurrentManagerOption extends Addition {
   readonly condition?: string;
 }
 
-/** One option for each transaction library of the project. */
 function currentManagerOptions(project: Project, sources: readonly SourceText[]): CurrentManagerOption[] {
   const options: CurrentManagerOption[] = [];
   if (project.dependencies.has('typeorm-transactional')) {

@@ -53,7 +53,6 @@ export class SourceText {
     return text;
   }
 
-  /** The indentation of the line that contains this position. */
   indentAt(position: number): string {
     const lineStart = this.before.lastIndexOf('\n', position - 1) + 1;
     return /^[ \t]*/.exec(this.before.slice(lineStart))?.[0] ?? '';
@@ -72,7 +71,6 @@ export class SourceText {
   }
 }
 
-/** Replaces a range of the source text. */
 interface Edit {
   readonly from: number;
   readonly to: number;
@@ -154,7 +152,6 @@ function declaredNames({ compiler, tree }: SourceText): string[] {
   });
 }
 
-/** Every node below this one, parents first. */
 export function descendants(node: ts.Node): ts.Node[] {
   return node.getChildren().flatMap((child) => [child, ...descendants(child)]);
 }

@@ -1,6 +1,5 @@
 import { Failure } from '../cli-error.js';
 
-/** One part of the setup, as automatic edits and as manual steps. */
 export interface Setup {
   /** The whole part as steps, for when no file is written. */
   readonly manually: readonly Step[];

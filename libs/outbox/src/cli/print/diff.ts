@@ -18,7 +18,7 @@ export function diff(path: string, before: string | undefined, after: string): s
   return [`${path}${before === undefined ? ' (new)' : ''}`, ...shown].join('\n');
 }
 
-/** By the longest common subsequence of lines; source files are short. */
+/** Uses the longest common subsequence of lines, which is fast enough for source files. */
 function compare(before: readonly string[], after: readonly string[]): Line[] {
   const common = Array.from({ length: before.length + 1 }, () => new Uint16Array(after.length + 1));
   const at = (i: number, j: number): number => common[i]?.[j] ?? 0;

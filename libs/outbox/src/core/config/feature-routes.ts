@@ -10,7 +10,6 @@ import { nameOfToken, outboxToken } from './tokens.js';
 const FEATURE = Symbol('OutboxModule:feature');
 const FEATURE_CHECK = Symbol('OutboxModule:feature-check');
 
-/** Token of the route lists that an outbox collected at startup. */
 export const FEATURE_ROUTES = Symbol('OutboxModule:feature-routes');
 
 export type FeatureRoutes = readonly Omit<OutboxFeatureOptions, 'dataSource'>[];

@@ -298,7 +298,6 @@ export interface ListenerBatchOptions {
   readonly groupBy?: (event: ReceivedEvent) => string | number | undefined;
 }
 
-/** How the listeners of one consumer are called, with every default applied. */
 export interface ListenerForm {
   readonly transaction: boolean;
   readonly batch: (Required<Omit<ListenerBatchOptions, 'groupBy'>> & Pick<ListenerBatchOptions, 'groupBy'>) | undefined;

@@ -34,7 +34,6 @@ export function resolveDatabaseTimeout(given: number | undefined): number | unde
   return given === undefined ? undefined : wholeNumber('databaseTimeoutMs', given, given, 1000, 3_600_000);
 }
 
-/** @throws ConfigurationError if the option is set and is not a function. */
 export function optionalFunction<T>(name: string, value: T): T {
   if (value === undefined || typeof value === 'function') return value;
   throw new ConfigurationError(`"${name}" must be a function.`);

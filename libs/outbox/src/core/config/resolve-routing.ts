@@ -45,7 +45,6 @@ export interface Routing {
   readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
 }
 
-/** Merges the configured destinations and routes with those of features and listeners. */
 export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
   const { features = [], listeners = [], forms } = discovered ?? {};
   const destinations = new Map(
@@ -143,7 +142,6 @@ export interface RouteTable {
   destinationsOf(type: string): readonly string[] | undefined;
   /** All routes of a type if any of them has `when`; otherwise undefined. */
   conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
-  /** Types that are routed to a destination. */
   typesTo(destination: string): readonly string[];
   /** Definitions of the event classes that routes name; types given as text have none. */
   definitionOf(type: string): EventDefinition | undefined;

@@ -10,7 +10,6 @@ export function outboxToken<T>(base: InjectionToken<T>, dataSource: InjectionTok
   return `nestjs-transactional-outbox:${nameOfToken(base)}:${nameOfToken(dataSource)}`;
 }
 
-/** Text for messages: the name of a class, or the token itself. */
 export function nameOfToken(token: InjectionToken): string {
   return typeof token === 'function' ? token.name : String(token);
 }

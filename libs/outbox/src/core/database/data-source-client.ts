@@ -38,7 +38,7 @@ interface PgClient {
 export class ApplicationPool implements SqlClient {
   constructor(private readonly dataSource: DataSource) {}
 
-  /** Rejects also when the DataSource is not initialized (any more). */
+  /** Also rejects if the DataSource is not initialized or has been destroyed. */
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
     return withConnection(this.dataSource, async (runner) => {
       const client: PgClient = await runner.connect();
@@ -50,7 +50,6 @@ export class ApplicationPool implements SqlClient {
 /** The default of pg-pool. */
 const DEFAULT_POOL_SIZE = 10;
 
-/** Most connections that the application's own pool opens. */
 export function applicationPoolSize(options: DataSourceOptions): number {
   const { poolSize, extra } = options as { readonly poolSize?: number; readonly extra?: { readonly max?: number } };
   return extra?.max ?? poolSize ?? DEFAULT_POOL_SIZE;

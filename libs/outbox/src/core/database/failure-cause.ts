@@ -21,12 +21,10 @@ export interface FailureCause {
   readonly oldest: Date;
 }
 
-/** An expression: the pattern of an error. */
 export function patternOf(error: string): string {
   return `left(regexp_replace(coalesce(${error}, ''), '${VARIABLE}', '*', 'g'), ${PATTERN_LENGTH})`;
 }
 
-/** An expression: the cause id of a pattern. */
 export function causeOf(pattern: string): string {
   return `left(encode(sha256(convert_to(${pattern}, 'UTF8')), 'hex'), ${ID_LENGTH})`;
 }

@@ -6,7 +6,6 @@ export const POLL = 1;
 export const WAL = 2;
 export const WAL_ONLY = 3;
 
-/** The name of the relay that a value of the sequence stands for. */
 export function relayOfMode(mode: number): Relay {
   if (mode === WAL_ONLY) return 'wal-only';
   return mode === WAL ? 'wal' : 'poll';

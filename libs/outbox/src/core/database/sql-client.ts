@@ -5,7 +5,7 @@ export interface SqlClient {
 
 export type SqlRow = Readonly<Record<string, unknown>>;
 
-/** A statement that is sent again and again with other values: prepared once per connection, where that is possible. */
+/** A frequently executed statement. It is prepared once per connection where possible. */
 export interface Statement {
   /** Unique among the statements of a client; at most 63 bytes. */
   readonly name: string;

@@ -7,7 +7,7 @@ export interface Statement {
   readonly name: string | undefined;
 }
 
-/** The name follows from the text, because several modules may share a connection, and a name means one text. */
+/** Derives the name from the text, because modules can share a connection, on which each name has only one text. */
 export function statementOf(
   purpose: string,
   text: string,

@@ -20,7 +20,6 @@ export interface OutboxNames {
   readonly relayMode: string;
   /** Events that enter the log when they are due. */
   readonly scheduled: string;
-  /** Dedupe keys of recent emits. */
   readonly dedupe: string;
   /** Sequence of the fencing tokens. */
   readonly token: string;
@@ -31,7 +30,6 @@ export interface OutboxNames {
   index(table: keyof OutboxTableOptions, suffix: string): string;
   /** The unquoted name of a partition of the event log. */
   partition(suffix: string): string;
-  /** Qualified name of a table in the schema. */
   table(name: string): string;
 }
 
@@ -118,7 +116,6 @@ function qualifier(schema: string): (name: string) => string {
   return (name) => `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`;
 }
 
-/** Quotes a text as an SQL string constant. */
 export function literal(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

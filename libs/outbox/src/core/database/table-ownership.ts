@@ -1,7 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors/startup-errors.js';
 
-/** For each DataSource, the tables that a module of this process uses. */
 const owned = new WeakMap<DataSource, Set<string>>();
 
 /**

@@ -16,7 +16,6 @@ export function probeChannel(channel: string): string {
   return `${channel}_probe`;
 }
 
-/** Tells the dispatchers of other processes that these destinations have work. */
 export async function notifyDestinations(
   client: SqlClient,
   channel: string,

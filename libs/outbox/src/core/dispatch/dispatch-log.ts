@@ -79,7 +79,6 @@ export class DispatchLog {
     this.logger.error(logLine('the database rejected an outcome, so the event is sent again after its lease', fields));
   }
 
-  /** Logs when an operator has paused or resumed the destination. */
   notePausedByOperator(isPaused: boolean): void {
     if (isPaused === this.isPausedByOperator) return;
     this.isPausedByOperator = isPaused;

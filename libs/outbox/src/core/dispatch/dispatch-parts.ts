@@ -8,7 +8,6 @@ import type { DispatchLog } from './dispatch-log.js';
 import type { DispatchStore } from './queue/delivery-store.js';
 import type { ReceiverStore } from './retry/receiver-store.js';
 
-/** What the classes that dispatch for one destination share. */
 export interface DispatchParts {
   readonly destination: ResolvedDestination;
   readonly store: DispatchStore;

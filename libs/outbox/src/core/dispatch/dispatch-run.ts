@@ -277,7 +277,6 @@ export class DispatchRun {
   }
 }
 
-/** Whether writing these outcomes can make a delivery claimable. */
 function freesWork({ claim, outcomes, results }: Group): boolean {
   const isOrdered = results.some(({ delivery }) => delivery.orderingKey !== undefined);
   return claim.isProbe || isOrdered || outcomes.delivered.length < results.length;
@@ -287,10 +286,10 @@ function endsIsolation({ results }: Group): boolean {
   return results.some(({ delivery }) => delivery.isIsolated);
 }
 
-/** Longer waits ring early, and the owner sets the alarm again. */
+/** For a longer wait the timer fires early, and the caller sets it again. */
 const LONGEST_ALARM_MS = 60_000;
 
-/** One timer that rings at the earliest time asked for. */
+/** A single timer that fires at the earliest requested time. */
 class Alarm {
   private timer: NodeJS.Timeout | undefined;
   private ringsAt = 0;

@@ -6,7 +6,6 @@ import type { Breakers } from './retry/breakers.js';
 import type { EndpointGate } from './retry/endpoint-gate.js';
 import type { ReceiverMonitor } from './retry/receiver-monitor.js';
 
-/** What the runs of one destination in one process share. */
 export interface RunParts extends DispatchParts {
   readonly connection: TransportConnection;
   readonly planner: ClaimPlanner;

@@ -171,7 +171,6 @@ function matchRoutes(routes: readonly RouteOptions[], event: object, headers: Ev
   return [...new Set(matching.flatMap(({ to }) => to))];
 }
 
-/** The advice in the error message for an event type without a route. */
 export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptions): string {
   const listener = unroutedListeners.find(({ events }) =>
     events.some((event) => requireEventDefinition(event).type === type),

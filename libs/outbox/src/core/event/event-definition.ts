@@ -58,7 +58,7 @@ export function setAggregateIdProperty(prototype: object, property: string | sym
   Reflect.defineMetadata(AGGREGATE_ID, property, prototype);
 }
 
-/** The definition that `@OutboxEvent` gave this very class, or undefined. A subclass needs a decorator of its own. */
+/** The class's own `@OutboxEvent` definition. A subclass does not inherit it. */
 export function findEventDefinition(eventClass: unknown): EventDefinition | undefined {
   // An object's "constructor" property need not be a class.
   if (typeof eventClass !== 'function') return undefined;

@@ -1,6 +1,5 @@
 import type { FieldPath } from './sensitive/sensitive.decorator.js';
 
-/** Injection token of each outbox's EventQueue. */
 export const EVENT_QUEUE = Symbol.for('nestjs-transactional-outbox:event-queue');
 
 /** An event that the inbox has received, for the dispatcher to deliver to one listener. */

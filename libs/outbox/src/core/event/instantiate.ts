@@ -94,7 +94,6 @@ export interface Instantiated {
   complete(): object;
 }
 
-/** Builds the instance that a handler receives for a payload. */
 export function instantiate(eventClass: EventClass, payload: object): Instantiated {
   const executor = new LosslessExecutor();
   const { requiresArguments, create } = blankFactoryOf(eventClass);
@@ -113,7 +112,6 @@ export function instantiate(eventClass: EventClass, payload: object): Instantiat
   return { instance, complete, requiresArguments: requiresArguments || executor.requiresArguments };
 }
 
-/** Creates instances of a class for a payload to be copied into. */
 interface BlankFactory {
   /** False if `new` without arguments works, as class-transformer expects. */
   readonly requiresArguments: boolean;

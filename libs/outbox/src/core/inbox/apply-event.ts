@@ -107,7 +107,6 @@ async function validInstance(definition: EventDefinition, event: ReceivedEvent):
   return complete();
 }
 
-/** Upcasts the payload, and passes it to `convert`. */
 async function convertPayload<T>(
   { eventClass, upcast, type }: EventDefinition,
   event: ReceivedEvent,

@@ -5,7 +5,6 @@ import { logLine } from '../support/runtime/log-line.js';
 /** An outage that no message has confirmed for this long after its retry was due is forgotten. */
 const OUTAGE_EXPIRY_MS = 120_000;
 
-/** The state of one source of messages. */
 export interface ServerState {
   readonly state: 'up' | 'down';
   readonly reason?: string;
@@ -37,7 +36,6 @@ export class ConsumerHealth {
 
   constructor(private readonly stalledAfterMs: number) {}
 
-  /** Includes a server in every later health check. */
   watch(name: string, read: () => ServerState): void {
     this.servers.push({ name, read });
   }

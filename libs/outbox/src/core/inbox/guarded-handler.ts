@@ -7,7 +7,6 @@ import type { InboxShutdown } from './inbox-shutdown.js';
 import type { InboxSource } from './inbox-source.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
-/** The services of one InboxModule that a message needs. */
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;
   readonly service: InboxService;

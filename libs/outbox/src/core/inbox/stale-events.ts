@@ -17,7 +17,6 @@ const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
   unknown: 'may be stale, or its producer was restored',
 };
 
-/** @throws ConfigurationError */
 export function requireStalePolicy(consumer: string, onStale: unknown): void {
   if (onStale === undefined || onStale === 'skip' || onStale === 'park') return;
   throw new ConfigurationError(

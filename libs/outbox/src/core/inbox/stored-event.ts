@@ -48,7 +48,6 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
   return aggregateType === aggregateTypeOf(consumer);
 }
 
-/** The event as it was received. */
 export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
   const stored: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;

@@ -72,12 +72,10 @@ export function checkFilter<Filter extends object>(
   return checked as Filter; // it has the given conditions, each of its type
 }
 
-/** @throws ConfigurationError for an id that no delivery can have. */
 export function checkDeliveryIds(ids: readonly string[] | undefined): void {
   requireForm(ids, ROW_ID, 'not a delivery id; use the number shown in the list');
 }
 
-/** @throws ConfigurationError for an id that no event can have. */
 export function checkEventIds(ids: readonly string[] | undefined): void {
   requireForm(ids, EVENT_ID, 'not an event id; use a UUID');
 }

@@ -124,14 +124,13 @@ export class PostgresScheduledStore {
     return Number((await this.pool.query(pruneDedupeKeysSql(this.names), [BATCH_KEYS])).rows[0]?.pruned);
   }
 
-  /** Closes the connections that `promoteAggregate` opened. */
   async close(): Promise<void> {
     const { waitingPool } = this;
     this.waitingPool = undefined;
     await waitingPool?.close();
   }
 
-  /** Stores taken events by the path of any other emit. */
+  /** Stores the due events through the same code as an emit. */
   private async append(client: SqlClient, rows: readonly SqlRow[]): Promise<Promotion> {
     // The statement names its columns after the fields.
     const events = rows.map((row) => ({ ...row, orderingKey: row.orderingKey ?? undefined }) as StorableEvent);

@@ -27,7 +27,6 @@ export interface InboxMigrationOptions extends InboxSchemaOptions {
   readonly database?: 'postgres' | 'sqlite';
 }
 
-/** @throws ConfigurationError for an invalid schema or table name. */
 export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames {
   return inboxNames(resolveSchema(options.schema), tableOf(options));
 }
@@ -59,7 +58,7 @@ function tableOf({ table }: InboxSchemaOptions): string {
   return identifier('table', table ?? 'processed_events', MAX_TABLE_BYTES);
 }
 
-/** The consuming side's table. A step that was released is never changed; changes come as new steps. */
+/** The inbox's tables. Never change a released step; add a new one. */
 export function inboxComponent(names: InboxNames): SchemaComponent {
   return {
     name: 'inbox',

@@ -41,7 +41,6 @@ where not l.granted and l.locktype <> 'advisory' and l.waitstart < clock_timesta
 
 export type CallerTransaction = 'none' | 'new-tables' | 'empty' | 'has-work';
 
-/** What the transaction that is open on the runner contains. */
 export async function callerTransactionOf(runner: QueryRunner, component: SchemaComponent): Promise<CallerTransaction> {
   if (!runner.isTransactionActive) return 'none';
   const dataSource: DataSource = runner.manager.dataSource ?? runner.manager.connection;

@@ -12,7 +12,6 @@ import type { Queryable } from './schema-component.js';
 
 const REPORT_EVERY_MS = 10_000;
 
-/** Receives a line for the operator. */
 export type MigrationLog = (line: string) => void;
 
 export const warnInNestLog: MigrationLog = (line) => new Logger('OutboxSchema').warn(line);

@@ -10,7 +10,7 @@ import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.
 import { componentKey, type SchemaComponent } from './schema-component.js';
 import { postgresDialect } from './schema-dialect.js';
 
-/** The producing side's tables. A step that was released is never changed; changes come as new steps. */
+/** The outbox's tables. Never change a released step; add a new one. */
 export function outboxComponent(names: OutboxNames): SchemaComponent {
   const tables = resolveTables();
   return {

@@ -47,7 +47,7 @@ set version = excluded.version, compatible_from = excluded.compatible_from, migr
   ];
 }
 
-/** Undoes one step. The version table goes with the last component; the schema stays, other tables may be in it. */
+/** Reverts one step. The last component drops the version table. The schema stays, because it may have other tables. */
 export function stepDown(component: SchemaComponent, step: SchemaStep): readonly string[] {
   const { dialect, versionTable } = component;
   const earlier = component.steps.find(({ version }) => version === step.version - 1);

@@ -6,7 +6,6 @@ export interface SchemaPlace {
   readonly versionTable: string;
 }
 
-/** What differs between databases around the steps of a component; the steps themselves bring their own SQL. */
 export interface SchemaDialect {
   readonly name: 'postgres' | 'sqlite';
   /** Statements that serialize concurrent migrations. They run before each step. */

@@ -51,7 +51,7 @@ export async function ensureSchema(
   if (found.version < needed) throw olderThanLibrary(component, found.version, needed);
 }
 
-/** Brings the tables to the newest version, one transaction a step. Several processes may do it at once. */
+/** Migrates to the latest version, with one transaction per step. Several processes can run it concurrently. */
 export async function migrate(dataSource: DataSource, component: SchemaComponent, log?: MigrationLog): Promise<void> {
   for (const step of await pendingSteps(dataSource, component)) {
     if (component.dialect.name === 'sqlite') {

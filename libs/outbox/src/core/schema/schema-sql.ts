@@ -30,7 +30,6 @@ export function outboxSchemaSql(options: OutboxSchemaOptions & SchemaSqlOptions 
   return componentSql(outboxComponent(names), options);
 }
 
-/** @throws ConfigurationError if `from` is not a schema version. */
 export function componentSql(component: SchemaComponent, { from = 0 }: SchemaSqlOptions = {}): string {
   const latest = latestVersion(component);
   if (!Number.isInteger(from) || from < 0 || from > latest) {

@@ -30,7 +30,7 @@ export class TrackedTransaction {
   holdsRunner = true;
   /** A test wraps code in it that would otherwise open its own transactions. */
   acceptsAnyIsolation = false;
-  /** Tells a commit that failed from a rollback that the owner chose. */
+  /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
   /** A statement to send together with COMMIT. */
   lastStatement: LastStatement | undefined;

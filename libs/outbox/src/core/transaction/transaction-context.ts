@@ -92,7 +92,6 @@ export class TransactionContext {
     return hasTransaction(manager?.queryRunner) && !isOfLeftTransaction(manager) ? manager : undefined;
   }
 
-  /** True for a manager of this DataSource with an active transaction. */
   isActive(manager: EntityManager): boolean {
     return dataSourceOf(manager) === this.dataSource && hasTransaction(manager.queryRunner);
   }

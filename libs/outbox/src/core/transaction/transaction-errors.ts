@@ -20,7 +20,7 @@ export function committedError(what: string): TransactionEndedError {
   );
 }
 
-/** For a statement that finds out by itself that its transaction is over. */
+/** The error for a statement that detects that its transaction has ended. */
 export function endedError(): TransactionEndedError {
   return refusal(
     'the transaction of this work has ended, so nothing was stored. Await the work inside the transaction, or give it its own transaction in outsideTransaction().',

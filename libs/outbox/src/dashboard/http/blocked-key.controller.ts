@@ -6,7 +6,6 @@ import { Replies } from './replies.js';
 
 const LONGEST_LIST = 100;
 
-/** Lists and releases blocked aggregates. */
 export class BlockedKeyController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,

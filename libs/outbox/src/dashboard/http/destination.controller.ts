@@ -3,7 +3,6 @@ import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
-/** Pauses and resumes destinations. */
 export class DestinationController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,

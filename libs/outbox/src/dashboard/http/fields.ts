@@ -18,7 +18,6 @@ export const CHANGE = ['by', 'reason'] as const;
 
 type AnyFilter = DeadLetterFilter & EventFilter & ReplayFilter;
 
-/** Validates and reads the fields of a request body or query string. */
 export class Fields {
   private constructor(private readonly values: Readonly<Record<string, unknown>>) {}
 
@@ -119,7 +118,6 @@ function parsed<Value>(name: string, parse: () => Value): Value {
   }
 }
 
-/** Determines the operator and reason for the audit log. */
 @Injectable()
 export class Operator {
   constructor(@Inject(OPTIONS) private readonly options: ResolvedDashboardOptions) {}

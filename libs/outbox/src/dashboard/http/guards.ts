@@ -41,7 +41,7 @@ export class SameOriginGuard implements CanActivate {
     );
   }
 
-  /** For browsers and connections without Sec-Fetch-Site; a program sends no Origin. */
+  /** The fallback when Sec-Fetch-Site is missing. Clients other than browsers send no Origin. */
   private isAllowedOrigin({ origin, host }: Incoming['headers']): boolean {
     if (origin === undefined) return true;
     if (typeof origin !== 'string' || !URL.canParse(origin)) return false;

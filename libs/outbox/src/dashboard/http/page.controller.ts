@@ -62,7 +62,7 @@ export class PageController {
     this.replies.file(response, file.contentType, file.text);
   }
 
-  /** Relative, because only the browser knows what proxies and prefixes are before the path. */
+  /** Returns a relative path, because proxies can add prefixes that only the browser sees. */
   private folderAsSeenFrom(request: unknown): string {
     const url: unknown = this.host.httpAdapter.getRequestUrl(request);
     const [path = ''] = String(url).split('?');

@@ -6,7 +6,6 @@ import { ReplayRun } from '../replay-run.js';
 import { CHANGE, Fields, Operator } from './fields.js';
 import { Replies } from './replies.js';
 
-/** Sends events again that were delivered. */
 export class ReplayController {
   constructor(
     @Inject(SERVICES) private readonly services: DashboardServices,

@@ -17,7 +17,6 @@ export type Encoding<M> = (
 
 const UNFINISHED: PublishOutcome = { kind: 'retry', error: 'the "encode" function did not finish in time.' };
 
-/** @throws ConfigurationError if `encode` is set and is not a function. */
 export function resolveEncoding<M extends object>(
   transport: string,
   encode: ((event: OutgoingEvent) => unknown) | undefined,

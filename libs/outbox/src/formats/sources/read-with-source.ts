@@ -110,7 +110,7 @@ function valueOr<Value>(read: () => Value, fallback: () => Value): Value {
   }
 }
 
-/** It can be passed on, but any use of it throws. So a source cannot derive a wrong type from a body that is not JSON. */
+/** A value that throws on any use, so that a source cannot derive a wrong type from a body that is not JSON. */
 function unusableValue(): unknown {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();

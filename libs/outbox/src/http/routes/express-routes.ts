@@ -22,7 +22,6 @@ interface Express extends Record<Method, (path: unknown, ...middleware: Middlewa
 
 const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
 
-/** Whether one of Express's body parsers is registered. */
 export function hasBodyParser(adapter: AbstractHttpAdapter): boolean {
   const express = adapter.getInstance<Express>();
   // Express 4 has no router until something is registered.

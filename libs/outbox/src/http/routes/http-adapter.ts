@@ -26,7 +26,6 @@ import { allowAcknowledgement, withholdAcknowledgement } from './acknowledgement
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { HttpSender } from './http-sender.js';
 
-/** Receives events over HTTP, on Express and on Fastify. */
 export class HttpAdapter extends RequestReceiver implements CanActivate {
   private readonly verifier: WebhookVerifier;
   /** By consumer. */

@@ -32,7 +32,6 @@ export function occurrencesOf(request: InboundRequest, name: string): readonly s
   return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
 }
 
-/** Media type without parameters, in lower case. */
 export function mediaTypeOfRequest(request: InboundRequest): string {
   return mediaTypeOf(headerOf(request, 'content-type'));
 }

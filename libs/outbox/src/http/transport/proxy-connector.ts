@@ -13,7 +13,7 @@ import type { HttpTlsOptions } from './client-tls.js';
 export interface ProxyServer {
   readonly url: URL;
   readonly ca: HttpTlsOptions['ca'];
-  /** Unguarded, because a proxy usually has an internal address. */
+  /** Bypasses the SSRF guard, because a proxy usually has an internal address. */
   readonly lookup: LookupFunction | undefined;
 }
 

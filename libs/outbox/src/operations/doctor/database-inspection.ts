@@ -66,7 +66,6 @@ export interface Replication {
     | undefined;
 }
 
-/** Reads the server's settings and statistics, and the state of the tables. */
 export class DatabaseInspection {
   private readonly client: DataSourceClient;
 
@@ -172,7 +171,6 @@ export class DatabaseInspection {
     return { slot, ...row, publication: row.publication && JSON.parse(String(row.publication)) };
   }
 
-  /** Whether connections go through a pooler. */
   async isPooled(): Promise<boolean> {
     return withConnection(this.dataSource, async (runner) => detectPooler(await runner.connect()));
   }

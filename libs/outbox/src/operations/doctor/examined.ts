@@ -52,7 +52,6 @@ export interface ExaminedInbox {
   readonly longestRedeliveryMs: number;
 }
 
-/** The settings of the Debezium connector. */
 export interface ExaminedDebezium {
   readonly replication: ReplicationInspection;
   /** `slot.name` */
@@ -70,7 +69,6 @@ interface OutboxLocation {
 
 export type DebeziumSettings = Omit<ExaminedDebezium, 'replication'>;
 
-/** The outbox, and the inbox where there is one, on the database of a DataSource. */
 export function examinedAt(
   dataSource: DataSource,
   outbox: OutboxLocation | undefined,

@@ -10,7 +10,6 @@ export interface CheckResult {
 }
 
 export interface Finding extends CheckResult {
-  /** Name of the check. */
   readonly check: string;
 }
 

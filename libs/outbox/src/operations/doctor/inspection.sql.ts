@@ -17,11 +17,11 @@ export const READ_CONNECTIONS_SQL = `select current_setting('max_connections')::
   (select count(*)::int from pg_stat_activity
     where datname = current_database() and application_name like '%:outbox-listen') as listening`;
 
-/** Whether what was committed survives a crash of the server. Locks nothing. */
+/** The settings that determine whether commits survive a server crash. Locks nothing. */
 export const READ_DURABILITY_SQL = `select current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
   current_setting('synchronous_commit') as synchronous_commit`;
 
-/** Which of the indexes $1, quoted and qualified, are there and can be used. Locks nothing; a row for each. */
+/** Whether each of the indexes $1 (quoted and qualified) exists and is valid. One row per index; locks nothing. */
 export const READ_INDEXES_SQL = `select wanted.name, i.indexrelid is not null as is_present, coalesce(i.indisvalid and i.indisready, false) as is_usable
 from unnest($1::text[]) as wanted(name)
 left join pg_index i on i.indexrelid = to_regclass(wanted.name)`;

@@ -56,7 +56,7 @@ interface PublicationState {
   readonly hasTable: boolean;
   /** Changes of partitions are published under their own names. */
   readonly hasPartitions: boolean;
-  /** Only rows of which this is true are published. */
+  /** The publication includes only the rows that match this condition. */
   readonly rowFilter: string | undefined;
   /** Columns of the table that are not published. */
   readonly leftOut: readonly string[];
@@ -75,7 +75,6 @@ interface ReplicationRole {
   readonly name: string;
   readonly mayLogIn: boolean;
   readonly mayReplicate: boolean;
-  /** May select from the table. */
   readonly mayRead: boolean;
 }
 

@@ -118,7 +118,6 @@ function columnOf(rows: readonly SqlRow[], column: string): string[] {
   return [...new Set(rows.flatMap((row) => (row[column] === null ? [] : [String(row[column])])))];
 }
 
-/** The events to erase, and the counts of related events for the result. */
 interface Selection {
   readonly ids: string[];
   readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'unattributed'>;

@@ -22,7 +22,6 @@ export interface DestinationBacklog {
   readonly attempts: ReadonlyMap<number, number>;
 }
 
-/** The queue at one moment. */
 export interface Backlog {
   /** The destinations with pending deliveries or dead letters. */
   readonly destinations: readonly DestinationBacklog[];

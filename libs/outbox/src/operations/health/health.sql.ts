@@ -6,10 +6,8 @@ import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
 
-/** Failing endpoints and hosts are counted up to this limit. */
 export const MOST_ENDPOINTS_COUNTED = 1000;
 
-/** Dead letters are counted up to this limit. */
 const MOST_DEAD_COUNTED = 1000;
 /** A failed delivery is rescheduled behind the untried ones, so these are near the front of the queue. */
 const MOST_EXAMINED = 100;

@@ -3,7 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 /** The temporary check constraint that lets the old log be attached as a partition without a scan. */
 export const BOUND_CONSTRAINT = 'outbox_partition_bound';
 
-/** An event whose id is no UUID version 7, if there is one. Reads the log as a whole, and locks nothing. */
+/** Finds an event whose id is not a version 7 UUID. Scans the whole log and locks nothing. */
 export function findOtherIdSql({ event }: OutboxNames): string {
   return `select id::text from ${event} where substring(id::text from 15 for 1) <> '7' limit 1`;
 }

@@ -27,7 +27,7 @@ export interface LogLayout {
   readonly partitions: readonly LogPartition[];
 }
 
-/** @throws ConfigurationError for a log that was partitioned by something else than this library. */
+/** @throws ConfigurationError if another tool has partitioned the log. */
 export async function readLogLayout(client: SqlClient, names: OutboxNames): Promise<LogLayout> {
   const { rows } = await client.query(READ_LOG_LAYOUT_SQL, [names.event]);
   const [first] = rows;
@@ -47,7 +47,6 @@ export async function readLogLayout(client: SqlClient, names: OutboxNames): Prom
   };
 }
 
-/** Whether the partition's range overlaps the day that starts at `startMs`. */
 export function coversDay({ kind, from, to }: LogPartition, startMs: number): boolean {
   if (kind === 'default') return false;
   const begins = from?.getTime() ?? Number.NEGATIVE_INFINITY;
@@ -89,7 +88,6 @@ export async function findLongLockHolder(
   return typeof holder === 'string' ? holder : undefined;
 }
 
-/** Beginning of the day, in ms since 1970. */
 export function startOfDay(ms: number): number {
   return Math.floor(ms / DAY_MS) * DAY_MS;
 }
@@ -100,7 +98,6 @@ export function lowestIdAt(ms: number): string {
   return `${hex.slice(0, 8)}-${hex.slice(8)}-0000-0000-000000000000`;
 }
 
-/** The time with which a UUID begins. */
 function timeOfId(id: string): number {
   return Number.parseInt(id.replaceAll('-', '').slice(0, 12), 16);
 }

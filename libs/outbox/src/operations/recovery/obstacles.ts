@@ -3,7 +3,7 @@ import { describeError } from '../../core/support/errors/describe-error.js';
 import { logLine } from '../../core/support/runtime/log-line.js';
 import type { TableRecovery, TableState, TablesState } from './table-recovery.js';
 
-/** Something that another tool has done to the tables, and that the queue itself does not show. */
+/** A problem that another tool has caused in the tables, and that the queue's counts do not reveal. */
 export interface Obstacle {
   /** `down`: events are not delivered, or not in order. `degraded`: that may be so, or a feature fails. */
   readonly status: 'down' | 'degraded';

@@ -59,7 +59,7 @@ interface StateRow {
   readonly is_read_only: boolean;
 }
 
-/** Finds what other tools have done to the tables, and repairs what a copy without sequences leaves behind. */
+/** Detects damage that other tools have done to the tables, and repairs tables that were copied without sequences. */
 export class TableRecovery {
   private readonly client: SqlClient;
   private readonly turns: Turns;
@@ -100,7 +100,6 @@ export class TableRecovery {
     return Number(rows[0]?.count);
   }
 
-  /** How many queued events have an id that the archive has. */
   async countReusedIds(): Promise<number> {
     const { outbox } = this.set;
     if (outbox === undefined || !isReadable(await this.readCatalog(), outbox.archive)) return 0;

@@ -14,7 +14,6 @@ export interface StateTable {
   readonly dispatcherNeeds?: 'select' | 'update';
 }
 
-/** The tables of an outbox or an inbox. */
 export interface TableSet {
   readonly tables: readonly StateTable[];
   /** Undefined for an inbox, which has no queue. */

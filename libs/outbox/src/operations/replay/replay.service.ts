@@ -46,7 +46,6 @@ export interface ReplayPreview {
   readonly newest: Date;
 }
 
-/** An event that was delivered, to be sent to a destination again. */
 interface ReplayedDelivery {
   readonly eventId: string;
   readonly destination: string;

@@ -56,7 +56,6 @@ export class InboxRetentionService {
   }
 }
 
-/** What one batch removed. */
 interface PrunedInboxBatch {
   readonly records: number;
   /** Counts of failures of messages that were not parked. */

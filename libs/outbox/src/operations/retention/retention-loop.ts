@@ -15,7 +15,6 @@ interface Schedule {
   readonly warnings?: readonly string[];
 }
 
-/** Runs retention periodically, from the start of the application to its shutdown. */
 export class RetentionLoop<Policy extends Schedule> implements OnApplicationBootstrap {
   private readonly recurrence: Recurrence | undefined;
 

@@ -23,7 +23,6 @@ export interface PruneRequest {
   readonly olderThanMs: number;
   /** Most rows removed from each table. */
   readonly batchSize: number;
-  /** Longest wait for a lock. */
   readonly lockTimeoutMs: number;
 }
 

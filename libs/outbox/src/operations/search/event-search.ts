@@ -163,7 +163,7 @@ function canMatch({ state, cause, endpoint }: EventFilter, own: 'scheduled' | 'c
   return (state ?? own) === own && (cause ?? endpoint) === undefined;
 }
 
-/** Of an event that was found twice, the later row stays. Cursors sort as text. */
+/** Keeps the later row of an event that was found twice. Cursors sort as text. */
 function newestFirst(rows: readonly FoundRow[]): FoundRow[] {
   const byId = new Map(rows.map((row) => [row.event.id, row]));
   return [...byId.values()].sort((one, other) => (one.cursor < other.cursor ? 1 : -1));

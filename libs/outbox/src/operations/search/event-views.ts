@@ -1,7 +1,6 @@
 import type { FailureCause } from '../../core/database/failure-cause.js';
 import type { AttemptRecord } from '../dead-letters/dead-letter-store.js';
 
-/** The states that a search accepts. */
 export const EVENT_STATES: readonly (EventState | 'parked')[] = [
   'scheduled',
   'canceled',

@@ -14,7 +14,7 @@ import {
   type StoreUnderTest,
 } from './store-under-test.js';
 
-/** Two aggregates of different lanes, and one more of the lane of the first (their keys are hashes). */
+/** Two aggregates in different lanes, and a third in the first one's lane. The lane depends on a hash of the key. */
 const A = 'a';
 const OTHER_LANE = 'b';
 const SAME_LANE = 'a-22';

@@ -93,7 +93,6 @@ export interface StoreUnderTest {
 
 export const DESTINATION = 'one';
 export const OTHER_DESTINATION = 'two';
-/** The initial time of the store's clock. */
 export const START_MS = Date.UTC(2026, 0, 1);
 
 /** The operator and reason of redrives and discards in the cases. */
@@ -111,12 +110,10 @@ export function claimRequest(overrides: Partial<ClaimRequest> = {}): ClaimReques
   };
 }
 
-/** @throws when nothing was claimed: for tests in which something must be. */
 export async function mustClaim(store: StoreUnderTest, overrides: Partial<ClaimRequest> = {}): Promise<Claim> {
   return claimIn(await store.deliveries.claim(claimRequest(overrides)));
 }
 
-/** @throws when nothing was claimed. */
 export function claimIn(answer: ClaimAnswer): Claim {
   if (answer.kind !== 'claimed') assert.fail(`expected a claim, got ${JSON.stringify(answer)}`);
   return answer.claim;

@@ -14,7 +14,6 @@ const FAULTY_ROUTES: readonly (() => unknown)[] = [
   () => ({}),
 ];
 
-/** One case for each fault that the harness can inject. */
 export function faultCases(under: TransportUnderTest, withTransport: WithTransport): ContractCase[] {
   const { openRouted, duringOutage, withSilenceable } = under;
   return [

@@ -16,7 +16,6 @@ interface DedupeEntry {
   readonly expiresAtMs: number;
 }
 
-/** The event log of a unit test. */
 export class MemoryEventStore implements EventStore, EventErasure {
   events: EmittedEvent[] = [];
   /** By event id. */

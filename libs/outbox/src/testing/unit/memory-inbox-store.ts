@@ -2,7 +2,6 @@ import type { AppliedPosition, PositionKey } from '../../core/inbox/store/applie
 import type { InboxStore, ProcessedEntry, ProcessedEvent } from '../../core/inbox/store/inbox-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
-/** The processed events of a unit test. */
 export class MemoryInboxStore implements InboxStore {
   private readonly records = new Map<string, ProcessedEvent & { readonly aggregateDigest?: string }>();
   private readonly positions = new Map<string, AppliedPosition>();

@@ -1,6 +1,5 @@
 import type { Lsn } from '../lsn.js';
 
-/** The result of one attempt to switch the relay. */
 export type RelayChange =
   /** `queued` counts the deliveries that the switch queued from the event log, because they may not have been read. */
   | {

@@ -33,7 +33,6 @@ export interface ReadPart {
 /** An insert into the event log, as read from the WAL. */
 export interface ReadEvent {
   readonly id: string;
-  /** The transaction that wrote it. */
   readonly xid: string;
   /** As `StorableEvent.orderingKey`. */
   readonly orderingKey: string | undefined;

@@ -50,7 +50,6 @@ select json_build_object(${PROGRESS_FACTS},
   'gone', case when exists (select from held) then array(select i.id::text from input i where i.id not in (select id from found)) end)`;
 }
 
-/** The fields of an event message, as column definitions. */
 const COLUMNS = `id uuid, xid xid8, created_at timestamptz, aggregatetype varchar(255), aggregateid varchar(255), type varchar(255),
     payload jsonb, headers jsonb, version int, ordering_key bigint, payload_bytes int, destinations varchar(100)[]`;
 

@@ -44,7 +44,7 @@ export function queueUnreadEventsSql(names: OutboxNames): string {
 select destination::text, count(*)::int as count from queued group by destination`;
 }
 
-/** Counts everything as read that the snapshot $1 shows, taken at $2. Locks the row of the relay. */
+/** Marks all events that are visible in snapshot $1, taken at $2, as read. Locks the relay's row. */
 export function moveHorizonSql(names: OutboxNames): string {
   return `update ${names.relay} set horizon = $1::pg_snapshot, horizon_at = $2::timestamptz, next_horizon = null, next_horizon_at = null, next_lsn = null`;
 }

@@ -21,7 +21,7 @@ export interface WalReaderEvents {
   readonly onGone: (ids: readonly string[]) => void;
   /** Receives the reason for each skipped message. */
   readonly onSkipped: (problems: readonly string[]) => void;
-  /** The server may forget the WAL up to here. */
+  /** Receives the position up to which the server may discard WAL. */
   readonly onProgress: (position: Lsn) => void;
   /** Called once if a batch cannot be queued. No later batch is queued. */
   readonly onFailed: (error: unknown) => void;
@@ -115,7 +115,7 @@ export class WalReader {
     return monotonicMs() - this.notedAtMs;
   }
 
-  /** Queues what was read by now, and notes the position. Renews the lease in any case. Resolves when that is done, or has failed. */
+  /** Queues the events read so far, records the position and renews the lease. It resolves even if that fails. */
   queue(): Promise<void> {
     const { batch, messages, position, part } = this;
     this.batch = [];
@@ -137,7 +137,7 @@ export class WalReader {
     return this.queueing;
   }
 
-  /** Begins to queue what was read, and waits for the batch before it only. */
+  /** Starts to queue the events read so far, and waits only for the previous batch. */
   private queueBehind(): Promise<void> {
     const before = this.queueing;
     void this.queue();

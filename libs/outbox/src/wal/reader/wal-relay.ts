@@ -219,7 +219,7 @@ class WalReading {
     if (this.failure !== undefined && !(this.failure instanceof FencedOffError)) throw this.failure;
   }
 
-  /** Renews the lease and notes the position while nothing comes, until the reading ends. */
+  /** Renews the lease and records the position while the stream is idle. */
   private async keepLease(): Promise<void> {
     let checkedMsAgo = CHECK_SLOT_EVERY_MS; // check early: the initial switch to wal-only may be pending
     while (!this.ended.signal.aborted) {

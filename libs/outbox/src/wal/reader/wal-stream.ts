@@ -133,7 +133,7 @@ export class WalStream {
     return stream;
   }
 
-  /** The server may forget the WAL up to here. */
+  /** Allows the server to discard WAL up to this position. */
   confirm(lsn: Lsn): void {
     this.confirmed = lsn;
     this.report();
@@ -176,7 +176,7 @@ export class WalStream {
     });
   }
 
-  /** Subtracts the one that the package adds, because a commit that begins exactly at the position has not been read. */
+  /** Subtracts the 1 that the package adds, because a commit that begins exactly at the position has not been read. */
   private report({ requestsReply = false } = {}): void {
     if (this.confirmed > 0n) void this.service.acknowledge(lsnText(this.confirmed - 1n), requestsReply);
   }
@@ -256,7 +256,6 @@ export function onClientError(service: object, listener: (error: unknown) => voi
   });
 }
 
-/** Options of a node-postgres client. */
 export type ClientOptions = Readonly<Record<string, unknown>>;
 
 /** What node-postgres resolves from options, a URL and the environment. `password` and `ssl.key` are not enumerable. */

@@ -7,7 +7,7 @@ import type { RawMessage } from '../../../formats/raw-message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 import type { BrokerAdapter } from '../../shared/nest-servers/broker-adapter.js';
 
-/** A member of each kind of server that provides the bytes of its messages itself: the library's, RabbitMQ's and Kafka's. */
+/** Members that identify the servers which provide raw message bytes: the library's, RabbitMQ's and Kafka's. */
 const OTHER_SERVERS = ['health', 'setupChannel', 'groupId'];
 
 /** The members of `NatsContext`, `RedisContext` and `TcpContext` that are used here. */

@@ -33,7 +33,7 @@ export const kafkaAdapter: BrokerAdapter = {
   },
 };
 
-/** A copy of Nest's class has the same members. */
+/** Checks members instead of using `instanceof`, so that it also recognizes a copy of Nest's class. */
 function isKafkaServer(server: object): server is KafkaServer {
   const members = ['groupId', 'brokers', 'bindEvents', 'handleMessage'];
   return isOfClass(server, 'ServerKafka') || members.every((member) => member in server);

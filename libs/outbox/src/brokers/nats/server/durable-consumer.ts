@@ -15,7 +15,6 @@ import { logLine } from '../../../core/support/runtime/log-line.js';
 import { requireWhole } from '../../../core/support/runtime/whole-number.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 
-/** How long a pull request waits for messages. */
 const PULL_MS = 5000;
 /** Policies whose starting point depends on when the consumer is created. */
 const RELATIVE_POLICIES: readonly DeliverPolicy[] = [

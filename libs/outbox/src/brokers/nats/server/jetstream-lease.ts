@@ -29,7 +29,6 @@ export class JetStreamLease implements ConsumerLease {
     this.prefix = `$OUTBOX.active.${options.stream}`;
   }
 
-  /** Creates the stream of the leases if it is missing. */
   async prepare({ streams }: JetStreamManager): Promise<void> {
     try {
       await streams.info(this.name);

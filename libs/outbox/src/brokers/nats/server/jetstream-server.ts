@@ -22,7 +22,7 @@ import { DurableConsumer } from './durable-consumer.js';
 import { JetStreamLease } from './jetstream-lease.js';
 import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
 
-/** The shortest that the client allows. A gap is closed only between pulls. */
+/** The shortest pull that the client allows. A gap in the sequence can be closed only between pulls. */
 const ACTIVE_PULL_MS = 1000;
 const PULLS_PER_ACK_WAIT = 10;
 

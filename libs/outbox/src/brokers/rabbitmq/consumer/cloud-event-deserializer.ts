@@ -28,7 +28,7 @@ export class CloudEventDeserializer {
   }
 }
 
-/** Pattern of messages that are neither CloudEvents nor packets of a Nest client; have a handler for it to see them. */
+/** The pattern for messages that are neither CloudEvents nor Nest packets. A handler of this pattern receives them. */
 export const UNREADABLE = 'unreadable';
 
 /** The type of a CloudEvent in structured mode. */

@@ -48,7 +48,7 @@ export function attachToGolevelup(creator: ExternalContextCreator, handlers: Inb
   });
 }
 
-/** Keeps a message that comes back during shutdown from spinning. The shutdown waits for it. */
+/** Prevents a tight redelivery loop during shutdown. The shutdown waits for this delay. */
 const HOLD_WHILE_STOPPING_MS = 1000;
 
 /**

@@ -6,7 +6,6 @@ import { Link } from '../../shared/sending/link.js';
 import { closeClient, openClient } from '../redis-client.js';
 import type { ResolvedRedisStreamsServerOptions } from './redis-streams-server-options.js';
 
-/** How long a read waits for new entries. */
 const BLOCK_MS = 1000;
 /** The cursor with which a scan of the pending entries starts and ends. */
 export const SCAN_BOUNDARY = '0-0';

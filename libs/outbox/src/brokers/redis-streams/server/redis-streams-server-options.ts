@@ -50,7 +50,6 @@ export interface ResolvedRedisStreamsServerOptions {
   readonly activeConsumer: boolean;
 }
 
-/** @throws ConfigurationError */
 export function resolveRedisStreamsServerOptions(
   options: RedisStreamsServerOptions,
 ): ResolvedRedisStreamsServerOptions {

@@ -50,7 +50,6 @@ export class ActiveConsumer {
   }
 }
 
-/** @throws ConfigurationError */
 export function wantsActiveConsumer(server: string, option: unknown = false): boolean {
   if (typeof option === 'boolean') return option;
   throw new ConfigurationError(`${server}: "activeConsumer" is ${JSON.stringify(option)}; use true or false.`);

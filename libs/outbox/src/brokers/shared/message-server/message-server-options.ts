@@ -17,7 +17,6 @@ export interface MessageServerLimits extends Required<MessageServerOptions> {
 
 const ONE_DAY = { max: 86_400_000 };
 
-/** @throws ConfigurationError */
 export function resolveLimits(server: string, options: MessageServerOptions, concurrency: number): MessageServerLimits {
   return {
     concurrency: requireWhole(server, 'concurrency', concurrency, { max: 1000 }),

@@ -16,9 +16,8 @@ import { Workload } from './workload.js';
 
 /** The redelivery delay after a handler failed without specifying one. */
 const REDELIVERY_MS = 5000;
-/** Longer, because only a deployment or an operator can resolve it. */
+/** This delay is longer, because only a deployment or an operator can make the message readable. */
 const UNREADABLE_REDELIVERY_MS = 60_000;
-/** How long `close()` waits for running handlers. */
 const CLOSE_TIMEOUT_MS = 30_000;
 /** Leaves time to repeat a renewal that failed. */
 const RENEWALS_PER_TIMEOUT = 3;
@@ -261,7 +260,6 @@ class ServerActivities {
 
   constructor(private readonly logger: LoggerService) {}
 
-  /** Undefined when nothing is failing. */
   get problem(): string | undefined {
     return [...this.problems].map(([activity, error]) => `${activity}: ${error}`).join('; ') || undefined;
   }

@@ -41,7 +41,7 @@ export function isOfClass(server: object, name: string): boolean {
   return prototype !== null && (prototype.constructor.name === name || isOfClass(prototype, name));
 }
 
-/** What the contexts of this library's own servers have in common; a custom server may bring the same. */
+/** The context of the library's servers. A custom server can implement it too. */
 export interface SettlingContext {
   /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
   readonly signal?: AbortSignal;

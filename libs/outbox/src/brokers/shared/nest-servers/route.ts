@@ -88,7 +88,7 @@ async function valuesOfAll(calls: readonly Promise<Values>[]): Promise<Values> {
   return (await Promise.all(calls)).flat();
 }
 
-/** The server gets the error when it subscribes. */
+/** Prevents an unhandled rejection. The server receives the error when it subscribes. */
 function handledLater<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined);
   return promise;

@@ -62,7 +62,6 @@ export interface ParkedGroup extends FailureCause {
   readonly consumer: string;
 }
 
-/** What differs between the databases of an inbox. */
 type Dialect = typeof POSTGRES;
 
 const POSTGRES = {

@@ -37,7 +37,7 @@ const OPTION_NAMES: OptionNames<SqsServerOptions> = {
 };
 
 const MAX_VISIBILITY_SECONDS = 43_200;
-/** Most messages that SQS gives for one request. */
+/** The maximum number of messages that SQS returns for one request. */
 const MAX_BATCH = 10;
 
 /**

@@ -129,7 +129,7 @@ export class ClaimPlanner {
     this.refundedAt = monotonicMs();
   }
 
-  /** These outcomes are about to be written. What they make due can lie before the low-water mark. */
+  /** Call it before outcomes are written: the deliveries that they make due can precede the low-water mark. */
   finalizing(outcomes: Finalization, { hasFollowers }: { readonly hasFollowers: boolean }): void {
     if (hasFollowers || outcomes.released.length > 0) this.lowWater.reset();
   }
@@ -197,7 +197,7 @@ export class ClaimPlanner {
     return this.expectsProbe || (this.isBacklogFailing && monotonicMs() - this.skippedAheadAt >= SKIP_AHEAD_EVERY_MS);
   }
 
-  /** Bad events collect at the front of the queue, so a good one is most likely at its end. */
+  /** Failing events collect at the front of the queue, so a deliverable one is most likely at its end. */
   private skipAhead(): Promise<number | undefined> {
     const { store, destination, log } = this.parts;
     this.skippedAheadAt = monotonicMs();

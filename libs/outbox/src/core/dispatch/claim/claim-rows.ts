@@ -11,7 +11,7 @@ export interface ClaimFacts {
   readonly token?: string;
   readonly nowMs?: number;
   readonly isProbe?: boolean;
-  /** Neither an operator nor the circuit breaker kept the claim out. */
+  /** True unless a pause or an open circuit breaker prevented the claim. */
   readonly admits?: boolean;
   readonly isFailing?: boolean | null;
   readonly isPaused?: boolean;

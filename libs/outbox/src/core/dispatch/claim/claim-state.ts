@@ -104,7 +104,6 @@ export class ClaimState {
     else this.enter('woken');
   }
 
-  /** Ends a wait whose time is over. */
   tick(): void {
     if (this.endsAt <= monotonicMs()) this.enter('woken');
   }

@@ -83,7 +83,6 @@ export class LeaseKeeper {
     return !this.interruption.signal.aborted;
   }
 
-  /** Whether the delivery can still be sent under this lease. */
   covers(delivery: ClaimedDelivery): boolean {
     return this.isHeld() && !this.lost.has(chainOf(delivery));
   }

@@ -5,7 +5,7 @@ const GUARANTEED_BYTES = 1_048_576;
 
 /** Counts the payload bytes of all destinations of one process against one limit. */
 export class MemoryBudget {
-  /** `reserved` is what the claims that are under way may bring. */
+  /** `reserved` is the maximum number of bytes that running claims can return. */
   private readonly total = { held: 0, reserved: 0 };
   private readonly byDestination = new Map<string, { held: number; reserved: number }>();
 

@@ -48,10 +48,8 @@ select id from gone where not is_erased`;
 export const FINALIZE_UNDELIVERED = namedParameters({
   token: 'bigint',
   rescheduledIds: 'bigint[]',
-  /** The Rescheduled objects. */
   rescheduled: 'json',
   deadIds: 'bigint[]',
-  /** The DeadLettered objects. */
   dead: 'json',
   releasedIds: 'bigint[]',
 });

@@ -57,7 +57,7 @@ export class OutcomeWriter {
     return this.unwritten >= this.parts.destination.batchSize;
   }
 
-  /** False while outcomes pile up, which bounds what a crash sends twice. */
+  /** False while too many outcomes are unwritten, which limits the duplicates after a crash. */
   get acceptsClaims(): boolean {
     const { batchSize, batchesInFlight } = this.parts.destination;
     const isBehind =

@@ -24,16 +24,13 @@ export interface CallOutcome {
   readonly isUnclassified: boolean;
 }
 
-/** A delivery with its outcome. */
 export interface Published extends CallOutcome {
   readonly delivery: ClaimedDelivery;
   /** The label of the delivery's endpoint. */
   endpoint?: string;
   /** Set if it was not sent because of its endpoint. Its outcome is then `held`. */
   postponement?: Postponement;
-  /** Set if the call failed. */
   failure?: {
-    /** The key of the receiver at which it failed. */
     readonly receiver: string;
     /** Set if the failure spends no attempt: how long the delivery waits. */
     readonly freeDelayMs: number | undefined;

@@ -5,7 +5,7 @@ import type { Chain, HeldClaim } from '../claim/held-claim.js';
 
 /** The window claims ahead what it expects to start within this time, so that a backlog is taken in large claims. */
 const LOOK_AHEAD_MS = 100;
-/** What could not start within this time goes back to the queue, for other dispatchers. */
+/** Deliveries that cannot start within this time return to the queue for other dispatchers. */
 const LONGEST_WAIT_MS = 1000;
 /** The weight of one call in the moving geometric mean of their durations. */
 const SMOOTHING = 0.1;

@@ -24,7 +24,7 @@ export class TransportConnection {
     private readonly breakers: Breakers,
   ) {}
 
-  /** Callers share one try. Resolves to when the first claim can follow. */
+  /** Concurrent callers share one attempt. The result determines when the first claim starts. */
   open(draining: AbortSignal): Promise<NextClaim> {
     this.opening ??= this.tryToOpen(draining).finally(() => {
       this.opening = undefined;

@@ -197,7 +197,6 @@ export interface DispatchStore {
   findUntried(destination: string): Promise<number | undefined>;
   /** Makes some retries due. Returns the `afterId` for the next ones, or undefined if there are no more. */
   retryEarly(request: EarlyRetries): Promise<string | undefined>;
-  /** Gives time back to the rate limit. */
   refundRate(destination: string, ms: number): Promise<void>;
   /**
    * Resumes deliveries that a claim cannot see: the head of an aggregate that a trigger should have resumed, and up to

@@ -176,7 +176,7 @@ export class PostgresDeliveryStore implements DispatchStore {
     return new Set(result?.rows.flatMap(([destination]) => destination ?? []));
   }
 
-  /** Rejects if a column or a privilege is missing to record a delivery. Each event would be sent again and again. */
+  /** Rejects if a missing column or privilege prevents recording deliveries, which would resend every event forever. */
   private async checkFinalize(): Promise<void> {
     const check = ({ text }: Statement): Promise<unknown> =>
       this.client.query(`explain ${text}`, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));

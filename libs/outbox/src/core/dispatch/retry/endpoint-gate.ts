@@ -17,7 +17,6 @@ export interface Admission {
   readonly endpoint: Endpoint;
   /** The host and the endpoint. */
   readonly visits: readonly Visit[];
-  /** Frees the slot. */
   leave(): void;
 }
 
@@ -173,7 +172,7 @@ export class EndpointGate {
       .catch(() => false);
   }
 
-  /** While the database is unavailable, what has been claimed is sent as to healthy receivers. */
+  /** If the database is unavailable, the receivers are treated as healthy, so claimed deliveries are still sent. */
   private read(wanted: readonly Receiver[]): Promise<States> {
     const { destination, receivers, log } = this.parts;
     if (this.nextRead === undefined) {
@@ -245,7 +244,6 @@ class EndpointSlots {
     for (const wake of this.waiters.splice(0)) wake();
   }
 
-  /** Resolves when the next call ends. */
   nextRelease(): Promise<void> {
     return new Promise((resolve) => this.waiters.push(resolve));
   }

@@ -14,7 +14,6 @@ import { type Failure, failureOf, spendsAttempt } from './retry-rule.js';
 const SHORTEST_OUTAGE_MS = 60_000;
 const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
 
-/** One finished call of the transport. */
 export interface Call {
   readonly claim: Claim;
   /** The destination; then the host and the endpoint, if the event has one. */

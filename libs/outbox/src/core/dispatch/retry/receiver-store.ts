@@ -31,7 +31,6 @@ export interface FailureStreak {
   /** The time since the first of them. */
   readonly failingMs: number;
   readonly failedCount: number;
-  /** Whether its circuit breaker is open. */
   readonly isOpen: boolean;
 }
 
@@ -51,7 +50,6 @@ export interface ReceiverStore extends BreakerStore {
   noteFailure(note: FailureNote): Promise<FailureStreak | undefined>;
   /** Ends the streak and returns it; undefined if there was none. */
   noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined>;
-  /** Returns one state for each key. */
   read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]>;
   /** Leases the due probe of an endpoint or host. Returns false if another call has it. */
   takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean>;
@@ -107,7 +105,6 @@ export function destinationReceiver(name: string): Receiver {
   return { kind: 'destination', key: '', name };
 }
 
-/** The host and the endpoint itself. */
 export function receiversOf({ host, label }: Endpoint): readonly [host: Receiver, endpoint: Receiver] {
   return [
     { kind: 'host', key: `host:${encodeURI(host)}`, name: host },

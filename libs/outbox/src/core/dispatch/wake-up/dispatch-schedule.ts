@@ -14,7 +14,7 @@ interface CronPackage {
 
 export type ScheduleOptions = Pick<ResolvedDispatcher, 'schedule' | 'pollIntervalMs' | 'pollIntervalWithoutWakeUpMs'>;
 
-/** Ticks come after this share of the interval at the earliest. */
+/** Jitter shortens the interval between ticks to no less than this fraction. */
 const SHORTEST_SHARE = 0.75;
 
 /**
@@ -32,7 +32,6 @@ export class DispatchSchedule {
   private poll: ((afterMs: number) => void) | undefined;
 
   constructor(
-    /** Name in the registry. */
     private readonly name: string,
     private readonly options: ScheduleOptions,
     private readonly moduleRef: ModuleRef,
@@ -134,7 +133,6 @@ async function findScheduler(moduleRef: ModuleRef): Promise<Scheduler | undefine
   }
 }
 
-/** Undefined when the optional package is not installed. */
 async function importOptional<T>(name: string): Promise<T | undefined> {
   try {
     return (await import(name)) as T;

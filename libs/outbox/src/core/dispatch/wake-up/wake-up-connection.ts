@@ -66,7 +66,6 @@ export class WakeUpConnection {
     await within(timeoutMs, `the listening connection was not established within ${timeoutMs} ms`, listen(), signal);
   }
 
-  /** Resolves when this probe has come in. */
   arrivalOf(probe: string): Promise<void> {
     return new Promise((arrived) => {
       this.awaited = { probe, arrived };

@@ -9,7 +9,7 @@ import { waitFor, within } from '../../support/runtime/wait.js';
 import { WakeUpConnection } from './wake-up-connection.js';
 
 export interface WakeUpListenerEvents {
-  /** The payload of a notification, or undefined right after (re)connecting: what was missed is unknown. */
+  /** Receives a notification's payload, or undefined after connecting, when notifications may have been missed. */
   readonly onWake: (payload: string | undefined) => void;
   /** Called with true when a notification proves that the connection works, and with false when it has failed. */
   readonly onListening: (isListening: boolean) => void;
@@ -39,7 +39,7 @@ const TIMES: WakeUpListenerTimes = {
   pooledRetryMs: 600_000,
 };
 
-/** The server took a probe from another connection, and the listening one did not get it. */
+/** The listening connection did not receive a probe that another connection sent. */
 class DeafConnectionError extends ConnectionError {
   constructor(
     readonly isPooled: boolean,
@@ -158,7 +158,6 @@ export class WakeUpListener {
     this.events.onListening(isListening);
   }
 
-  /** @returns how long to wait before the next try. */
   private pauseAfter(error: unknown): number {
     const { reconnectBaseMs, reconnectCapMs, pooledRetryMs } = this.times;
     this.setListening(false);

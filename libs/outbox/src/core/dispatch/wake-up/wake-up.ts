@@ -20,7 +20,6 @@ export interface WakeUpParts {
   readonly betweenProcesses: boolean;
 }
 
-/** The running loop of this process. */
 export interface WokenLoop {
   wake(destination: string): void;
   /** Called when notifications from other processes start or stop arriving. Initially they do not arrive. */

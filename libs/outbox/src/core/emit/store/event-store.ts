@@ -34,7 +34,7 @@ export type CancelTarget =
   | { readonly id: string; readonly key?: never }
   | { readonly key: string; readonly id?: never };
 
-/** Announced like a destination after events were scheduled. No destination can have a blank name. */
+/** The wake-up payload for newly scheduled events. It cannot collide, because a destination name is never blank. */
 export const SCHEDULED_WAKE_UP = ' ';
 
 export interface StoredEvents {

@@ -28,7 +28,7 @@ export interface HandlerMethod {
 
 /** A handler of messages, by the metadata of `@EventPattern`, `@MessagePattern` and golevelup's `@RabbitSubscribe`. */
 interface Subscription {
-  /** Id of the transport that it is limited to; undefined when every server brings it messages. */
+  /** The id of the transport that the handler is limited to; undefined if it receives from every server. */
   readonly transportId: unknown;
   /** True for a `@MessagePattern`, whose caller waits for a reply. */
   readonly isRequest: boolean;
@@ -121,7 +121,6 @@ export interface GolevelupHandler {
 /** golevelup's metadata key. It is matched as text, so that the optional package need not be imported. */
 const HANDLER_METADATA = 'Symbol(RABBIT_HANDLER)';
 
-/** Undefined when the method carries none of these decorators. */
 function findGolevelupHandler(method: object): GolevelupHandler | undefined {
   const key: unknown = Reflect.getMetadataKeys(method).find((one) => String(one) === HANDLER_METADATA);
   return key === undefined ? undefined : (Reflect.getMetadata(key, method) as GolevelupHandler);

@@ -99,7 +99,7 @@ export class GlobalEnhancerWatch {
     }
   }
 
-  /** The innermost enhancer is blamed. Returns the error. */
+  /** Attributes the error to the innermost enhancer, and returns the error. */
   private blame(error: unknown, kind: string, enhancer: object, action: string): unknown {
     const key: object = Object(error);
     if (!this.culprits.has(key)) this.culprits.set(key, `${kind} ${enhancer.constructor.name} ${action}`);

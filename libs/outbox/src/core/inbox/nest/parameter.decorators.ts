@@ -12,7 +12,6 @@ const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');
 /** The DecoratedParameters of a method. */
 const DECORATORS = Symbol('nestjs-transactional-outbox:inbox-decorators');
 
-/** A parameter with one of the inbox's decorators. */
 interface DecoratedParameter {
   readonly name: string;
   readonly index: number;

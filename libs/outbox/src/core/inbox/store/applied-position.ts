@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 
-/** One aggregate of one consumer. */
 export interface PositionKey {
   readonly consumer: string;
   readonly aggregate: string;
@@ -28,7 +27,6 @@ export interface Restore {
   readonly beforeMs: number;
 }
 
-/** A row of the sequence table. */
 export interface PositionRow {
   readonly aggregate_digest: Uint8Array;
   readonly sequence: string;

@@ -14,7 +14,6 @@ export interface ProcessedEntry {
   readonly contentDigest: Buffer;
 }
 
-/** The record of an earlier delivery. */
 export interface ProcessedEvent {
   readonly contentDigest: Buffer;
   /** The handler's result, if it was kept. */

@@ -38,7 +38,6 @@ interface ProcessedRow {
 /** The result of recordProcessedEventSql. It includes the earlier record if the statement's snapshot has it. */
 type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
 
-/** Processed events on PostgreSQL, in the transaction of the TypeORM manager that it is given. */
 export class PostgresInboxStore implements InboxStore {
   private readonly recordStatement: Statement;
   private readonly recordAllStatement: Statement;

@@ -20,7 +20,6 @@ type Treatment<Value> = [ObjectsOf<Value>] extends [never]
 /** Every key of an options type. A list of this type does not compile if an option is missing from it. */
 export type OptionNames<Options> = { readonly [Name in keyof Options & string]: Treatment<Options[Name]> };
 
-/** `OptionNames` of any type. */
 interface NameTree {
   readonly [name: string]: true | 'opaque' | NameTree | readonly [NameTree];
 }
@@ -102,7 +101,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-/** An instance of a class can have fields of its own, such as injected services. By name, because Jest has its own `Object`. */
+/** A class instance can have other fields, such as injected services. Compares names, because Jest has its own `Object`. */
 function mayHaveOtherMembers(options: object): boolean {
   return (Object.getPrototypeOf(options)?.constructor?.name ?? 'Object') !== 'Object';
 }

@@ -1,9 +1,9 @@
-/** Milliseconds of a clock that never jumps: for deadlines and durations inside this process. */
+/** A monotonic clock, for deadlines and durations within this process. */
 export function monotonicMs(): number {
   return performance.now();
 }
 
-/** Wall clock of this process. Never used for leases, order or retention: those belong to the database. */
+/** Never use it for leases, ordering or retention, which rely on the database's clock. */
 export function wallClockMs(): number {
   return Date.now();
 }

@@ -22,7 +22,6 @@ export function runIsolated<T>(work: () => T): T {
   return new AsyncResource(RESOURCE_TYPE).runInAsyncScope(work);
 }
 
-/** Returns a function that calls `callback` through `runIsolated`. */
 export function isolated<Args extends unknown[], Result>(
   callback: (...args: Args) => Result,
 ): (...args: Args) => Result {

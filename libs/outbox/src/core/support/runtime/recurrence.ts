@@ -2,7 +2,6 @@ import { runDetached } from './detached.js';
 import type { Random } from './random.js';
 import { waitFor } from './wait.js';
 
-/** The longest delay before the first run. */
 const LONGEST_FIRST_WAIT_MS = 60_000;
 /** Jitter shortens the interval between runs to no less than this fraction. */
 const SHORTEST_SHARE = 0.75;

@@ -10,7 +10,6 @@ export class Signal<T> {
   /** @param onFault receives a listener's error, which must affect neither the caller nor other listeners. */
   constructor(private readonly onFault: (error: unknown) => void) {}
 
-  /** @returns a function that unsubscribes. */
   subscribe(listener: (value: T) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);

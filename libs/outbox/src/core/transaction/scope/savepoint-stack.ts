@@ -59,7 +59,7 @@ export class SavepointStack {
   private readonly stack = [new Savepoint('', this.root, this.root)];
   private readonly losses: { readonly savepoint: Savepoint; readonly cause: unknown }[] = [];
 
-  /** A rollback that removed work which counts as done. */
+  /** A rollback that undid work which had already been reported as successful. */
   get lostWork(): { readonly cause: unknown } | undefined {
     return this.losses.find(({ savepoint }) => savepoint.undone === undefined);
   }

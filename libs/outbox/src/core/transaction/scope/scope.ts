@@ -80,7 +80,6 @@ export class Scope {
     return this.hasOwnSettings || this.parent === undefined ? this.savepoint : this.parent.settingsOwner;
   }
 
-  /** The scope of the whole transaction. */
   get root(): Scope {
     return this.parent?.root ?? this;
   }

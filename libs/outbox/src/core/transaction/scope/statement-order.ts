@@ -6,7 +6,6 @@ import { currentContext, runWith } from '../ambient-context.js';
  */
 export class StatementOrder {
   private readonly running = new Set<Promise<unknown>>();
-  /** How many statements were sent. */
   sent = 0;
   private lastStep: Promise<unknown> | undefined;
 

@@ -4,7 +4,7 @@ import { TransactionEndedError } from '../../support/errors/transaction-errors.j
 import { enclosingEntries } from '../ambient-context.js';
 import { hasHooks, needsHooks, processWide } from '../process-state.js';
 
-/** Returns false to leave the rejection to Node after all. */
+/** Returns false to let Node report the rejection. */
 type Handler = () => boolean;
 
 /** In this mode, Node first raises an unhandled rejection as an uncaught exception. */

@@ -158,7 +158,7 @@ function scopeOf(manager: Manager): Scope | undefined {
   return own ? scopeOn(own) : ambientScope(dataSourceOf(manager));
 }
 
-/** The manager of a transaction is of no use after it. Any other manager goes on without that transaction. */
+/** A transaction's own manager is unusable after the commit. Any other manager continues without the transaction. */
 async function afterCommit(manager: Manager, retry: () => unknown): Promise<unknown> {
   if (manager[OWN_RUNNER]) throw managerCommittedError();
   return retry();

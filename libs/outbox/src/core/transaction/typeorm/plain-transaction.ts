@@ -11,7 +11,7 @@ import { leaveToNode } from '../scope/unhandled-rejections.js';
  */
 export class PlainTransaction {
   state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
-  /** A timer that the callback creates keeps this object, so the manager is let go at the end. */
+  /** Cleared when the transaction ends, because a timer created in the callback would keep the manager in memory. */
   private openManager: EntityManager | undefined;
   private rolledBackManager: WeakRef<EntityManager> | undefined;
   private readonly waiting: (() => void)[] = [];

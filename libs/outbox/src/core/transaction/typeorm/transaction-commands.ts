@@ -1,4 +1,3 @@
-/** An SQL command that ends a transaction or works with a savepoint. */
 export type TransactionCommand =
   | { readonly kind: 'commit' | 'rollback' }
   | { readonly kind: 'savepoint' | 'release' | 'rollback-to'; readonly name: string };
