@@ -2,7 +2,7 @@ import { AggregateId, OutboxEvent, type OutboxModuleOptions } from 'nestjs-trans
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
 import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
-import { ConfigurationError } from '../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../libs/outbox/src/core/support/errors.js';
 import { OrderNoted } from '../support/outbox-app.js';
 
 const transport = new MemoryTransport();

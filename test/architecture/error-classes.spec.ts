@@ -5,7 +5,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import ts from 'typescript';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { lazySource } from '../../libs/outbox/src/core/inbox/discovery/describe-handler.js';
-import { within } from '../../libs/outbox/src/core/support/runtime/wait.js';
+import { within } from '../../libs/outbox/src/core/support/timing.js';
 import { parseTarget } from '../../libs/outbox/src/http/transport/address-policy.js';
 import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/http/transport/index.js';
 import {
@@ -30,8 +30,8 @@ const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMEx
 
 /** Each entry allows one use of a built-in error class, and gives the reason. */
 const ALLOWED: Readonly<Record<string, string>> = {
-  'core/support/errors/outbox-error.ts: extends Error': 'The exported base class, which requires a code.',
-  'core/support/errors/runtime-errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
+  'core/support/errors.ts: extends Error': 'The exported base class, which requires a code.',
+  'core/support/errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
   'cli/cli-error.ts: extends Error': 'The CLI converts it to a message and an exit code.',
   'operations/input/typed-text.ts: extends Error':
     'The CLI converts it to a usage error, and the dashboard to status 400.',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { InboxRefusedError } from '../../libs/outbox/src/core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../../libs/outbox/src/core/support/errors.js';
 import { readMessage } from '../../libs/outbox/src/formats/sources/read-message.js';
 
 const EVENT = { specversion: '1.0', id: 'e1', source: '/orders', type: 'order.placed', data: { amountCents: 1 } };

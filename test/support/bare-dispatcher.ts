@@ -6,7 +6,7 @@ import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-log.js
 import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
 import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
 import type { OnDead } from '../../libs/outbox/src/core/event/event-definition.js';
-import { systemRandom } from '../../libs/outbox/src/core/support/runtime/random.js';
+import { systemRandom } from '../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import { DESTINATION, type QueueStore } from './outbox-queue.js';
 

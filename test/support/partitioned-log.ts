@@ -1,5 +1,4 @@
-import { DataSourceClient } from '../../libs/outbox/src/core/database/data-source-client.js';
-import { Turns } from '../../libs/outbox/src/core/database/turns.js';
+import { DataSourceClient, Turns } from '../../libs/outbox/src/core/database/sql-client.js';
 import { PostgresPartitionStore } from '../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';

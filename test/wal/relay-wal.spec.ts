@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { RetentionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Signal } from '../../libs/outbox/src/core/support/runtime/signal.js';
+import { Signal } from '../../libs/outbox/src/core/support/background.js';
 import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, step } from '../support/outbox-app.js';

@@ -25,8 +25,12 @@ export type { FailureCause } from './core/database/failure-cause.js';
 export type { DispatchSummary } from './core/dispatch/dispatch-summary.js';
 export { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 export type { EmitOptions } from './core/emit/emit-options.js';
-export type { ComputedEmitsEventOptions, EmitsEventOptions } from './core/emit/emits-event.decorator.js';
-export { EmitsEvent, type MappedEvent } from './core/emit/emits-event.decorator.js';
+export {
+  type ComputedEmitsEventOptions,
+  EmitsEvent,
+  type EmitsEventOptions,
+  type MappedEvent,
+} from './core/emit/emits-event.decorator.js';
 export { OutboxService } from './core/emit/outbox.service.js';
 export type { CancelTarget } from './core/emit/store/event-store.js';
 export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
@@ -84,43 +88,34 @@ export { type OutboxSchemaOptions, outboxSchemaSql, type SchemaSqlOptions } from
 export { type MigrationClass, outboxMigrations } from './core/schema/typeorm-migrations.js';
 export { outboxWakeUpTriggerDownSql, outboxWakeUpTriggerSql } from './core/schema/wake-up-trigger.js';
 export {
+  ConfigurationError,
+  ConnectionError,
+  DatabaseUnreachableError,
+  DeliveryError,
+  DestinationUnavailableError,
   EventNotStoredError,
-  InvalidEventError,
-  LimitExceededError,
-  UnroutedEventError,
-  UnserializablePayloadError,
-} from './core/support/errors/event-errors.js';
-export {
+  ForeignDataSourceError,
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
-  type RefusalStatus,
-} from './core/support/errors/inbox-errors.js';
-export { OutboxError, type OutboxErrorDetails } from './core/support/errors/outbox-error.js';
-export {
-  DestinationUnavailableError,
-  NonRetryableError,
-  RetryLaterError,
-} from './core/support/errors/retry-control.js';
-export {
-  ConnectionError,
-  DeliveryError,
-  OutOfRangeError,
-  RelayNotChangedError,
-  UnexpectedStateError,
-  UpkeepPostponedError,
-} from './core/support/errors/runtime-errors.js';
-export {
-  ConfigurationError,
-  DatabaseUnreachableError,
-  SchemaVersionError,
-} from './core/support/errors/startup-errors.js';
-export {
-  ForeignDataSourceError,
+  InvalidEventError,
+  LimitExceededError,
   NoActiveTransactionError,
+  NonRetryableError,
+  OutboxError,
+  type OutboxErrorDetails,
+  OutOfRangeError,
+  type RefusalStatus,
+  RelayNotChangedError,
+  RetryLaterError,
+  SchemaVersionError,
   TransactionEndedError,
   TransactionNotCommittedError,
-} from './core/support/errors/transaction-errors.js';
+  UnexpectedStateError,
+  UnroutedEventError,
+  UnserializablePayloadError,
+  UpkeepPostponedError,
+} from './core/support/errors.js';
 export { outsideTransaction } from './core/transaction/ambient-context.js';
 export type { IsolationLevel } from './core/transaction/owned-transaction.js';
 export type { CurrentManager } from './core/transaction/transaction-context.js';

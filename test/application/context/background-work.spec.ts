@@ -111,7 +111,7 @@ it('TestListeners calls a listener without the context of the test, as the dispa
 });
 
 it('background work has no context even if the library was first imported inside a request', async () => {
-  const runtime = new URL('../../../libs/outbox/build/core/support/runtime/detached.js', import.meta.url);
+  const runtime = new URL('../../../libs/outbox/build/core/support/background.js', import.meta.url);
   const program = `
     import { AsyncLocalStorage } from 'node:async_hooks';
     const requests = new AsyncLocalStorage();

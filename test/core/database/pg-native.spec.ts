@@ -5,7 +5,7 @@ import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
-import { DataSourceClient } from '../../../libs/outbox/src/core/database/data-source-client.js';
+import { DataSourceClient } from '../../../libs/outbox/src/core/database/sql-client.js';
 import { WakeUpConnection } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-connection.js';
 import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';

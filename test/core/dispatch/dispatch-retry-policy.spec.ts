@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fullJitterMs } from '../../../libs/outbox/src/core/support/runtime/random.js';
+import { fullJitterMs } from '../../../libs/outbox/src/core/support/timing.js';
 
 const LOWEST = (): number => 0;
 const HIGHEST = (): number => 1 - Number.EPSILON;

@@ -14,7 +14,7 @@ import {
   isDead,
   toCloudEventMessage,
   toStructuredCloudEvent,
-} from '../../../libs/outbox/src/formats/encoding/cloud-event-message.js';
+} from '../../../libs/outbox/src/formats/cloud-event-message.js';
 import { percentEncode } from '../../../libs/outbox/src/formats/headers.js';
 import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
 import { outgoingEvent } from '../transport/transport-events.js';

@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { logFailure } from '../../../libs/outbox/src/core/inbox/failure.js';
-import { describeError } from '../../../libs/outbox/src/core/support/errors/describe-error.js';
+import { describeError } from '../../../libs/outbox/src/core/support/log-text.js';
 
 function logged(error: Error) {
   const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);

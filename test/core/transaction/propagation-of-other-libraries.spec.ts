@@ -20,7 +20,7 @@ import {
   StorageDriver,
 } from 'typeorm-transactional';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { runDetached } from '../../../libs/outbox/src/core/support/runtime/detached.js';
+import { runDetached } from '../../../libs/outbox/src/core/support/background.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { noted, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';

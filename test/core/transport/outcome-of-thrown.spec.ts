@@ -3,7 +3,7 @@ import {
   DestinationUnavailableError,
   NonRetryableError,
   RetryLaterError,
-} from '../../../libs/outbox/src/core/support/errors/retry-control.js';
+} from '../../../libs/outbox/src/core/support/errors.js';
 import { outcomeOfThrown } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 
 describe('the outcome of a thrown error', () => {

@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors.js';
 import type { OptionType } from './option-types.js';
 import type { PublicApi } from './public-api.js';
 

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP, type LookupFunction, Socket } from 'node:net';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors.js';
 import { AddressPolicy } from '../../../libs/outbox/src/http/transport/address-policy.js';
 import { publishOne } from '../../core/transport/transport-events.js';
 

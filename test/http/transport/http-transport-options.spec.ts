@@ -1,7 +1,7 @@
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { describeError } from '../../../libs/outbox/src/core/support/errors/describe-error.js';
-import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors.js';
+import { describeError } from '../../../libs/outbox/src/core/support/log-text.js';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 

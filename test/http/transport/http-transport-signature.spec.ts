@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { Webhook } from 'standardwebhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../libs/outbox/src/core/support/errors.js';
 import { WebhookSigner } from '../../../libs/outbox/src/http/transport/webhook-signer.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { type RecordedRequest, type RecordingServer, startRecordingServer } from '../../support/recording-server.js';

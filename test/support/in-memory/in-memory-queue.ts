@@ -1,4 +1,4 @@
-import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/delivery-state.js';
+import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/sql-fragments.js';
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
 

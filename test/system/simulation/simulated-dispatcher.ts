@@ -7,7 +7,7 @@ import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/disp
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { OnDead } from '../../../libs/outbox/src/core/event/event-definition.js';
-import type { Random } from '../../../libs/outbox/src/core/support/runtime/random.js';
+import type { Random } from '../../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import type { Trace } from './trace.js';
 import type { Owner, VirtualTime } from './virtual-time.js';

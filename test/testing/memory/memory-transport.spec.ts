@@ -1,6 +1,6 @@
 import { MemoryTransport, MemoryWaitTimedOutError } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
-import { OutboxError } from '../../../libs/outbox/src/core/support/errors/outbox-error.js';
+import { OutboxError } from '../../../libs/outbox/src/core/support/errors.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { eventually } from '../../support/eventually.js';
 

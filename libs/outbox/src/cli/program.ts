@@ -1,8 +1,7 @@
 import { inspect } from 'node:util';
 import { Command, CommanderError } from 'commander';
-import { describeError } from '../core/support/errors/describe-error.js';
-import { OutboxError } from '../core/support/errors/outbox-error.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { ConfigurationError, OutboxError } from '../core/support/errors.js';
+import { describeError } from '../core/support/log-text.js';
 import { addRelay } from '../wal/cli/relay.js';
 import { CliError } from './cli-error.js';
 import type { CommandContext } from './command.js';

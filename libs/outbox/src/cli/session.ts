@@ -1,15 +1,15 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
-import { DataSourceClient } from '../core/database/data-source-client.js';
+import { DataSourceClient } from '../core/database/sql-client.js';
 import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/resolve-inbox-options.js';
 import { outboxComponent } from '../core/schema/outbox-component.js';
 import type { SchemaComponent } from '../core/schema/schema-component.js';
 import { readVersion } from '../core/schema/schema-guard.js';
-import { describeError } from '../core/support/errors/describe-error.js';
-import { Signal } from '../core/support/runtime/signal.js';
+import { Signal } from '../core/support/background.js';
+import { describeError } from '../core/support/log-text.js';
 import { type InboxDatabase, inboxDatabaseOf } from '../operations/choose-inbox-database.js';
 import { DatabaseInspection } from '../operations/doctor/database-inspection.js';
 import { checkSchemaVersion } from '../operations/doctor/schema-checks.js';

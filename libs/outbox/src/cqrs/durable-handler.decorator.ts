@@ -8,7 +8,7 @@ import {
 } from '../core/event/event-definition.js';
 import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
 import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../core/support/errors.js';
 
 const LISTENER = 'handleOutboxEvent';
 

@@ -4,8 +4,7 @@ import type { EntityManager } from 'typeorm';
 import type { EmitOptions } from '../core/emit/emit-options.js';
 import { OutboxService } from '../core/emit/outbox.service.js';
 import { findEventDefinition } from '../core/event/event-definition.js';
-import { InvalidEventError } from '../core/support/errors/event-errors.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { ConfigurationError, InvalidEventError } from '../core/support/errors.js';
 import { busIdOf, isDurable, namedEvents } from './durable-handler.decorator.js';
 
 const SAGA_METADATA = '__saga__';

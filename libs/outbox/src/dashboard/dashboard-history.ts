@@ -1,9 +1,7 @@
 import { Logger, type OnApplicationShutdown } from '@nestjs/common';
-import { describeError } from '../core/support/errors/describe-error.js';
-import { wallClockMs } from '../core/support/runtime/clock.js';
-import { runDetached } from '../core/support/runtime/detached.js';
-import { logLine } from '../core/support/runtime/log-line.js';
-import { waitFor } from '../core/support/runtime/wait.js';
+import { runDetached } from '../core/support/background.js';
+import { describeError, logLine } from '../core/support/log-text.js';
+import { waitFor, wallClockMs } from '../core/support/timing.js';
 import type { DashboardFigures, DestinationFigures } from './dashboard-figures.js';
 
 /** A visible page requests samples every five seconds. */

@@ -1,8 +1,7 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
-import { DAY_MS } from '../core/support/runtime/clock.js';
-import { wholeNumber } from '../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../core/support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../core/support/options.js';
+import { DAY_MS } from '../core/support/timing.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/destination-health.js';
 
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;

@@ -1,7 +1,7 @@
 import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
 import type { ManualChange } from '../core/manual-changes/manual-change.js';
-import { describeError } from '../core/support/errors/describe-error.js';
-import { runDetached } from '../core/support/runtime/detached.js';
+import { runDetached } from '../core/support/background.js';
+import { describeError } from '../core/support/log-text.js';
 import type { ReplayFilter, ReplayService } from '../operations/replay/replay.service.js';
 
 interface ReplayProgress {

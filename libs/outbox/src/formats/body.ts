@@ -7,7 +7,7 @@ import {
   peekJson,
   quoteRoundedNumbers,
 } from '../core/event/exact-json.js';
-import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../core/support/errors.js';
 
 /** @throws InboxRefusedError (400) for invalid UTF-8, because different bodies would decode to the same text. */
 export function decodeBody(bytes: Buffer): string {

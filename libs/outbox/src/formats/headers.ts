@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../core/support/errors.js';
 
 /** Headers as text. Brokers provide them as text or bytes, and Nest parses some into objects. */
 export function headerTexts(headers: Readonly<Record<string, unknown>> | undefined): Record<string, string> {

@@ -5,7 +5,7 @@ import {
   requireCloudEvent,
 } from '../core/event/cloud-event.js';
 import type { ReceivedEvent } from '../core/event/envelope.js';
-import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../core/support/errors.js';
 import { decodeBody, parseBody } from './body.js';
 import { isJson, mediaTypeOf } from './headers.js';
 

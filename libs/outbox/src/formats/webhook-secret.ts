@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../core/support/errors.js';
 
 /** Padding is optional. As in the reference libraries, one last character that completes no byte is ignored. */
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2,3}|[^=])?={0,2}$/;

@@ -1,8 +1,7 @@
 import { createHmac, createPublicKey, timingSafeEqual, verify } from 'node:crypto';
 import { Logger } from '@nestjs/common';
-import { InboxRefusedError } from '../core/support/errors/inbox-errors.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import { wallClockMs } from '../core/support/runtime/clock.js';
+import { ConfigurationError, InboxRefusedError } from '../core/support/errors.js';
+import { wallClockMs } from '../core/support/timing.js';
 import { decodeWebhookSecret } from './webhook-secret.js';
 
 export interface WebhookVerifierOptions {

@@ -1,8 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
-import { DataSourceClient } from '../core/database/data-source-client.js';
 import { withQuestionMarks } from '../core/database/parameters.js';
-import { Turns } from '../core/database/turns.js';
+import { DataSourceClient, Turns } from '../core/database/sql-client.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
 import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';
@@ -13,7 +12,7 @@ import {
   sqliteInbox,
 } from '../core/schema/inbox-schema.js';
 import type { SchemaComponent } from '../core/schema/schema-component.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../core/support/errors.js';
 import { InboxAuditLog } from './audit/inbox-audit-log.js';
 import { MessageErasure } from './erasure/message-erasure.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-health.service.js';

@@ -1,5 +1,5 @@
 import { DEFAULT_DEDUPE_WINDOW_MS } from '../core/inbox/resolve-inbox-options.js';
-import { wallClockMs } from '../core/support/runtime/clock.js';
+import { wallClockMs } from '../core/support/timing.js';
 import { durationInWords } from './doctor/in-words.js';
 
 /** The warning to show before events of these times are sent again, if consumers may no longer recognize one. */

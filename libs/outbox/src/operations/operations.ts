@@ -1,8 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient } from '../core/database/data-source-client.js';
+import { DataSourceClient, Turns } from '../core/database/sql-client.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { Turns } from '../core/database/turns.js';
-import type { Signal } from '../core/support/runtime/signal.js';
+import type { Signal } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
 import { OperationLogService } from './audit/operation-log.service.js';

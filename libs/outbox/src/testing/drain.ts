@@ -1,9 +1,9 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../core/support/errors/unknown-options.js';
-import { waitFor } from '../core/support/runtime/wait.js';
+import { ConfigurationError } from '../core/support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../core/support/options.js';
+import { waitFor } from '../core/support/timing.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 import type { UnfinishedDelivery } from './test-store.js';
 

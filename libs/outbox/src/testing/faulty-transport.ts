@@ -1,5 +1,5 @@
 import { orderingKey } from '../core/event/ordering-key.js';
-import { OutOfRangeError } from '../core/support/errors/runtime-errors.js';
+import { OutOfRangeError } from '../core/support/errors.js';
 import {
   type Dead,
   type Defer,

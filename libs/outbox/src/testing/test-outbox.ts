@@ -1,12 +1,12 @@
 import type { INestApplicationContext, InjectionToken } from '@nestjs/common';
 import { DataSource, type EntityManager } from 'typeorm';
 import { outboxToken } from '../core/config/tokens.js';
-import { DataSourceClient } from '../core/database/data-source-client.js';
+import { DataSourceClient } from '../core/database/sql-client.js';
 import { OUTBOX_NAMES, type OutboxNames } from '../core/database/table-names.js';
 import { OutboxDispatcher } from '../core/dispatch/outbox-dispatcher.js';
 import { OutboxService } from '../core/emit/outbox.service.js';
-import { ConfigurationError } from '../core/support/errors/startup-errors.js';
-import { wholeNumber } from '../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../core/support/errors.js';
+import { wholeNumber } from '../core/support/options.js';
 import { PostgresTestStore } from './test-store.js';
 
 /**

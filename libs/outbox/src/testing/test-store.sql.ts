@@ -1,4 +1,4 @@
-import { DEAD, DONE, PENDING } from '../core/database/delivery-state.js';
+import { DEAD, DONE, PENDING } from '../core/database/sql-fragments.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 
 /**

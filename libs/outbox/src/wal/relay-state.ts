@@ -1,6 +1,6 @@
 import type { Relay } from '../core/config/module-options.js';
-import { relayOfMode } from '../core/database/relay-mode.js';
 import type { SqlClient, SqlRow } from '../core/database/sql-client.js';
+import { relayOfMode } from '../core/database/sql-fragments.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { type Lsn, parseLsn } from './lsn.js';
 import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';

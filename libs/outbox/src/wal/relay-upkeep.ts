@@ -1,9 +1,8 @@
 import type { Logger } from '@nestjs/common';
 import type { ResolvedOptions } from '../core/config/resolved-options.js';
 import { byTheRelay } from '../core/manual-changes/manual-change.js';
-import { describeError } from '../core/support/errors/describe-error.js';
-import { monotonicMs } from '../core/support/runtime/clock.js';
-import { logLine } from '../core/support/runtime/log-line.js';
+import { describeError, logLine } from '../core/support/log-text.js';
+import { monotonicMs } from '../core/support/timing.js';
 import type { PostgresRelayControl } from './control/postgres-relay-control.js';
 import type { RelayChange } from './control/relay-change.js';
 import { lsnText } from './lsn.js';

@@ -1,9 +1,8 @@
 import type { Relay } from '../core/config/module-options.js';
 import { checkChange, type ManualChange } from '../core/manual-changes/manual-change.js';
-import { RelayNotChangedError } from '../core/support/errors/runtime-errors.js';
-import { monotonicMs, wallClockMs } from '../core/support/runtime/clock.js';
-import type { Signal } from '../core/support/runtime/signal.js';
-import { pause } from '../core/support/runtime/wait.js';
+import type { Signal } from '../core/support/background.js';
+import { RelayNotChangedError } from '../core/support/errors.js';
+import { monotonicMs, pause, wallClockMs } from '../core/support/timing.js';
 import type { PostgresRelayControl } from './control/postgres-relay-control.js';
 import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './control/relay-change.js';
 import type { RelayState } from './relay-state.js';

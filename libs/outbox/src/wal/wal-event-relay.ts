@@ -7,7 +7,7 @@ import { type Statement, statementOf } from '../core/database/statement.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
-import type { Signal } from '../core/support/runtime/signal.js';
+import type { Signal } from '../core/support/background.js';
 import { WalRelay } from './reader/wal-relay.js';
 import { insertEventsWithoutSlotSql, sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 

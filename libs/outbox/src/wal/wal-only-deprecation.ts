@@ -1,9 +1,9 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../core/config/resolved-options.js';
-import { DataSourceClient } from '../core/database/data-source-client.js';
+import { DataSourceClient } from '../core/database/sql-client.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { logLine } from '../core/support/runtime/log-line.js';
+import { logLine } from '../core/support/log-text.js';
 import { readRelayMode } from './relay-state.js';
 
 export const WAL_ONLY_DEPRECATION =

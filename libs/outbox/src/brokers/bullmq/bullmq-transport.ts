@@ -1,6 +1,6 @@
 import { type JobsOptions, Queue } from 'bullmq';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted, withDeadline } from '../../core/support/runtime/wait.js';
+import { describeError } from '../../core/support/log-text.js';
+import { untilAborted, withDeadline } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,
@@ -9,9 +9,9 @@ import {
   withCause,
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { isDead, toCloudEventJson } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, toCloudEventJson } from '../../formats/cloud-event-message.js';
+import { encodeBatch } from '../../formats/encode-batch.js';
 import type { CustomValue, PreparedEvent } from '../../formats/encoding/custom-message.js';
-import { encodeBatch } from '../../formats/encoding/encode-batch.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient } from '../redis-streams/redis-client.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';

@@ -1,11 +1,11 @@
 import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { runIsolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { runIsolated } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,
@@ -19,7 +19,7 @@ import {
   type Transport,
   type TransportCapabilities,
 } from '../../core/transport/transport.js';
-import { isDead, toCloudEventJson } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, toCloudEventJson } from '../../formats/cloud-event-message.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';

@@ -1,4 +1,4 @@
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import {
   isRetryControl,
   outcomeOfThrown,

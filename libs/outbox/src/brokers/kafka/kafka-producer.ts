@@ -1,4 +1,4 @@
-import { pause } from '../../core/support/runtime/wait.js';
+import { pause } from '../../core/support/timing.js';
 import { isStaleMetadata } from './kafka-failure.js';
 
 /** The producer methods that the transport uses, in the form that KafkaJS defines. */

@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { groupBy } from '../../core/support/runtime/group-by.js';
+import { groupBy } from '../../core/support/group-by.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import type { Dead } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
-import { isDead, prefixedHeaders, toCloudEventMessage } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, prefixedHeaders, toCloudEventMessage } from '../../formats/cloud-event-message.js';
 import type { KafkaBatch, KafkaMessage } from './kafka-producer.js';
 import type { ResolvedKafkaOptions } from './kafka-transport-options.js';
 

@@ -1,9 +1,9 @@
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { groupBy } from '../../core/support/runtime/group-by.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { groupBy } from '../../core/support/group-by.js';
+import { describeError } from '../../core/support/log-text.js';
+import { untilAborted } from '../../core/support/timing.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encoding/encode-batch.js';
+import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { isAboutTopic, kafkaFailure } from './kafka-failure.js';
 import { bytesOf, type KafkaRecord, toKafkaRecord } from './kafka-record.js';

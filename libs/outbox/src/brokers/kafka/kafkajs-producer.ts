@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { followLeaders, type KafkaProducer, rotateBrokers } from './kafka-producer.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: the error exists only in applications without kafkajs

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
-import { withDeadline } from '../../core/support/runtime/wait.js';
+import { DeliveryError } from '../../core/support/errors.js';
+import { withDeadline } from '../../core/support/timing.js';
 import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';
 import { groupByKey, type KafkaRecord, toTopicMessages } from './kafka-record.js';
 

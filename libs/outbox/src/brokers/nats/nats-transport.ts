@@ -1,7 +1,7 @@
 import { JetStreamApiError, type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { describeError } from '../../core/support/log-text.js';
+import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,
@@ -11,8 +11,8 @@ import {
   withCause,
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { type CloudEventMessage, isDead, toCloudEventMessage } from '../../formats/encoding/cloud-event-message.js';
-import { encodeBatch, isSilent } from '../../formats/encoding/encode-batch.js';
+import { type CloudEventMessage, isDead, toCloudEventMessage } from '../../formats/cloud-event-message.js';
+import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
 import { percentEncode } from '../../formats/headers.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';

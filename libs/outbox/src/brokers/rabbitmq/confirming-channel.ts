@@ -1,5 +1,5 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
-import { resolvesWithin, within } from '../../core/support/runtime/wait.js';
+import { resolvesWithin, within } from '../../core/support/timing.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
 /** Limits the wait for a graceful close. On a dead connection it would last until the heartbeat timeout. */

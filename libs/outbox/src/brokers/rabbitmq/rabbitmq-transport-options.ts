@@ -1,7 +1,6 @@
 import type { Channel, Options, SocketOptions } from 'amqplib';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';

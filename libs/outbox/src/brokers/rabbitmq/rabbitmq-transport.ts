@@ -1,5 +1,5 @@
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { describeError } from '../../core/support/log-text.js';
+import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,
@@ -13,9 +13,9 @@ import {
   isDead,
   prefixedHeaders,
   toCloudEventMessage,
-} from '../../formats/encoding/cloud-event-message.js';
+} from '../../formats/cloud-event-message.js';
+import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
 import { invalidEncoding } from '../../formats/encoding/custom-message.js';
-import { encodeBatch, isSilent } from '../../formats/encoding/encode-batch.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { type Confirmation, ConfirmingChannel } from './confirming-channel.js';
 import {

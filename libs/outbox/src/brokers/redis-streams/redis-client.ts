@@ -1,7 +1,7 @@
 import { type Cluster, type Redis, ReplyError } from 'ioredis';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConnectionError } from '../../core/support/errors/runtime-errors.js';
-import { withDeadline } from '../../core/support/runtime/wait.js';
+import { ConnectionError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { withDeadline } from '../../core/support/timing.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import { unanswered } from '../shared/sending/link.js';
 

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { Cluster, Redis } from 'ioredis';
-import { groupBy } from '../../core/support/runtime/group-by.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { groupBy } from '../../core/support/group-by.js';
+import { untilAborted } from '../../core/support/timing.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import {
@@ -9,9 +9,9 @@ import {
   isDead,
   prefixedHeaders,
   toCloudEventMessage,
-} from '../../formats/encoding/cloud-event-message.js';
+} from '../../formats/cloud-event-message.js';
+import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
 import { invalidEncoding } from '../../formats/encoding/custom-message.js';
-import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encoding/encode-batch.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName } from '../shared/sending/message-names.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';

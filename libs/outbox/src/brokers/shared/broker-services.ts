@@ -1,5 +1,5 @@
 import type { InboxServices } from '../../core/inbox/guarded-handler.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageStore } from './parking/failed-message-store.js';
 import type { FailedMessages } from './parking/failed-messages.js';

@@ -1,6 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SHUTDOWN_MODULES } from '../../core/support/runtime/shutdown.module.js';
-import { ShutdownOrder } from '../../core/support/runtime/shutdown-order.js';
+import { SHUTDOWN_MODULES, ShutdownOrder } from '../../core/support/shutdown.js';
 
 /** Brokers redeliver the messages that were in progress during a crash within this time. */
 const REMEMBER_CRASH_MS = 60_000;

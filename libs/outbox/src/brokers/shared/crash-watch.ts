@@ -1,8 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { NonRetryableError } from '../../core/support/errors/retry-control.js';
-import { logLine } from '../../core/support/runtime/log-line.js';
+import { NonRetryableError } from '../../core/support/errors.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
 import { peekMessage } from '../../formats/sources/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
 import { brokerServicesOf } from './broker-services.js';

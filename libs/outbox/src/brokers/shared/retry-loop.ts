@@ -7,11 +7,10 @@ import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-han
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { positionOf } from '../../core/inbox/stale-events.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
-import { runIsolated } from '../../core/support/runtime/detached.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
+import { runIsolated } from '../../core/support/background.js';
+import { DeliveryError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { withExactNumbers } from '../../formats/body.js';
 import type { RawMessage } from '../../formats/raw-message.js';
 import { peekMessage } from '../../formats/sources/read-message.js';

@@ -1,6 +1,6 @@
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import type { OptionNames } from '../../core/support/errors/unknown-options.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import type { OptionNames } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';

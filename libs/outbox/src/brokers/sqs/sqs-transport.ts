@@ -6,9 +6,9 @@ import {
   type SendMessageBatchRequestEntry,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { describeError } from '../../core/support/log-text.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
+import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,
@@ -18,9 +18,9 @@ import {
   withCause,
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
+import { type EncodedEvent, encodeBatch } from '../../formats/encode-batch.js';
 import { invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
-import { type EncodedEvent, encodeBatch } from '../../formats/encoding/encode-batch.js';
 import { unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import {

@@ -1,7 +1,7 @@
 import { Option } from 'commander';
-import { applicationPoolSize } from '../../core/database/data-source-client.js';
+import { applicationPoolSize } from '../../core/database/sql-client.js';
 import { resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
 import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';

@@ -3,7 +3,7 @@ import type { ParkedMessage, ParkedMessageFilter } from '../../brokers/shared/pa
 import { outboxToken } from '../../core/config/tokens.js';
 import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
 import { withLimit } from '../arguments.js';
 import { CliError, Failure, UsageError } from '../cli-error.js';

@@ -1,5 +1,5 @@
 import { DataSource, type DataSourceOptions } from 'typeorm';
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import { Failure } from '../cli-error.js';
 
 const CONNECT_TIMEOUT_MS = 10_000;

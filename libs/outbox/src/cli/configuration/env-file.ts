@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import dotenv from 'dotenv';
 import type { DataSourceOptions } from 'typeorm';
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import { UsageError } from '../cli-error.js';
 
 type Variables = Readonly<Record<string, string | undefined>>;

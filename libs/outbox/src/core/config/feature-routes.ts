@@ -1,8 +1,8 @@
 import { type DynamicModule, type InjectionToken, Logger } from '@nestjs/common';
 import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { ConfigurationError } from '../support/errors.js';
+import { warnAboutUnknownOptions } from '../support/options.js';
 import type { OutboxFeatureOptions, OutboxModuleOptions } from './module-options.js';
 import { FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';

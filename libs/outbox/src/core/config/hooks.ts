@@ -1,5 +1,5 @@
 import type { EventEnvelope } from '../event/envelope.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { optionalFunction } from './option-checks.js';
 
 /** One attempt to deliver an event to a destination. */

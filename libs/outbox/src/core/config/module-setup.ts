@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type FactoryProvider, type InjectionToken, Logger, type Provider } from '@nestjs/common';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 
 const OPTIONS_ARE_GIVEN = Symbol('nestjs-transactional-outbox:options-are-given');
 

@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { wholeNumber } from '../support/runtime/whole-number.js';
+import { ConfigurationError } from '../support/errors.js';
+import { wholeNumber } from '../support/options.js';
 
 /** The whole-number options of one object. Their names, resolved types and checks all derive from this table. */
 type NumberTable<Name extends string> = Readonly<Record<Name, Readonly<Record<'default' | 'min' | 'max', number>>>>;

@@ -1,5 +1,5 @@
 import type { ConfigurableModuleAsyncOptions } from '@nestjs/common';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import type {
   DestinationOptions,
   DestinationSettings,

@@ -1,6 +1,6 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { DAY_MS } from '../support/runtime/clock.js';
-import { wholeNumber } from '../support/runtime/whole-number.js';
+import { ConfigurationError } from '../support/errors.js';
+import { wholeNumber } from '../support/options.js';
+import { DAY_MS } from '../support/timing.js';
 import type { TransportCapabilities } from '../transport/transport.js';
 import type { DestinationOptions, RateLimitOptions } from './module-options.js';
 import { optionalFunction } from './option-checks.js';

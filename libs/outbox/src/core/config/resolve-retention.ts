@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { DAY_MS, HOUR_MS } from '../support/runtime/clock.js';
+import { ConfigurationError } from '../support/errors.js';
+import { DAY_MS, HOUR_MS } from '../support/timing.js';
 import type { OutboxRetentionOptions } from './module-options.js';
 import { resolveNumbers } from './option-checks.js';
 import type { ResolvedDestination } from './resolve-destination.js';

@@ -1,5 +1,5 @@
 import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/event-definition.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import type {
   DestinationOptions,
   ListenerForm,

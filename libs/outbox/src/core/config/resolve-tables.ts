@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import type { OutboxTableOptions } from './module-options.js';
 
 const MAX_IDENTIFIER_BYTES = 63;

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { wholeNumber } from '../support/runtime/whole-number.js';
+import { ConfigurationError } from '../support/errors.js';
+import { wholeNumber } from '../support/options.js';
 import { resolveHooks } from './hooks.js';
 import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
 import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';

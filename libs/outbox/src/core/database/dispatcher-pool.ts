@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';

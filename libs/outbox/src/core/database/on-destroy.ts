@@ -1,5 +1,5 @@
 import type { DataSource, Driver } from 'typeorm';
-import { ConnectionError } from '../support/errors/runtime-errors.js';
+import { ConnectionError } from '../support/errors.js';
 
 type Close = () => unknown;
 

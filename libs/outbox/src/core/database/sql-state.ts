@@ -1,4 +1,4 @@
-import { DatabaseUnreachableError } from '../support/errors/startup-errors.js';
+import { DatabaseUnreachableError } from '../support/errors.js';
 
 /** SQLSTATE of node-postgres' error, or of the one that TypeORM wrapped. */
 export function sqlStateOf(error: unknown): string | undefined {

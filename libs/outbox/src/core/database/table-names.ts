@@ -74,8 +74,7 @@ export function outboxNames(schema: string, tables: Required<OutboxTableOptions>
   };
 }
 
-export function inboxNames(schema: string, processed: string): InboxNames {
-  const qualified = qualifier(schema);
+export function inboxNames(schema: string, processed: string, qualified = qualifier(schema)): InboxNames {
   return {
     schema: quoteIdentifier(schema),
     processed: qualified(processed),
@@ -89,15 +88,7 @@ export function inboxNames(schema: string, processed: string): InboxNames {
 
 /** SQLite has no schemas: the tables are those of the file. */
 export function sqliteInboxNames(processed: string): InboxNames {
-  return {
-    schema: quoteIdentifier('main'),
-    processed: quoteIdentifier(processed),
-    failed: quoteIdentifier(`${processed}_failed`),
-    sequence: quoteIdentifier(`${processed}_sequence`),
-    audit: quoteIdentifier(`${processed}_operation`),
-    version: quoteIdentifier(VERSION_TABLE),
-    index: (suffix) => quoteIdentifier(`${processed}_${suffix}`),
-  };
+  return inboxNames('main', processed, quoteIdentifier);
 }
 
 /** Every table, view and sequence that has a name here. */

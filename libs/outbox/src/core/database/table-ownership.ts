@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 
 const owned = new WeakMap<DataSource, Set<string>>();
 

@@ -1,7 +1,6 @@
 import type { Logger } from '@nestjs/common';
-import { describeError } from '../support/errors/describe-error.js';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { describeError, logLine } from '../support/log-text.js';
+import { monotonicMs } from '../support/timing.js';
 import type { Claim } from './queue/delivery-store.js';
 import type { Receiver } from './retry/receiver-store.js';
 import type { Failure } from './retry/retry-rule.js';

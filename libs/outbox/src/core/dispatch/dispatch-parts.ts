@@ -1,7 +1,7 @@
 import type { OutboxHooks } from '../config/hooks.js';
 import type { ResolvedDestination } from '../config/resolve-destination.js';
 import type { OnDead } from '../event/event-definition.js';
-import type { Random } from '../support/runtime/random.js';
+import type { Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './dispatch-log.js';

@@ -1,7 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { runIsolated } from '../support/runtime/detached.js';
-import { untilAborted } from '../support/runtime/wait.js';
+import { runIsolated } from '../support/background.js';
+import { monotonicMs, untilAborted } from '../support/timing.js';
 import type { ClaimCapacity, PlannedClaim } from './claim/claim-planner.js';
 import { AT_ONCE, ClaimState, type NextClaim, RESUME } from './claim/claim-state.js';
 import { chainsOf, type HeldClaim, LeaseKeeper } from './claim/held-claim.js';

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { inspect, types } from 'node:util';
 import type { EventHeaders } from '../event/envelope.js';
 import { definitionOf } from '../event/event-definition.js';
-import { describeError } from '../support/errors/describe-error.js';
-import { InvalidEventError, LimitExceededError } from '../support/errors/event-errors.js';
-import type { OptionNames } from '../support/errors/unknown-options.js';
-import { DAY_MS } from '../support/runtime/clock.js';
+import { InvalidEventError, LimitExceededError } from '../support/errors.js';
+import { describeError } from '../support/log-text.js';
+import type { OptionNames } from '../support/options.js';
+import { DAY_MS } from '../support/timing.js';
 import type { CancelTarget, Schedule, StoreOptions } from './store/event-store.js';
 
 /** Headers, due time and dedupe key for the events of one call. */

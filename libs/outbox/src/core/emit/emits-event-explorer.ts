@@ -3,7 +3,7 @@ import type { DiscoveryService } from '@nestjs/core';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { outboxToken } from '../config/tokens.js';
 import { requireEventDefinition } from '../event/event-definition.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { specsOf } from './emits-event.decorator.js';
 import { OutboxService } from './outbox.service.js';
 import { adviseOnRoute } from './prepare-event.js';

@@ -5,9 +5,8 @@ import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
 import type { EventFields } from '../event/outbox-event.decorator.js';
-import { InvalidEventError } from '../support/errors/event-errors.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { ConfigurationError, InvalidEventError } from '../support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './emit-options.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 

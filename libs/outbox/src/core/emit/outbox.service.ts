@@ -10,10 +10,9 @@ import {
   type EventErasure,
   type EventOrigin,
 } from '../manual-changes/event-erasure.js';
-import { InvalidEventError } from '../support/errors/event-errors.js';
-import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
-import { UnknownOptions } from '../support/errors/unknown-options.js';
-import type { Signal } from '../support/runtime/signal.js';
+import type { Signal } from '../support/background.js';
+import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
+import { UnknownOptions } from '../support/options.js';
 import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';

@@ -3,8 +3,8 @@ import type { EventDefinition } from '../event/event-definition.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isPlainObject } from '../event/json-object.js';
 import { findViolations, type Violation } from '../event/violations.js';
-import { InvalidEventError } from '../support/errors/event-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { InvalidEventError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
 import { validateWithSchema } from './validate-with-schema.js';
 
 const REPORTED = new WeakSet<EventDefinition>();

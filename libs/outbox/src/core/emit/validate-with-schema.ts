@@ -3,8 +3,8 @@ import type { EventDefinition } from '../event/event-definition.js';
 import { applySchema, type StandardSchema } from '../event/event-schema.js';
 import { isObject } from '../event/json-object.js';
 import { marksOf } from '../event/sensitive/sensitive.decorator.js';
-import { InvalidEventError } from '../support/errors/event-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { InvalidEventError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
 
 const MOST_LISTED = 10;
 /** The keys of a record can differ in every event. */

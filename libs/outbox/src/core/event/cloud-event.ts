@@ -1,5 +1,5 @@
 import { fullFormats } from 'ajv-formats/dist/formats.js';
-import { InvalidEventError } from '../support/errors/event-errors.js';
+import { InvalidEventError } from '../support/errors.js';
 import { type EventEnvelope, type EventHeaders, type ReceivedEvent, TRACE_HEADERS } from './envelope.js';
 import { peekJson } from './exact-json.js';
 import { isObject } from './json-object.js';

@@ -1,6 +1,5 @@
 import 'reflect-metadata';
-import { InvalidEventError } from '../support/errors/event-errors.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import type { StandardSchema } from './event-schema.js';
 import { copyJson } from './json-object.js';
 

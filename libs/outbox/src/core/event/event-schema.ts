@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { getMetadataStorage } from 'class-validator';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { maskText, sensitiveValues } from './sensitive/mask.js';
 import type { FieldPath } from './sensitive/sensitive.decorator.js';
 

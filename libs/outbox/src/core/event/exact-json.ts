@@ -1,4 +1,4 @@
-import { UnexpectedStateError } from '../support/errors/runtime-errors.js';
+import { UnexpectedStateError } from '../support/errors.js';
 
 /** Twice the depth that emit accepts, and well below what exhausts the stack. */
 const MAX_DEPTH = 1000;

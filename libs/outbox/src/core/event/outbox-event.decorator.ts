@@ -1,5 +1,5 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/errors/unknown-options.js';
+import { ConfigurationError } from '../support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import {
   aggregateIdProperty,
   type EventClass,

@@ -1,4 +1,4 @@
-import { LimitExceededError, UnserializablePayloadError } from '../support/errors/event-errors.js';
+import { LimitExceededError, UnserializablePayloadError } from '../support/errors.js';
 
 /** Deeper values would exhaust the stack of this process, at about 1,300 levels, or that of a consumer. */
 const MAX_DEPTH = 500;

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { logLine } from '../support/log-text.js';
+import { monotonicMs } from '../support/timing.js';
 
 /** An outage that no message has confirmed for this long after its retry was due is forgotten. */
 const OUTAGE_EXPIRY_MS = 120_000;

@@ -5,9 +5,8 @@ import { instantiate } from '../event/instantiate.js';
 import { isObject } from '../event/json-object.js';
 import { maskText, sensitiveValues } from '../event/sensitive/mask.js';
 import { type FieldPath, marksOf, sensitivePaths } from '../event/sensitive/sensitive.decorator.js';
-import { describeError, storableText } from '../support/errors/describe-error.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
+import { describeError, logLine, storableText } from '../support/log-text.js';
 
 /** Why a handler did not process a message. */
 export interface Failure {

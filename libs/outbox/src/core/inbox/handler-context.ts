@@ -1,6 +1,6 @@
 import { runCausedBy } from '../event/causation.js';
 import type { EventHeaders } from '../event/envelope.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import type { InboxMessage } from './inbox-message.js';
 
 /** Restores the application's context from an event. It must call `next`, which runs the handler. */

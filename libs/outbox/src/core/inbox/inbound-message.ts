@@ -1,10 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/event-handlers.js';
-import { describeError } from '../support/errors/describe-error.js';
-import { InboxRefusedError } from '../support/errors/inbox-errors.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { TransactionNotCommittedError } from '../support/errors/transaction-errors.js';
+import { ConfigurationError, InboxRefusedError, TransactionNotCommittedError } from '../support/errors.js';
+import { describeError } from '../support/log-text.js';
 import { rollbackOf } from '../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
 import { type Failure, logFailure, type Retry } from './failure.js';

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import canonicalizeExport from 'canonicalize';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { InboxRefusedError } from '../support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
 
 /** An event for one consumer. */

@@ -1,10 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
-import { describeError } from '../support/errors/describe-error.js';
-import { InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
-import { UnfinishedWork } from '../support/runtime/unfinished-work.js';
-import { waitFor } from '../support/runtime/wait.js';
+import { UnfinishedWork } from '../support/background.js';
+import { InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
+import { describeError, logLine } from '../support/log-text.js';
+import { waitFor } from '../support/timing.js';
 import type { Failure } from './failure.js';
 import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 

@@ -7,14 +7,16 @@ import {
   type ErasureRequest,
   type InboxErasureResult,
 } from '../manual-changes/event-erasure.js';
-import { InboxConflictError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { OutboxError } from '../support/errors/outbox-error.js';
-import { NonRetryableError } from '../support/errors/retry-control.js';
-import { ConnectionError } from '../support/errors/runtime-errors.js';
-import { NoActiveTransactionError } from '../support/errors/transaction-errors.js';
-import { unlessAbandoned } from '../support/runtime/abandonment.js';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { waitFor } from '../support/runtime/wait.js';
+import { unlessAbandoned } from '../support/abandonment.js';
+import {
+  ConnectionError,
+  InboxConflictError,
+  InboxUnavailableError,
+  NoActiveTransactionError,
+  NonRetryableError,
+  OutboxError,
+} from '../support/errors.js';
+import { monotonicMs, waitFor } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { interruptStatement } from '../transaction/connection/backend-probe.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';

@@ -1,6 +1,5 @@
 import { hasErrorCode } from '../database/sql-state.js';
-import { InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { DestinationUnavailableError } from '../support/errors/retry-control.js';
+import { DestinationUnavailableError, InboxUnavailableError } from '../support/errors.js';
 
 /** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */
 export class InboxOutageError extends InboxUnavailableError {

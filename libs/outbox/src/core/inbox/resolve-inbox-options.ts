@@ -2,10 +2,9 @@ import { resolveHooks } from '../config/hooks.js';
 import { namesOf, oneOf, optionalFunction, resolveDatabaseTimeout, resolveNumbers } from '../config/option-checks.js';
 import { PRUNING_NUMBERS } from '../config/resolve-retention.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../schema/inbox-schema.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import type { OptionNames } from '../support/errors/unknown-options.js';
-import { DAY_MS, HOUR_MS } from '../support/runtime/clock.js';
-import { wholeNumber } from '../support/runtime/whole-number.js';
+import { ConfigurationError } from '../support/errors.js';
+import { type OptionNames, wholeNumber } from '../support/options.js';
+import { DAY_MS, HOUR_MS } from '../support/timing.js';
 import type { InboxModuleOptions, InboxRetentionOptions } from './inbox-options.js';
 
 export type ResolvedInboxRetention = Required<InboxRetentionOptions>;

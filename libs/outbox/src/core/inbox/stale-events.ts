@@ -1,11 +1,9 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { InboxRefusedError } from '../support/errors/inbox-errors.js';
-import { NonRetryableError } from '../support/errors/retry-control.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { wallClockMs } from '../support/runtime/clock.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
+import { wallClockMs } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import type { InboxMessage } from './inbox-message.js';
 import type { AppliedPosition } from './store/applied-position.js';

@@ -7,12 +7,15 @@ import { copyJson, isPlainObject } from '../event/json-object.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';
-import { InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { DestinationUnavailableError, RetryLaterError } from '../support/errors/retry-control.js';
-import { DeliveryError } from '../support/errors/runtime-errors.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { abandon } from '../support/runtime/abandonment.js';
-import { runIsolated } from '../support/runtime/detached.js';
+import { abandon } from '../support/abandonment.js';
+import { runIsolated } from '../support/background.js';
+import {
+  ConfigurationError,
+  DeliveryError,
+  DestinationUnavailableError,
+  InboxUnavailableError,
+  RetryLaterError,
+} from '../support/errors.js';
 import { deferUnknownType, InProcessContext, type Listener } from './listener.js';
 
 /** Limits `smallerSizes`, which keeps the entries of events that another process has finished. */

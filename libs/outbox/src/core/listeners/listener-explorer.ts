@@ -9,8 +9,8 @@ import { type FormedListener, groupForms } from '../inbox/discovery/check-listen
 import { findConsumer } from '../inbox/nest/consumer.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { ConfigurationError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {

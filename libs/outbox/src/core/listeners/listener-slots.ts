@@ -1,6 +1,6 @@
 import type { HandlerSlots } from '../event/event-handlers.js';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { runDetached } from '../support/runtime/detached.js';
+import { runDetached } from '../support/background.js';
+import { monotonicMs } from '../support/timing.js';
 
 /** A call that has run this long no longer keeps another consumer from starting. */
 const SLOW_MS = 50;

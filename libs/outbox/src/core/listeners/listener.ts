@@ -13,12 +13,16 @@ import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch } from '../inbox/nest/global-enhancer-watch.js';
 import type { HandlerCall } from '../inbox/nest/handler-caller.js';
 import { ContentionError, DatabaseOutageError } from '../inbox/outage-errors.js';
-import { describeError } from '../support/errors/describe-error.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { DestinationUnavailableError, RetryLaterError } from '../support/errors/retry-control.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { monotonicMs, wallClockMs } from '../support/runtime/clock.js';
-import { logLine } from '../support/runtime/log-line.js';
+import {
+  ConfigurationError,
+  DestinationUnavailableError,
+  InboxConflictError,
+  InboxRefusedError,
+  InboxUnavailableError,
+  RetryLaterError,
+} from '../support/errors.js';
+import { describeError, logLine } from '../support/log-text.js';
+import { monotonicMs, wallClockMs } from '../support/timing.js';
 import { statementActivityOf } from '../transaction/outer-transaction.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */

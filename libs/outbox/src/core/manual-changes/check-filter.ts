@@ -1,5 +1,5 @@
 import { parseTimestamp } from '../event/declared-dates.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { CONDITIONS, ConditionType } from './filters.js';
 
 const ROW_ID = /^\d{1,19}$/;

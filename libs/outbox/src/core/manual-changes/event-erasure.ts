@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { checkFilter } from './check-filter.js';
 import { checkChange, type ManualChange } from './manual-change.js';
 

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 
 const LONGEST_NAME = 200;
 const LONGEST_REASON = 1000;

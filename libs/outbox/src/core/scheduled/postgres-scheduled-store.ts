@@ -6,7 +6,7 @@ import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay } from '../emit/store/event-relay.js';
 import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import type { TransactionClient } from '../transaction/connection/transaction-client.js';
 import {
   lockAggregateSql,

@@ -1,10 +1,8 @@
 import type { Logger } from '@nestjs/common';
-import { describeError } from '../support/errors/describe-error.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { runDetached } from '../support/runtime/detached.js';
-import { logLine } from '../support/runtime/log-line.js';
-import type { Signal } from '../support/runtime/signal.js';
-import { resolvesWithin } from '../support/runtime/wait.js';
+import { runDetached, type Signal } from '../support/background.js';
+import { ConfigurationError } from '../support/errors.js';
+import { describeError, logLine } from '../support/log-text.js';
+import { resolvesWithin } from '../support/timing.js';
 import {
   type BusyAggregate,
   CONCURRENT_WAITS,

@@ -1,4 +1,4 @@
-import { milliseconds } from '../database/sql-time.js';
+import { milliseconds } from '../database/sql-fragments.js';
 import type { OutboxNames } from '../database/table-names.js';
 
 /**

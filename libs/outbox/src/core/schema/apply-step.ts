@@ -1,6 +1,6 @@
 import type { QueryRunner } from 'typeorm';
-import { SchemaVersionError } from '../support/errors/startup-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { SchemaVersionError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
 import { buildConcurrently, unfinishedAmong } from './build-index.js';
 import { lockTablesSql } from './lock-tables.js';
 import { betweenTransactions, callerTransactionOf, markNewTables, retryTransaction } from './migration-transaction.js';

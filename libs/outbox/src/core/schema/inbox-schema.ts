@@ -1,6 +1,6 @@
 import { identifier, resolveSchema } from '../config/resolve-tables.js';
 import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';

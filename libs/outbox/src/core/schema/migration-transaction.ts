@@ -1,6 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { isLockTimeout } from '../database/sql-state.js';
-import { describeError } from '../support/errors/describe-error.js';
+import { describeError } from '../support/log-text.js';
 import { depthOf } from '../transaction/connection/pg-client.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import { changedSettings, type MigrationWait, type Settings, setForTransaction } from './migration-wait.js';

@@ -1,11 +1,8 @@
 import { Logger } from '@nestjs/common';
 import type { QueryRunner } from 'typeorm';
-import { describeError } from '../support/errors/describe-error.js';
-import { SchemaVersionError } from '../support/errors/startup-errors.js';
-import { monotonicMs } from '../support/runtime/clock.js';
-import { logLine } from '../support/runtime/log-line.js';
-import { systemRandom } from '../support/runtime/random.js';
-import { pause } from '../support/runtime/wait.js';
+import { SchemaVersionError } from '../support/errors.js';
+import { describeError, logLine } from '../support/log-text.js';
+import { monotonicMs, pause, systemRandom } from '../support/timing.js';
 import { clientOf } from '../transaction/connection/pg-client.js';
 import { WAIT_LIMIT_MS } from './lock-tables.js';
 import type { Queryable } from './schema-component.js';

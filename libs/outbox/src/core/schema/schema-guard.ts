@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { MigrateMode } from '../config/module-options.js';
-import { DatabaseUnreachableError, SchemaVersionError } from '../support/errors/startup-errors.js';
-import { logLine } from '../support/runtime/log-line.js';
+import { DatabaseUnreachableError, SchemaVersionError } from '../support/errors.js';
+import { logLine } from '../support/log-text.js';
 import { NO_LIMIT } from '../transaction/connection/connection-watchdog.js';
 import { withConnection } from '../transaction/connection/with-connection.js';
 import { runOwnTransaction } from '../transaction/owned-transaction.js';

@@ -1,7 +1,7 @@
 import type { OutboxTableOptions } from '../config/module-options.js';
 import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
 import { literal, type OutboxNames, outboxNames } from '../database/table-names.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import { concurrentBuildSql } from './build-index.js';
 import { lockTablesSql, WAIT_LIMIT_MS } from './lock-tables.js';
 import { outboxComponent } from './outbox-component.js';

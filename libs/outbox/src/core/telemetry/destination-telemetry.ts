@@ -9,7 +9,7 @@ import {
   trace,
 } from '@opentelemetry/api';
 import type { EventEnvelope } from '../event/envelope.js';
-import { monotonicMs } from '../support/runtime/clock.js';
+import { monotonicMs } from '../support/timing.js';
 import {
   ATTRIBUTES,
   DURATION_BUCKETS,

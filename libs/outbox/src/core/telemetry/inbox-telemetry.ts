@@ -11,8 +11,8 @@ import {
   trace,
 } from '@opentelemetry/api';
 import type { EventHeaders } from '../event/envelope.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors/inbox-errors.js';
-import { monotonicMs, wallClockMs } from '../support/runtime/clock.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
+import { monotonicMs, wallClockMs } from '../support/timing.js';
 import {
   ATTRIBUTES,
   DURATION_BUCKETS,

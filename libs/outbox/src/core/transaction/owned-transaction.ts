@@ -1,5 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { ConnectionError } from '../support/errors/runtime-errors.js';
+import { ConnectionError } from '../support/errors.js';
 import { checkOut } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';

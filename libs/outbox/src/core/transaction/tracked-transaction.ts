@@ -1,5 +1,5 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { resolvesWithin } from '../support/runtime/wait.js';
+import { resolvesWithin } from '../support/timing.js';
 import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { databaseTimeoutMs } from './connection/database-timeout.js';

@@ -1,6 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
-import { ForeignDataSourceError, NoActiveTransactionError } from '../support/errors/transaction-errors.js';
+import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../support/errors.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
 import { dataSourceOf } from './connection/pg-client.js';

@@ -1,9 +1,13 @@
 import type { QueryRunner } from 'typeorm';
-import { EventNotStoredError } from '../support/errors/event-errors.js';
-import { OutboxError } from '../support/errors/outbox-error.js';
-import { ConnectionError } from '../support/errors/runtime-errors.js';
-import { ConfigurationError, DatabaseUnreachableError } from '../support/errors/startup-errors.js';
-import { TransactionEndedError, TransactionNotCommittedError } from '../support/errors/transaction-errors.js';
+import {
+  ConfigurationError,
+  ConnectionError,
+  DatabaseUnreachableError,
+  EventNotStoredError,
+  OutboxError,
+  TransactionEndedError,
+  TransactionNotCommittedError,
+} from '../support/errors.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
 import { asRefusal } from './scope/unhandled-rejections.js';

@@ -1,5 +1,5 @@
-import { describeError } from '../support/errors/describe-error.js';
-import { DestinationUnavailableError, NonRetryableError, RetryLaterError } from '../support/errors/retry-control.js';
+import { DestinationUnavailableError, NonRetryableError, RetryLaterError } from '../support/errors.js';
+import { describeError } from '../support/log-text.js';
 
 /** The destination acknowledged the event, or is already in the state that the event asks for. */
 export interface Delivered {

@@ -1,6 +1,6 @@
 import { isUriReference } from '../event/cloud-event.js';
 import type { EventEnvelope } from '../event/envelope.js';
-import { ConfigurationError } from '../support/errors/startup-errors.js';
+import { ConfigurationError } from '../support/errors.js';
 import type { PublishOutcome } from './publish-outcome.js';
 
 /** An event to publish to one destination. */

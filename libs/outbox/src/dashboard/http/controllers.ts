@@ -14,7 +14,7 @@ import {
 import { GUARDS_METADATA, INTERCEPTORS_METADATA, PATH_METADATA, PIPES_METADATA } from '@nestjs/common/constants.js';
 import { catchError, type Observable, throwError } from 'rxjs';
 import { isReadOnly } from '../../core/database/sql-state.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { BlockedKeyController } from './blocked-key.controller.js';
 import { DeadLetterController } from './dead-letter.controller.js';
 import { DestinationController } from './destination.controller.js';

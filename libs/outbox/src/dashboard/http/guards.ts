@@ -6,7 +6,7 @@ import {
   Injectable,
   type Type,
 } from '@nestjs/common';
-import { type PlatformResponse, rewriteStatus } from '../../core/support/runtime/rewrite-status.js';
+import { type PlatformResponse, rewriteStatus } from '../../core/support/rewrite-status.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from '../dashboard-options.js';
 import { OPTIONS } from '../dashboard-services.js';
 import { PageController } from './page.controller.js';

@@ -12,7 +12,7 @@ import {
   Req,
   Res,
 } from '@nestjs/common';
-import { logLine } from '../../core/support/runtime/log-line.js';
+import { logLine } from '../../core/support/log-text.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { CHANGE, Fields, Operator } from './fields.js';

@@ -1,5 +1,5 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import { mergeOperations } from '../../operations/audit/operation-log.service.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
 import { DashboardFigures, readCounts } from '../dashboard-figures.js';

@@ -1,10 +1,10 @@
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { runIsolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { runIsolated } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { untilAborted } from '../../core/support/timing.js';
 import { type Dead, held, type PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
-import { isDead } from './cloud-event-message.js';
-import { encodeBatch } from './encode-batch.js';
+import { isDead } from '../cloud-event-message.js';
+import { encodeBatch } from '../encode-batch.js';
 
 type Outcomes = Promise<readonly PublishOutcome[]>;
 

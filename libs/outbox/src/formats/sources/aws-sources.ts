@@ -3,8 +3,8 @@ import { isEventBridgeEvent, isSnsNotification, snsAttributes } from '../../core
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
 import type { InboxSource, SourceEvent, SourceMessage, SourceOptions } from '../../core/inbox/inbox-source.js';
-import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { InboxRefusedError } from '../../core/support/errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
 import { parseSourceBody } from '../body.js';
 import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';
 

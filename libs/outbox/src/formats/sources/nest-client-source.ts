@@ -1,6 +1,6 @@
 import { isObject, type JsonObject } from '../../core/event/json-object.js';
 import type { InboxSource, SourceOptions } from '../../core/inbox/inbox-source.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';
 import { mapped, SOURCE_OPTION_NAMES } from './source-options.js';
 

@@ -11,10 +11,10 @@ import type { ReceivedEvent } from '../../core/event/envelope.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';
 import { UNTYPED, withDeclaredType } from '../../core/inbox/unreadable-message.js';
-import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../../core/support/errors.js';
 import { MESSAGE_ID_HEADER } from '../amqp-message.js';
 import { decodeBody, parseBody } from '../body.js';
-import { JSON_TYPE } from '../encoding/cloud-event-message.js';
+import { JSON_TYPE } from '../cloud-event-message.js';
 import {
   decodeHeaderValue,
   idInHeader,

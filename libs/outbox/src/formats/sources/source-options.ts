@@ -5,9 +5,8 @@ import type {
   SourceOptions,
   TimestampedSourceOptions,
 } from '../../core/inbox/inbox-source.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import type { OptionNames } from '../../core/support/errors/unknown-options.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { type OptionNames, wholeNumber } from '../../core/support/options.js';
 
 export const SOURCE_OPTION_NAMES: OptionNames<SourceOptions> = { map: true };
 export const SIGNED_OPTION_NAMES: OptionNames<SignedSourceOptions> = { ...SOURCE_OPTION_NAMES, secret: 'opaque' };

@@ -5,7 +5,7 @@ import type {
   SourceMessage,
   TimestampedSourceOptions,
 } from '../../core/inbox/inbox-source.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
 import { requireSingleId } from '../headers.js';
 import { WebhookVerifier } from '../webhook-verifier.js';
 import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from './source-options.js';

@@ -1,7 +1,7 @@
 import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../core/event/json-object.js';
 import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
 import { parseSourceBody } from '../../formats/body.js';
 import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../../formats/sources/source-options.js';
 

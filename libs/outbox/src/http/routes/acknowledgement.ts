@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { type PlatformResponse, rewriteStatus } from '../../core/support/runtime/rewrite-status.js';
+import { type PlatformResponse, rewriteStatus } from '../../core/support/rewrite-status.js';
 
 /** The status that replaces a 2xx status, or `allowed` when the response may report success. */
 const REPLACEMENT_STATUS = new WeakMap<PlatformResponse, number | 'allowed'>();

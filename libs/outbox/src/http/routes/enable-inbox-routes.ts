@@ -3,7 +3,7 @@ import { type AbstractHttpAdapter, MetadataScanner, ModulesContainer } from '@ne
 import { methodOf } from '../../core/inbox/nest/attached-messages.js';
 import { findConsumer } from '../../core/inbox/nest/consumer.decorator.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { expressRoutes } from './express-routes.js';
 import { fastifyRoutes } from './fastify-routes.js';
 

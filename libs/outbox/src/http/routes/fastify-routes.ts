@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { quoteRoundedNumbers } from '../../core/event/exact-json.js';
-import type { PlatformResponse } from '../../core/support/runtime/rewrite-status.js';
+import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { decodeText } from '../../formats/body.js';
 import { isJson } from '../../formats/headers.js';
 import { withholdAcknowledgement } from './acknowledgement.js';

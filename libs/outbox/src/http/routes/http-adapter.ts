@@ -12,8 +12,7 @@ import { MAX_ROUTE_BYTES } from '../../core/inbox/nest/consumer.decorator.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
 import { storeForLater } from '../../core/inbox/stored-event.js';
-import { InboxUnavailableError } from '../../core/support/errors/inbox-errors.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError, InboxUnavailableError } from '../../core/support/errors.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import {
   checkDeferredConstraints,

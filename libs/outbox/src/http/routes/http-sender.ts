@@ -13,10 +13,10 @@ import {
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
-} from '../../core/support/errors/inbox-errors.js';
-import type { OutboxError } from '../../core/support/errors/outbox-error.js';
-import { RetryLaterError } from '../../core/support/errors/retry-control.js';
-import type { PlatformResponse } from '../../core/support/runtime/rewrite-status.js';
+  type OutboxError,
+  RetryLaterError,
+} from '../../core/support/errors.js';
+import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { allowAcknowledgement, noteFailureStatus } from './acknowledgement.js';
 import { headerOf, type InboundRequest } from './inbound-request.js';
 import { type ReadSettings, readRequest } from './read-request.js';

@@ -2,8 +2,8 @@ import { promisify } from 'node:util';
 import zlib from 'node:zlib';
 import { Logger, PayloadTooLargeException } from '@nestjs/common';
 import { InboxOutageError } from '../../core/inbox/outage-errors.js';
-import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
-import { logLine } from '../../core/support/runtime/log-line.js';
+import { InboxRefusedError } from '../../core/support/errors.js';
+import { logLine } from '../../core/support/log-text.js';
 import { isJson, mediaTypeOf } from '../../formats/headers.js';
 
 /** The members of Express and Fastify requests that the inbox uses. */

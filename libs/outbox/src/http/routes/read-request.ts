@@ -1,6 +1,6 @@
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
-import { InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
+import { InboxRefusedError } from '../../core/support/errors.js';
 import { decodeBody, withExactNumbers } from '../../formats/body.js';
 import {
   decodeHeaderValue,

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { WebhookVerifierOptions } from '../../formats/webhook-verifier.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { hasBodyParser } from './express-routes.js';

@@ -1,8 +1,8 @@
 import Stripe from 'stripe';
 import { parseTimestamp } from '../../core/event/declared-dates.js';
 import type { InboxSource, TimestampedSourceOptions } from '../../core/inbox/inbox-source.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { warnAboutUnknownOptions } from '../../core/support/options.js';
 import {
   mapped,
   secretsOf,

@@ -1,8 +1,7 @@
-import { type LookupAddress } from 'node:dns';
+import type { LookupAddress } from 'node:dns';
 import { isIP, isIPv4, isIPv6, type LookupFunction } from 'node:net';
 import ipaddr from 'ipaddr.js';
-import { OutboxError } from '../../core/support/errors/outbox-error.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError, OutboxError } from '../../core/support/errors.js';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 type Range = [Address, number];

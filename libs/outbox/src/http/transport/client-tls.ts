@@ -1,5 +1,5 @@
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { ExchangeResult } from './exchange.js';
 
 /** A client certificate (`cert` and `key`, or `pfx`) and trusted authorities (`ca`), as in `node:tls`. */

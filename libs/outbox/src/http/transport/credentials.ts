@@ -1,8 +1,7 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
-import { NonRetryableError, RetryLaterError } from '../../core/support/errors/retry-control.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { runIsolated } from '../../core/support/runtime/detached.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { runIsolated } from '../../core/support/background.js';
+import { ConfigurationError, NonRetryableError, RetryLaterError } from '../../core/support/errors.js';
+import { untilAborted } from '../../core/support/timing.js';
 import { type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 import { WebhookSigner } from './webhook-signer.js';

@@ -1,4 +1,4 @@
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import { TargetRefusedError } from './address-policy.js';
 import type { Ending, ExchangeResult } from './exchange.js';

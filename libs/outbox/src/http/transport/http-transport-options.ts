@@ -1,13 +1,12 @@
 import { lookup as systemLookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { isolated } from '../../core/support/runtime/detached.js';
-import { requireWhole } from '../../core/support/runtime/whole-number.js';
+import { isolated } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { isDead } from '../../formats/encoding/cloud-event-message.js';
+import { isDead } from '../../formats/cloud-event-message.js';
 import { resolveEncoding } from '../../formats/encoding/custom-encoding.js';
 import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
 import { AddressPolicy, guardedLookup, parseTarget, TargetRefusedError } from './address-policy.js';

@@ -1,12 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { isIP } from 'node:net';
 import type { Agent } from 'undici';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
-import { halfJitterMs, systemRandom } from '../../core/support/runtime/random.js';
-import { untilAborted } from '../../core/support/runtime/wait.js';
+import { halfJitterMs, systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/encoding/cloud-event-message.js';
+import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
 import type { PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { parseTarget, TargetRefusedError } from './address-policy.js';
 import { mayBeCertificateRejection } from './client-tls.js';

@@ -4,9 +4,8 @@ import { request as httpsRequest } from 'node:https';
 import { isIP, isIPv6, type LookupFunction, type Socket } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import type { buildConnector } from 'undici';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConnectionError } from '../../core/support/errors/runtime-errors.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
 import type { AddressPolicy } from './address-policy.js';
 import type { HttpTlsOptions } from './client-tls.js';
 

@@ -1,4 +1,4 @@
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import { delivered, type PublishOutcome } from '../../core/transport/publish-outcome.js';
 
 /** Response headers by lowercase name. A repeated header is an array. */

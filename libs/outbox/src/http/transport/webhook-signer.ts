@@ -1,5 +1,5 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { decodeWebhookSecret } from '../../formats/webhook-secret.js';
 
 /**

@@ -3,7 +3,7 @@ import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
+import { describeError } from '../../core/support/log-text.js';
 import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql } from './audit.sql.js';
 import type { Operation } from './operation-log.service.js';
 

@@ -1,6 +1,6 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { wholeNumber } from '../../core/support/options.js';
 import { queryRows } from '../query-rows.js';
 import { listOperationsSql } from './audit.sql.js';
 

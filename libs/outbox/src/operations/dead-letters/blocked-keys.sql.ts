@@ -1,4 +1,4 @@
-import { DEAD, PENDING } from '../../core/database/delivery-state.js';
+import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';

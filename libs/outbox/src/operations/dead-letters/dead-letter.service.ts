@@ -7,8 +7,8 @@ import {
   checkChange,
   type ManualChange,
 } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/runtime/signal.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import type { Signal } from '../../core/support/background.js';
+import { wholeNumber } from '../../core/support/options.js';
 import {
   type DeadLetter,
   type DeadLetterDetails,

@@ -1,9 +1,9 @@
 import { SqlClient } from '../../core/database/sql-client.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import type { Signal } from '../../core/support/runtime/signal.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import type { Signal } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import {

@@ -1,11 +1,10 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient } from '../../core/database/data-source-client.js';
 import { detectPooler } from '../../core/database/detect-pooler.js';
-import { SqlRow } from '../../core/database/sql-client.js';
+import { DataSourceClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
-import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
+import { UnexpectedStateError } from '../../core/support/errors.js';
 import { withConnection } from '../../core/transaction/connection/with-connection.js';
 import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';
 import { DestinationState, listDestinations } from '../destinations/destination.service.js';

@@ -1,9 +1,8 @@
 import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../core/config/module-options.js';
 import type { SchemaComponent } from '../../core/schema/schema-component.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { logLine } from '../../core/support/runtime/log-line.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
 import {
   relayConnectionCheck,
   relayPublicationCheck,

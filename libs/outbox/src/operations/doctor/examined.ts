@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import { applicationPoolSize, DataSourceClient } from '../../core/database/data-source-client.js';
+import { applicationPoolSize, DataSourceClient } from '../../core/database/sql-client.js';
 import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
 import type { ResolvedInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
 import { resolveInboxNames } from '../../core/schema/inbox-schema.js';

@@ -1,4 +1,4 @@
-import { DEAD, PENDING } from '../../core/database/delivery-state.js';
+import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import { literal, type OutboxNames } from '../../core/database/table-names.js';
 
 /** The session's default schema, whether the server is a standby, and a text that identifies the database among running servers. One row; locks nothing. */

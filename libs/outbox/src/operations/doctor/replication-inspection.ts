@@ -1,5 +1,5 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
-import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
+import { UnexpectedStateError } from '../../core/support/errors.js';
 import { queryRows } from '../query-rows.js';
 import {
   READ_PUBLICATION_SQL,

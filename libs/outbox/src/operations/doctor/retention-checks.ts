@@ -1,6 +1,6 @@
 import type { ResolvedDestination } from '../../core/config/resolve-destination.js';
 import { retryDelayMs } from '../../core/config/retry-schedule.js';
-import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { coversDay, startOfDay } from '../partitions/log-layout.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
 import { type Check, type CheckResult, ok, problem, warning } from './finding.js';

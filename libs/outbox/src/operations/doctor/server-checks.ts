@@ -1,5 +1,5 @@
 import type { ResolvedDispatcher } from '../../core/config/resolved-options.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import { type Check, ok, problem, warning } from './finding.js';
 import { durationInWords } from './in-words.js';
 

@@ -1,7 +1,5 @@
-import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID } from '../../core/database/cancellations.js';
-import { DONE } from '../../core/database/delivery-state.js';
 import { namedParameters } from '../../core/database/parameters.js';
-import { isUnread } from '../../core/database/relay-mode.js';
+import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { ERASED } from '../../core/manual-changes/event-erasure.js';

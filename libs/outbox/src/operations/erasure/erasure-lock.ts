@@ -1,6 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { rowsOf } from '../../core/database/data-source-client.js';
-import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
+import { rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';

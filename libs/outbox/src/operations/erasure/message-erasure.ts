@@ -1,8 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { toRawMessage } from '../../brokers/shared/parking/failed-message-store.js';
-import { rowsOf } from '../../core/database/data-source-client.js';
 import { withQuestionMarks } from '../../core/database/parameters.js';
-import type { SqlRow } from '../../core/database/sql-client.js';
+import { rowsOf, type SqlRow } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue } from '../../core/event/event-queue.js';

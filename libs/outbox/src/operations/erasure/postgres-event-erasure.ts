@@ -1,6 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { rowsOf } from '../../core/database/data-source-client.js';
-import type { SqlRow } from '../../core/database/sql-client.js';
+import { rowsOf, type SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { peekJson } from '../../core/event/exact-json.js';
 import { memberAt } from '../../core/event/json-object.js';

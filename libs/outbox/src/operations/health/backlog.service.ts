@@ -1,6 +1,6 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
 import { readBacklogSql } from './health.sql.js';
 

@@ -1,8 +1,7 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { UnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
+import { DAY_MS } from '../../core/support/timing.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';

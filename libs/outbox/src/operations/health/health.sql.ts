@@ -1,5 +1,4 @@
-import { DEAD, DONE, hasPendingDelivery, IS_FAILING, LANES, PENDING } from '../../core/database/delivery-state.js';
-import { POLL } from '../../core/database/relay-mode.js';
+import { DEAD, DONE, hasPendingDelivery, IS_FAILING, LANES, PENDING, POLL } from '../../core/database/sql-fragments.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 

@@ -1,8 +1,8 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ConsumerHealth } from '../../core/inbox/consumer-health.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { wholeNumber } from '../../core/support/options.js';
+import { DAY_MS } from '../../core/support/timing.js';
 import { readInboxBacklogOnSqliteSql, readInboxBacklogSql } from './health.sql.js';
 
 const FIVE_MINUTES_MS = 300_000;

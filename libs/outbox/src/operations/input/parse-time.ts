@@ -1,4 +1,4 @@
-import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { InvalidInput, plainText } from './typed-text.js';
 
 const MONTHS = 'january february march april may june july august september october november december'.split(' ');

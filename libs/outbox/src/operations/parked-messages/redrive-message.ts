@@ -8,7 +8,7 @@ import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { isRealType } from '../../core/inbox/unreadable-message.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { RawMessage } from '../../formats/raw-message.js';
 import { isNestPacket } from '../../formats/sources/nest-client-source.js';
 import { peekMessage } from '../../formats/sources/read-message.js';

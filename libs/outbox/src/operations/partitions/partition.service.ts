@@ -1,10 +1,8 @@
+import type { Turn } from '../../core/database/sql-client.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
-import type { Turn } from '../../core/database/turns.js';
-import { UpkeepPostponedError } from '../../core/support/errors/runtime-errors.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
-import { fullJitterMs, systemRandom } from '../../core/support/runtime/random.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { UpkeepPostponedError } from '../../core/support/errors.js';
+import { wholeNumber } from '../../core/support/options.js';
+import { DAY_MS, fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { coversDay, type LogLayout, type LogPartition, startOfDay } from './log-layout.js';
 import { PostgresLogConversion } from './postgres-log-conversion.js';
 import { type PartitionContents, PostgresPartitionStore } from './postgres-partition-store.js';

@@ -1,5 +1,4 @@
-import { DEAD, DONE, PENDING } from '../../core/database/delivery-state.js';
-import { isUnread, mayBeUnread } from '../../core/database/relay-mode.js';
+import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 /**

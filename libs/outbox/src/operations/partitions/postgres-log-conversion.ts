@@ -1,8 +1,7 @@
-import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
+import type { SqlClient, SqlRow, Turn, Turns } from '../../core/database/sql-client.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Turn, Turns } from '../../core/database/turns.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { CARRY_OVER_SQL, findOtherIdSql, isEmptySql, LOG_OBSTACLES_SQL, READ_BOUND_SQL } from './convert-log.sql.js';
 import { findLongLockHolder, lowestIdAt, readLogLayout } from './log-layout.js';
 import {

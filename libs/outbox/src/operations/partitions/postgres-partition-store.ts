@@ -1,7 +1,6 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
+import type { SqlClient, Turn, Turns } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Turn, Turns } from '../../core/database/turns.js';
-import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { DAY_MS } from '../../core/support/timing.js';
 import {
   coversDay,
   dayName,

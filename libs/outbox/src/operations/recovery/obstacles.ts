@@ -1,6 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { logLine } from '../../core/support/runtime/log-line.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
 import type { TableRecovery, TableState, TablesState } from './table-recovery.js';
 
 /** A problem that another tool has caused in the tables, and that the queue's counts do not reveal. */

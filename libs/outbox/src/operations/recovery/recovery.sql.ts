@@ -1,5 +1,4 @@
-import { PENDING } from '../../core/database/delivery-state.js';
-import { POLL, WAL } from '../../core/database/relay-mode.js';
+import { PENDING, POLL, WAL } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)

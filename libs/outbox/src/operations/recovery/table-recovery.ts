@@ -1,8 +1,6 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient } from '../../core/database/data-source-client.js';
-import type { SqlClient } from '../../core/database/sql-client.js';
-import { Turns } from '../../core/database/turns.js';
-import { pause } from '../../core/support/runtime/wait.js';
+import { DataSourceClient, type SqlClient, Turns } from '../../core/database/sql-client.js';
+import { pause } from '../../core/support/timing.js';
 import {
   countOvertakingSql,
   countReusedIdsSql,

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { READ_TABLE_STATES_SQL } from './recovery.sql.js';
 
 export interface StateTable {

@@ -4,10 +4,10 @@ import { orderingKey } from '../../core/event/ordering-key.js';
 import { checkFilter } from '../../core/manual-changes/check-filter.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import type { Signal } from '../../core/support/runtime/signal.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import type { Signal } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { wholeNumber } from '../../core/support/options.js';
+import { waitFor } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
 import {
   beginReplaySql,

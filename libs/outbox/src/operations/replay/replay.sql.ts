@@ -1,6 +1,5 @@
-import { DONE, PENDING } from '../../core/database/delivery-state.js';
 import { namedParameters } from '../../core/database/parameters.js';
-import { isUnread } from '../../core/database/relay-mode.js';
+import { DONE, isUnread, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';

@@ -1,11 +1,10 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ResolvedRetention } from '../../core/config/resolve-retention.js';
 import type { ResolvedInboxRetention } from '../../core/inbox/resolve-inbox-options.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { logLine } from '../../core/support/runtime/log-line.js';
-import { systemRandom } from '../../core/support/runtime/random.js';
-import { Recurrence } from '../../core/support/runtime/recurrence.js';
-import type { ShutdownOrder } from '../../core/support/runtime/shutdown-order.js';
+import { Recurrence } from '../../core/support/background.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
+import type { ShutdownOrder } from '../../core/support/shutdown.js';
+import { systemRandom } from '../../core/support/timing.js';
 import type { InboxRetentionService } from './inbox-retention.service.js';
 import type { RetentionService } from './retention.service.js';
 

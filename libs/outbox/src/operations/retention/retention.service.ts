@@ -1,8 +1,7 @@
-import { SqlClient } from '../../core/database/sql-client.js';
+import { SqlClient, Turns } from '../../core/database/sql-client.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
-import { Turns } from '../../core/database/turns.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import { wholeNumber } from '../../core/support/options.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {
   ageMs,

@@ -1,6 +1,4 @@
-import { APPLICATION_CANCEL } from '../../core/database/cancellations.js';
-import { DONE } from '../../core/database/delivery-state.js';
-import { isUnread } from '../../core/database/relay-mode.js';
+import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/sql-fragments.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
 // These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().

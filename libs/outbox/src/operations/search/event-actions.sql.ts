@@ -1,7 +1,6 @@
-import { CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../core/database/cancellations.js';
-import { DEAD, PENDING } from '../../core/database/delivery-state.js';
 import { causeOf, patternOf } from '../../core/database/failure-cause.js';
 import { namedParameters } from '../../core/database/parameters.js';
+import { CANCELED_COLUMNS, CANCELLATION_DETAILS, DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';

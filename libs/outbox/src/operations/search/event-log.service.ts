@@ -8,10 +8,10 @@ import { checkEventIds, checkFilter } from '../../core/manual-changes/check-filt
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { DAY_MS, wallClockMs } from '../../core/support/runtime/clock.js';
-import type { Signal } from '../../core/support/runtime/signal.js';
-import { wholeNumber } from '../../core/support/runtime/whole-number.js';
+import type { Signal } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { wholeNumber } from '../../core/support/options.js';
+import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import {

@@ -1,11 +1,10 @@
 import type { DataSource } from 'typeorm';
-import { rowsOf } from '../../core/database/data-source-client.js';
-import type { SqlClient } from '../../core/database/sql-client.js';
+import { rowsOf, type SqlClient } from '../../core/database/sql-client.js';
 import { isCanceled, isInaccessible } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { EVENT_ID } from '../../core/manual-changes/check-filter.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
 import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';

@@ -1,4 +1,4 @@
-import { DEAD, DONE } from '../../core/database/delivery-state.js';
+import { DEAD, DONE } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 

@@ -1,4 +1,4 @@
-import { DAY_MS, monotonicMs } from '../../core/support/runtime/clock.js';
+import { DAY_MS, monotonicMs } from '../../core/support/timing.js';
 
 const FIRST_SPAN_MS = 300_000;
 const SHORTEST_SPAN_MS = 1000;

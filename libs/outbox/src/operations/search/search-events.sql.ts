@@ -1,7 +1,11 @@
-import { CANCELED_AGGREGATE_ID, CANCELED_EVENT_ID } from '../../core/database/cancellations.js';
-import { DONE, PENDING } from '../../core/database/delivery-state.js';
 import { hasCause } from '../../core/database/failure-cause.js';
-import { isUnread } from '../../core/database/relay-mode.js';
+import {
+  CANCELED_AGGREGATE_ID,
+  CANCELED_EVENT_ID,
+  DONE,
+  isUnread,
+  PENDING,
+} from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';

@@ -1,9 +1,8 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
+import type { SqlClient, Turns } from '../../core/database/sql-client.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Turns } from '../../core/database/turns.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { waitFor } from '../../core/support/timing.js';
 import { headerKey } from './expressions.js';
 import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 

@@ -1,7 +1,7 @@
-import { OutboxError } from '../../core/support/errors/outbox-error.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
-import { isolated } from '../../core/support/runtime/detached.js';
-import { untilAborted, waitFor } from '../../core/support/runtime/wait.js';
+import { isolated } from '../../core/support/background.js';
+import { OutboxError } from '../../core/support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { untilAborted, waitFor } from '../../core/support/timing.js';
 import {
   delivered,
   held,
@@ -10,7 +10,7 @@ import {
   type PublishOutcome,
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
-import { orderedKey } from '../../formats/encoding/encode-batch.js';
+import { orderedKey } from '../../formats/encode-batch.js';
 
 /** Controls the outcomes that MemoryTransport returns. */
 export interface MemoryTransportOptions {

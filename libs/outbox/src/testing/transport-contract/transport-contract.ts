@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { DeliveryError } from '../../core/support/errors/runtime-errors.js';
+import { DeliveryError } from '../../core/support/errors.js';
 import type { OutgoingEvent, Transport } from '../../core/transport/transport.js';
 import {
   asHeld,

@@ -1,7 +1,7 @@
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/event-queue.js';
 import { fromStoredEvent } from '../../core/inbox/stored-event.js';
-import { InboxConflictError, InboxRefusedError } from '../../core/support/errors/inbox-errors.js';
+import { InboxConflictError, InboxRefusedError } from '../../core/support/errors.js';
 import type { MemoryTransactions } from './memory-transactions.js';
 
 interface Delivery {

@@ -1,7 +1,7 @@
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../core/emit/store/event-store.js';
 import { splitMarks } from '../../core/event/sensitive/mask.js';
 import type { CheckedErasure, ErasedEvents, EventErasure } from '../../core/manual-changes/event-erasure.js';
-import { wallClockMs } from '../../core/support/runtime/clock.js';
+import { wallClockMs } from '../../core/support/timing.js';
 import { withCaused } from '../../operations/erasure/postgres-event-erasure.js';
 import type { EmittedEvent } from '../test-store.js';
 import type { MemoryTransactions } from './memory-transactions.js';

@@ -1,7 +1,6 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import { EntityManager, type QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { TransactionEndedError } from '../../core/support/errors/transaction-errors.js';
+import { ConfigurationError, TransactionEndedError } from '../../core/support/errors.js';
 import { TransactionLocal } from '../../core/transaction/ambient-context.js';
 import { logUnawaited, onUnhandled } from '../../core/transaction/scope/unhandled-rejections.js';
 import type { EmitClient } from '../../core/transaction/transaction-context.js';

@@ -32,7 +32,7 @@ import {
 } from '../../core/inbox/resolve-inbox-options.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/errors/unknown-options.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from '../../http/routes/http-adapter.js';

@@ -1,8 +1,8 @@
 import type { EmitOptions } from '../../core/emit/emit-options.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { runDetached } from '../../core/support/runtime/detached.js';
+import { runDetached } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { EmittedEvent } from '../test-store.js';
 import type { MemoryEventQueue } from './memory-event-queue.js';
 import { RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';

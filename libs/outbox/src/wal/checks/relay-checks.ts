@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../core/support/runtime/clock.js';
+import { DAY_MS } from '../../core/support/timing.js';
 import type { Replication } from '../../operations/doctor/database-inspection.js';
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';

@@ -1,12 +1,10 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient } from '../../core/database/data-source-client.js';
-import { POLL, WAL, WAL_ONLY } from '../../core/database/relay-mode.js';
-import type { SqlClient } from '../../core/database/sql-client.js';
+import { DataSourceClient, type SqlClient, Turns } from '../../core/database/sql-client.js';
+import { POLL, WAL, WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { Turns } from '../../core/database/turns.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import { withConnection } from '../../core/transaction/connection/with-connection.js';
 import { sendersOf } from '../event-message.js';
 import { lsnText, parseLsn } from '../lsn.js';

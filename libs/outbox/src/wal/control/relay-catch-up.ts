@@ -1,7 +1,6 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
-import { pause } from '../../core/support/runtime/wait.js';
+import { monotonicMs, pause } from '../../core/support/timing.js';
 import { parseLsn } from '../lsn.js';
 import { type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';

@@ -1,4 +1,4 @@
-import { WAL_ONLY } from '../../core/database/relay-mode.js';
+import { WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { literal, type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 

@@ -1,10 +1,9 @@
 import type { SqlClient } from '../../core/database/sql-client.js';
 import { isCanceled } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { RelayNotChangedError } from '../../core/support/errors/runtime-errors.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
-import { pause } from '../../core/support/runtime/wait.js';
+import { RelayNotChangedError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { monotonicMs, pause } from '../../core/support/timing.js';
 import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
 import {
   BOUND_WAITS_SQL,

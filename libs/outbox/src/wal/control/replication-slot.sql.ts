@@ -1,4 +1,4 @@
-import { MAY_REPLICATE } from '../../core/database/relay-mode.js';
+import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { publicationOf, slotNameOf } from './relay-ddl.js';
 

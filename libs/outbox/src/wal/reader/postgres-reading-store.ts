@@ -1,7 +1,7 @@
 import type { SqlClient, SqlSteps, Statement } from '../../core/database/sql-client.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { describeError, storableText } from '../../core/support/errors/describe-error.js';
+import { describeError, storableText } from '../../core/support/log-text.js';
 import type { EventMessage } from '../event-message.js';
 import { type Lsn, lsnText, parseLsn } from '../lsn.js';
 import {

@@ -1,4 +1,4 @@
-import { isRestored, isUnread } from '../../core/database/relay-mode.js';
+import { isRestored, isUnread } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 

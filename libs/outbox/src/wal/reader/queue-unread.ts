@@ -1,7 +1,7 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/ordering-key.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import type { RelayChange } from '../control/relay-change.js';
 import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.js';
 import {

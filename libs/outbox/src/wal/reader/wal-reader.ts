@@ -1,7 +1,6 @@
 import { orderingKey } from '../../core/event/ordering-key.js';
-import { UnexpectedStateError } from '../../core/support/errors/runtime-errors.js';
-import { monotonicMs } from '../../core/support/runtime/clock.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
+import { UnexpectedStateError } from '../../core/support/errors.js';
+import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type EventMessage, readEventMessage } from '../event-message.js';
 import type { Lsn } from '../lsn.js';
 import type {

@@ -1,10 +1,9 @@
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
 import { sqlStateOf } from '../../core/database/sql-state.js';
-import { describeError } from '../../core/support/errors/describe-error.js';
-import { ConnectionError } from '../../core/support/errors/runtime-errors.js';
-import { ConfigurationError } from '../../core/support/errors/startup-errors.js';
-import { waitFor } from '../../core/support/runtime/wait.js';
+import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
+import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
 import { type Lsn, lsnText, parseLsn } from '../lsn.js';
 

@@ -1,9 +1,8 @@
 import { Logger } from '@nestjs/common';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { describeError } from '../../../core/support/errors/describe-error.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { pause, waitFor } from '../../../core/support/runtime/wait.js';
+import { describeError, logLine } from '../../../core/support/log-text.js';
+import { pause, waitFor } from '../../../core/support/timing.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/nest-servers/broker-adapter.js';
 import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
 import {

@@ -6,7 +6,7 @@ import {
   stringSerializer,
   UserError,
 } from '@platformatic/kafka';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
 import { isStaleMetadata } from '../kafka-failure.js';
 import { followLeaders, type KafkaBatch, type KafkaProducer, rotateBrokers } from '../kafka-producer.js';
 

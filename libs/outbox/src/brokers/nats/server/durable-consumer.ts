@@ -10,9 +10,9 @@ import {
 } from '@nats-io/jetstream';
 import { millis, nanos } from '@nats-io/transport-node';
 import type { LoggerService } from '@nestjs/common';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { requireWhole } from '../../../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
+import { logLine } from '../../../core/support/log-text.js';
+import { requireWhole } from '../../../core/support/options.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 
 const PULL_MS = 5000;

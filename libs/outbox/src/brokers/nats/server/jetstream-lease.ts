@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { JetStreamApiCodes, JetStreamApiError, type JetStreamManager } from '@nats-io/jetstream';
-import { monotonicMs } from '../../../core/support/runtime/clock.js';
+import { monotonicMs } from '../../../core/support/timing.js';
 import type { ConsumerLease } from '../../shared/message-server/active-consumer.js';
 import type { JetStreamServerOptions } from './jetstream-server-options.js';
 

@@ -1,4 +1,4 @@
-import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
+import type { OptionNames } from '../../../core/support/options.js';
 import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../shared/message-server/message-server-options.js';
 import type { NatsTransportOptions } from '../nats-transport-options.js';
 

@@ -8,10 +8,9 @@ import {
   jetstreamManager,
 } from '@nats-io/jetstream';
 import { errors, type NatsConnection, nanos } from '@nats-io/transport-node';
-import { DeliveryError } from '../../../core/support/errors/runtime-errors.js';
-import { warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
-import { monotonicMs } from '../../../core/support/runtime/clock.js';
-import { waitFor, withDeadline } from '../../../core/support/runtime/wait.js';
+import { DeliveryError } from '../../../core/support/errors.js';
+import { warnAboutUnknownOptions } from '../../../core/support/options.js';
+import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
 import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';

@@ -1,9 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { Logger } from '@nestjs/common';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { describeError } from '../../../core/support/errors/describe-error.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { waitFor } from '../../../core/support/runtime/wait.js';
+import { describeError, logLine } from '../../../core/support/log-text.js';
+import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/nest-servers/broker-adapter.js';
 
 const OUTAGE_POLL_MS = 250;

@@ -1,6 +1,6 @@
 import type { ModulesContainer } from '@nestjs/core';
 import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
 
 /** The members of golevelup's `AmqpConnection` that are used here. */
 interface AmqpConnection {

@@ -1,5 +1,5 @@
 import { type Cluster, Command, type Redis } from 'ioredis';
-import { withDeadline } from '../../../core/support/runtime/wait.js';
+import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumerLease } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { Link } from '../../shared/sending/link.js';

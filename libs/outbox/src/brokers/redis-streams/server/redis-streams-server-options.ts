@@ -1,9 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { Cluster, Redis } from 'ioredis';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../../core/support/runtime/whole-number.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
+import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
 import { wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../shared/message-server/message-server-options.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';

@@ -1,6 +1,6 @@
-import { groupBy } from '../../../core/support/runtime/group-by.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { waitFor } from '../../../core/support/runtime/wait.js';
+import { groupBy } from '../../../core/support/group-by.js';
+import { logLine } from '../../../core/support/log-text.js';
+import { waitFor } from '../../../core/support/timing.js';
 import { ActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';

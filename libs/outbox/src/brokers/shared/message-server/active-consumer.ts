@@ -1,7 +1,7 @@
 import type { LoggerService } from '@nestjs/common';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { untilAborted, waitFor } from '../../../core/support/runtime/wait.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
+import { logLine } from '../../../core/support/log-text.js';
+import { untilAborted, waitFor } from '../../../core/support/timing.js';
 
 const STANDBY_POLL_MS = 500;
 

@@ -1,5 +1,4 @@
-import type { OptionNames } from '../../../core/support/errors/unknown-options.js';
-import { requireWhole } from '../../../core/support/runtime/whole-number.js';
+import { type OptionNames, requireWhole } from '../../../core/support/options.js';
 
 /** The deadlines of a Redis Streams, JetStream or SQS server. */
 export interface MessageServerOptions {

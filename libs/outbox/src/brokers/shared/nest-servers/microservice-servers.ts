@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import { type Observable, ReplaySubject } from 'rxjs';
 import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
 import type { BrokerAdapter } from './broker-adapter.js';
 
 /** The members of `NestMicroservice` that are used here. Nest 11 renamed `server` to `serverInstance`. */

@@ -19,9 +19,9 @@ import { InboundMessage, type Outcome, type Sender } from '../../../core/inbox/i
 import type { InboxSource } from '../../../core/inbox/inbox-source.js';
 import { attachMessages } from '../../../core/inbox/nest/attached-messages.js';
 import { valuesOf } from '../../../core/inbox/nest/inbox.interceptor.js';
-import { describeError } from '../../../core/support/errors/describe-error.js';
-import { NonRetryableError, RetryLaterError } from '../../../core/support/errors/retry-control.js';
-import { runIsolated } from '../../../core/support/runtime/detached.js';
+import { runIsolated } from '../../../core/support/background.js';
+import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
+import { describeError } from '../../../core/support/log-text.js';
 import { withExactNumbers } from '../../../formats/body.js';
 import type { AggregateQueues } from '../aggregate-queues.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../broker-message.js';

@@ -4,7 +4,7 @@ import { type HandlerMethod, isRegisteredAs } from '../../../core/inbox/discover
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { runDetached, runIsolated } from '../../../core/support/runtime/detached.js';
+import { runDetached, runIsolated } from '../../../core/support/background.js';
 import { AggregateQueues } from '../aggregate-queues.js';
 import type { BrokerMessage } from '../broker-message.js';
 import type { BrokerAdapter, GuardedServer } from './broker-adapter.js';

@@ -5,18 +5,16 @@ import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type Failure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
-import { describeError, storableText } from '../../../core/support/errors/describe-error.js';
+import { detachHooks, type UnfinishedWork } from '../../../core/support/background.js';
 import {
+  ConfigurationError,
   InboxConflictError,
   InboxRefusedError,
   InboxUnavailableError,
-} from '../../../core/support/errors/inbox-errors.js';
-import { RetryLaterError } from '../../../core/support/errors/retry-control.js';
-import { ConfigurationError } from '../../../core/support/errors/startup-errors.js';
-import { monotonicMs } from '../../../core/support/runtime/clock.js';
-import { logLine } from '../../../core/support/runtime/log-line.js';
-import { fullJitterMs, type Random } from '../../../core/support/runtime/random.js';
-import { detachHooks, type UnfinishedWork } from '../../../core/support/runtime/unfinished-work.js';
+  RetryLaterError,
+} from '../../../core/support/errors.js';
+import { describeError, logLine, storableText } from '../../../core/support/log-text.js';
+import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/timing.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld } from '../../../formats/amqp-message.js';
 import type { RawMessage } from '../../../formats/raw-message.js';

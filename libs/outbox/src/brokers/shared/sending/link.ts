@@ -1,7 +1,7 @@
-import { describeError } from '../../../core/support/errors/describe-error.js';
-import { ConnectionError } from '../../../core/support/errors/runtime-errors.js';
-import { runDetached } from '../../../core/support/runtime/detached.js';
-import { resolvesWithin, untilAborted, withDeadline } from '../../../core/support/runtime/wait.js';
+import { runDetached } from '../../../core/support/background.js';
+import { ConnectionError } from '../../../core/support/errors.js';
+import { describeError } from '../../../core/support/log-text.js';
+import { resolvesWithin, untilAborted, withDeadline } from '../../../core/support/timing.js';
 import { held, type PublishOutcome, type Retry, withCause } from '../../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../../core/transport/transport.js';
 

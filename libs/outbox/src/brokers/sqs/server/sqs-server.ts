@@ -5,9 +5,8 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
-import { type OptionNames, warnAboutUnknownOptions } from '../../../core/support/errors/unknown-options.js';
-import { withDeadline } from '../../../core/support/runtime/wait.js';
-import { requireWhole } from '../../../core/support/runtime/whole-number.js';
+import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
+import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import {

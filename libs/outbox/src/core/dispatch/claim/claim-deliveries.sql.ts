@@ -1,5 +1,4 @@
-import { DEAD, PENDING } from '../../database/delivery-state.js';
-import { inMs } from '../../database/sql-time.js';
+import { DEAD, inMs, PENDING } from '../../database/sql-fragments.js';
 import { literal, type OutboxNames } from '../../database/table-names.js';
 import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
 import {

@@ -1,5 +1,5 @@
 import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/retry-schedule.js';
-import { monotonicMs } from '../../support/runtime/clock.js';
+import { monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';
 import { type Breakers, rateOf } from '../retry/breakers.js';

@@ -1,9 +1,9 @@
-import { DEAD } from '../../database/delivery-state.js';
 import type { TextRow } from '../../database/sql-client.js';
+import { DEAD } from '../../database/sql-fragments.js';
 import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
 import { parseStoredJson } from '../../event/exact-json.js';
 import { splitMarks } from '../../event/sensitive/mask.js';
-import { describeError } from '../../support/errors/describe-error.js';
+import { describeError } from '../../support/log-text.js';
 import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from '../queue/delivery-store.js';
 
 /** What a claim reports besides its deliveries. Empty for a destination that was never prepared. */

@@ -1,4 +1,4 @@
-import { monotonicMs } from '../../support/runtime/clock.js';
+import { monotonicMs } from '../../support/timing.js';
 import type { ClaimAnswer } from '../queue/delivery-store.js';
 
 /** A pause is checked this often at least, because another process or an operator may have ended it. */

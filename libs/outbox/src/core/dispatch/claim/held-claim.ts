@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { DeliveryError } from '../../support/errors/runtime-errors.js';
-import { monotonicMs } from '../../support/runtime/clock.js';
+import { DeliveryError } from '../../support/errors.js';
+import { monotonicMs } from '../../support/timing.js';
 import type { Published } from '../finalize/settle-outcomes.js';
 import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
 import type { Visit } from '../retry/receiver-store.js';

@@ -1,5 +1,5 @@
-import { PENDING, SHARED_LANE } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
+import { PENDING, SHARED_LANE } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 export const RENEW_LEASES = namedParameters({

@@ -1,5 +1,5 @@
-import { PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
+import { PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
 

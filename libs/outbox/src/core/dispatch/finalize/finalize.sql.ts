@@ -1,7 +1,6 @@
 import type { Completion } from '../../config/module-options.js';
-import { DEAD, DONE, PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
-import { milliseconds } from '../../database/sql-time.js';
+import { DEAD, DONE, milliseconds, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
 

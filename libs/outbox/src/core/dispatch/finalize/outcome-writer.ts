@@ -1,8 +1,6 @@
 import { isRejectedData } from '../../database/sql-state.js';
-import { DeliveryError } from '../../support/errors/runtime-errors.js';
-import { monotonicMs } from '../../support/runtime/clock.js';
-import { fullJitterMs } from '../../support/runtime/random.js';
-import { waitFor } from '../../support/runtime/wait.js';
+import { DeliveryError } from '../../support/errors.js';
+import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
 import type { HeldClaim } from '../claim/held-claim.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';

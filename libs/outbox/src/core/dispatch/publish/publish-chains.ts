@@ -1,11 +1,11 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { HARD_LIMIT_FACTOR } from '../../config/retry-schedule.js';
 import { maskText, sensitiveValues } from '../../event/sensitive/mask.js';
-import { describeError } from '../../support/errors/describe-error.js';
-import { DeliveryError } from '../../support/errors/runtime-errors.js';
-import { abandon } from '../../support/runtime/abandonment.js';
-import { runIsolated } from '../../support/runtime/detached.js';
-import { waitFor, within } from '../../support/runtime/wait.js';
+import { abandon } from '../../support/abandonment.js';
+import { runIsolated } from '../../support/background.js';
+import { DeliveryError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
+import { waitFor, within } from '../../support/timing.js';
 import { held, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';

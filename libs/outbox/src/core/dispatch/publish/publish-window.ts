@@ -1,5 +1,5 @@
 import { capabilitiesOf, type ResolvedDestination } from '../../config/resolve-destination.js';
-import { monotonicMs } from '../../support/runtime/clock.js';
+import { monotonicMs } from '../../support/timing.js';
 import type { ClaimCapacity } from '../claim/claim-planner.js';
 import type { Chain, HeldClaim } from '../claim/held-claim.js';
 

@@ -1,8 +1,6 @@
-import { describeError } from '../../support/errors/describe-error.js';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
-import { monotonicMs } from '../../support/runtime/clock.js';
-import { halfJitterMs } from '../../support/runtime/random.js';
-import { waitFor } from '../../support/runtime/wait.js';
+import { ConnectionError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
+import { halfJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
 import { AT_ONCE, type NextClaim } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { Breakers } from '../retry/breakers.js';

@@ -1,5 +1,4 @@
-import { LANES, PENDING } from '../../database/delivery-state.js';
-import { milliseconds } from '../../database/sql-time.js';
+import { LANES, milliseconds, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_UNORDERED } from './delivery-expressions.js';
 

@@ -1,6 +1,5 @@
-import { FAILURES_IN_A_ROW, PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
-import { milliseconds } from '../../database/sql-time.js';
+import { FAILURES_IN_A_ROW, milliseconds, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 

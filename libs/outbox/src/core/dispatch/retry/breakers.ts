@@ -1,8 +1,8 @@
 import type { EndpointReport } from '../../config/hooks.js';
 import type { ResolvedDestination } from '../../config/resolve-destination.js';
-import { storableText } from '../../support/errors/describe-error.js';
-import { DeliveryError } from '../../support/errors/runtime-errors.js';
-import { halfJitterMs } from '../../support/runtime/random.js';
+import { DeliveryError } from '../../support/errors.js';
+import { storableText } from '../../support/log-text.js';
+import { halfJitterMs } from '../../support/timing.js';
 import type { Endpoint } from '../../transport/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { WindowRequest } from '../queue/delivery-store.js';

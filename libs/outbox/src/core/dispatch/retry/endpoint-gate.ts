@@ -1,7 +1,6 @@
-import { storableText } from '../../support/errors/describe-error.js';
-import { runIsolated } from '../../support/runtime/detached.js';
-import { halfJitterMs } from '../../support/runtime/random.js';
-import { within } from '../../support/runtime/wait.js';
+import { runIsolated } from '../../support/background.js';
+import { storableText } from '../../support/log-text.js';
+import { halfJitterMs, within } from '../../support/timing.js';
 import { held, type PublishOutcome } from '../../transport/publish-outcome.js';
 import type { Endpoint, OutgoingEvent } from '../../transport/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';

@@ -1,6 +1,6 @@
-import { FAILURES_IN_A_ROW } from '../../database/delivery-state.js';
-import { storableText } from '../../support/errors/describe-error.js';
-import { halfJitterMs } from '../../support/runtime/random.js';
+import { FAILURES_IN_A_ROW } from '../../database/sql-fragments.js';
+import { storableText } from '../../support/log-text.js';
+import { halfJitterMs } from '../../support/timing.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';

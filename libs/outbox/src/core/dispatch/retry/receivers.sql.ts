@@ -1,6 +1,5 @@
-import { PENDING } from '../../database/delivery-state.js';
 import { namedParameters } from '../../database/parameters.js';
-import { inMs, milliseconds, timeOfMs } from '../../database/sql-time.js';
+import { inMs, milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ERASED } from '../../manual-changes/event-erasure.js';
 

@@ -1,7 +1,7 @@
 import type { ModuleRef } from '@nestjs/core';
 import type { ResolvedDispatcher } from '../../config/resolved-options.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import { type Random, systemRandom } from '../../support/runtime/random.js';
+import { ConfigurationError } from '../../support/errors.js';
+import { type Random, systemRandom } from '../../support/timing.js';
 
 interface CronJob {
   start(): void;

@@ -4,8 +4,8 @@ import { detectPooler, type PostgresConnection } from '../../database/detect-poo
 import { destroyedError } from '../../database/on-destroy.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { probeChannel } from '../../database/wake-up-channel.js';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
-import { resolvesWithin, within } from '../../support/runtime/wait.js';
+import { ConnectionError } from '../../support/errors.js';
+import { resolvesWithin, within } from '../../support/timing.js';
 
 interface ListenClient extends EventEmitter, PostgresConnection {
   /** A private member of node-postgres, so it may be missing. */

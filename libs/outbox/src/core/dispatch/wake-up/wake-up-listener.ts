@@ -3,9 +3,8 @@ import type { DataSource } from 'typeorm';
 import { onDestroy } from '../../database/on-destroy.js';
 import type { SqlClient } from '../../database/sql-client.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
-import { type Random, systemRandom } from '../../support/runtime/random.js';
-import { waitFor, within } from '../../support/runtime/wait.js';
+import { ConnectionError } from '../../support/errors.js';
+import { type Random, systemRandom, waitFor, within } from '../../support/timing.js';
 import { WakeUpConnection } from './wake-up-connection.js';
 
 export interface WakeUpListenerEvents {

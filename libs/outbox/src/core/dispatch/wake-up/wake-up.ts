@@ -1,13 +1,11 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ApplicationPool } from '../../database/data-source-client.js';
-import type { SqlClient } from '../../database/sql-client.js';
+import { ApplicationPool, type SqlClient } from '../../database/sql-client.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../../database/wake-up-channel.js';
-import { describeError } from '../../support/errors/describe-error.js';
-import { logLine } from '../../support/runtime/log-line.js';
-import { Signal } from '../../support/runtime/signal.js';
-import { resolvesWithin, waitFor } from '../../support/runtime/wait.js';
+import { Signal } from '../../support/background.js';
+import { describeError, logLine } from '../../support/log-text.js';
+import { resolvesWithin, waitFor } from '../../support/timing.js';
 import { WakeUpListener } from './wake-up-listener.js';
 
 export interface WakeUpParts {

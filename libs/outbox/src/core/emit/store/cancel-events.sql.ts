@@ -1,4 +1,4 @@
-import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/cancellations.js';
+import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 

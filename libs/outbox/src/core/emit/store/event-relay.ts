@@ -1,6 +1,6 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
-import { POLL, WAL } from '../../database/relay-mode.js';
 import type { SqlRow } from '../../database/sql-client.js';
+import { POLL, WAL } from '../../database/sql-fragments.js';
 import type { Statement } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
 

@@ -1,4 +1,4 @@
-import { LANES } from '../../database/delivery-state.js';
+import { LANES } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 /** The SQL expression for each column of a new delivery. */

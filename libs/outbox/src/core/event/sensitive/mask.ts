@@ -1,4 +1,4 @@
-import { MAX_ERROR_CHARACTERS } from '../../support/errors/describe-error.js';
+import { MAX_ERROR_CHARACTERS } from '../../support/log-text.js';
 import type { EventHeaders } from '../envelope.js';
 import { parseLosslessJson, peekJson } from '../exact-json.js';
 import { isObject } from '../json-object.js';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 
 const MARKS = Symbol('nestjs-transactional-outbox:sensitive');
 

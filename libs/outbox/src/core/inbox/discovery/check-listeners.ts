@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
 import { findEventDefinition } from '../../event/event-definition.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import { consumerOf } from '../discovery/describe-handler.js';
 import type { HandlerMethod } from '../discovery/handler-method.js';
 import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';

@@ -1,8 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/event-definition.js';
-import { describeError } from '../../support/errors/describe-error.js';
-import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../nest/consumer.decorator.js';

@@ -2,7 +2,7 @@ import type { InjectionToken } from '@nestjs/common';
 import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../config/tokens.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import { methodOf } from '../nest/attached-messages.js';
 import { addBrokerErrorFilter, addInboxInterceptor } from '../nest/inbox.interceptor.js';

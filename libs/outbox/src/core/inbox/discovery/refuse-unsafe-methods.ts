@@ -6,7 +6,7 @@ import {
   SSE_METADATA,
 } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import type { GuardedHandler } from '../guarded-handler.js';
 import { findConsumer } from '../nest/consumer.decorator.js';
 import { inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';

@@ -3,9 +3,8 @@ import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common'
 import type { ListenerForm } from '../../config/module-options.js';
 import { isDestinationSetting } from '../../config/option-names.js';
 import type { EventClass } from '../../event/event-definition.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
-import { wholeNumber } from '../../support/runtime/whole-number.js';
+import { ConfigurationError } from '../../support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../../support/options.js';
 import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { requireStalePolicy } from '../stale-events.js';

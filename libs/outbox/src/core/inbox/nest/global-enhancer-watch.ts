@@ -6,10 +6,8 @@ import {
   ValidationPipe,
 } from '@nestjs/common';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
-import { describeError } from '../../support/errors/describe-error.js';
-import { OutboxError } from '../../support/errors/outbox-error.js';
-import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError, OutboxError, UnexpectedStateError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
 import { messagesOf } from './attached-messages.js';
 
 /** Wraps global enhancers, and remembers which of them caused an error. The errors pass unchanged. */

@@ -3,7 +3,7 @@ import type { CanActivate, InjectionToken, NestInterceptor, PipeTransform } from
 import { PIPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { isObservable } from 'rxjs';
-import { UnexpectedStateError } from '../../support/errors/runtime-errors.js';
+import { UnexpectedStateError } from '../../support/errors.js';
 import { guardsOf, type HandlerMethod } from '../discovery/handler-method.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { attachMessages } from './attached-messages.js';

@@ -1,6 +1,6 @@
 import { type CanActivate, type ExecutionContext, Injectable, type OnModuleInit } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { messageOf } from './attached-messages.js';
 

@@ -10,8 +10,7 @@ import {
 import { EXCEPTION_FILTERS_METADATA, INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
 import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, throwError, toArray } from 'rxjs';
 import type { ReceivedEvent } from '../../event/envelope.js';
-import { describeError } from '../../support/errors/describe-error.js';
-import { logLine } from '../../support/runtime/log-line.js';
+import { describeError, logLine } from '../../support/log-text.js';
 import { messageOf, messagesOf, rememberMethod } from './attached-messages.js';
 
 /**

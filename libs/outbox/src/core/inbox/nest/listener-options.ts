@@ -2,9 +2,8 @@ import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '..
 import { optionalFunction } from '../../config/option-checks.js';
 import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
 import { isObject } from '../../event/json-object.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import type { OptionNames } from '../../support/errors/unknown-options.js';
-import { wholeNumber } from '../../support/runtime/whole-number.js';
+import { ConfigurationError } from '../../support/errors.js';
+import { type OptionNames, wholeNumber } from '../../support/options.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {

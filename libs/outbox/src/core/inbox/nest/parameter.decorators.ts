@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import { type EventClass, findEventDefinition } from '../../event/event-definition.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import type { InboundMessage } from '../inbound-message.js';
 import { messageOf } from './attached-messages.js';
 

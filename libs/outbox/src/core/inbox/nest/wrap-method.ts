@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 
 /**
  * Replaces a method of one object of another library. Every adapter wraps through this function, so a version that lacks

@@ -1,9 +1,14 @@
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
-import { describeError } from '../../support/errors/describe-error.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors/inbox-errors.js';
-import { DestinationUnavailableError, RetryLaterError } from '../../support/errors/retry-control.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../support/errors/unknown-options.js';
+import {
+  ConfigurationError,
+  DestinationUnavailableError,
+  InboxConflictError,
+  InboxRefusedError,
+  InboxUnavailableError,
+  RetryLaterError,
+} from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import {
   type OutgoingEvent,

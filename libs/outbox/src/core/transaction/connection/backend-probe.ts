@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
+import { ConnectionError } from '../../support/errors.js';
 import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { DEFAULT_TYPES } from './default-types.js';

@@ -1,7 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
-import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
-import { resolvesWithin } from '../../support/runtime/wait.js';
+import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
+import { resolvesWithin } from '../../support/timing.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';

@@ -1,5 +1,5 @@
 import type { QueryRunner } from 'typeorm';
-import { ConnectionError } from '../../support/errors/runtime-errors.js';
+import { ConnectionError } from '../../support/errors.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 
 const READ_ONLY_TRANSACTION = '25006';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
+import { DatabaseUnreachableError } from '../../support/errors.js';
 import { BackendProbe } from './backend-probe.js';
 import { discardIfReadOnly } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { OutboxError } from '../../support/errors/outbox-error.js';
+import { OutboxError } from '../../support/errors.js';
 
 /**
  * The members of a node-postgres client that the library uses. `connection` and its events are not documented, hence

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
-import { DatabaseUnreachableError } from '../../support/errors/startup-errors.js';
-import { resolvesWithin } from '../../support/runtime/wait.js';
+import { DatabaseUnreachableError } from '../../support/errors.js';
+import { resolvesWithin } from '../../support/timing.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 
 const POLL_INTERVAL_MS = 5;

@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { EntityManager } from 'typeorm';
-import { NoActiveTransactionError, TransactionNotCommittedError } from '../../support/errors/transaction-errors.js';
+import { NoActiveTransactionError, TransactionNotCommittedError } from '../../support/errors.js';
 import { countAtomicWrite } from '../ambient-context.js';
 import type { Scope } from '../scope/scope.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';

@@ -1,6 +1,6 @@
 import type { ModulesContainer } from '@nestjs/core';
 import type { DataSource, EntityManager } from 'typeorm';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import { ambient, contextOutside } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { enlisted, needsHooks } from '../process-state.js';

@@ -1,5 +1,5 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
 import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
 import { hasSingleConnection } from '../connection/single-connection.js';
 import type { Scope } from './scope.js';

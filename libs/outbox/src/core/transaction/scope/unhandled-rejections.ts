@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { describeError } from '../../support/errors/describe-error.js';
-import { TransactionEndedError } from '../../support/errors/transaction-errors.js';
+import { TransactionEndedError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
 import { enclosingEntries } from '../ambient-context.js';
 import { hasHooks, needsHooks, processWide } from '../process-state.js';
 

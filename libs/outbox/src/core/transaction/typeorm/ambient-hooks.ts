@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { describeError } from '../../support/errors/describe-error.js';
-import { ConfigurationError } from '../../support/errors/startup-errors.js';
+import { ConfigurationError } from '../../support/errors.js';
+import { describeError } from '../../support/log-text.js';
 import { outsideTransaction } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { hookSecondConnections } from '../connection/second-connections.js';

@@ -1,7 +1,7 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import * as terminus from '@nestjs/terminus';
-import { describeError } from '../../../core/support/errors/describe-error.js';
+import { describeError } from '../../../core/support/log-text.js';
 import { explainHealth, type HealthThresholds } from '../destination-health.js';
 import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { InboxHealthService } from '../inbox-health.service.js';

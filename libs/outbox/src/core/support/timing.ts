@@ -1,4 +1,17 @@
-import { ConnectionError } from '../errors/runtime-errors.js';
+import { ConnectionError } from './errors.js';
+
+/** A monotonic clock, for deadlines and durations within this process. */
+export function monotonicMs(): number {
+  return performance.now();
+}
+
+/** Never use it for leases, ordering or retention, which rely on the database's clock. */
+export function wallClockMs(): number {
+  return Date.now();
+}
+
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;
 
 /**
  * Resolves after `ms` or as soon as `signal` aborts, whichever is first; it never rejects. The caller aborts the signal
@@ -80,4 +93,22 @@ export function untilAborted<T, U>(work: Promise<T>, signal: AbortSignal, otherw
     work.then(resolve, reject);
     if (signal.aborted) abort();
   });
+}
+
+/** Uniform in [0, 1). The only source of randomness, so that a test can replace it. */
+export type Random = () => number;
+
+export const systemRandom: Random = () => Math.random();
+
+/**
+ * Full jitter: uniform in 0 to min(cap, base × 2^attempt) ms, so that calls that failed together are not retried
+ * together (AWS Architecture Blog, "Exponential Backoff And Jitter").
+ */
+export function fullJitterMs(attempt: number, baseMs: number, capMs: number, random: Random): number {
+  return random() * Math.min(capMs, baseMs * 2 ** Math.min(attempt, 40));
+}
+
+/** A random time between half of `ms` and `ms`. */
+export function halfJitterMs(ms: number, random: Random): number {
+  return ms * (0.5 + random() / 2);
 }

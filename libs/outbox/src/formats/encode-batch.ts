@@ -1,7 +1,7 @@
-import { orderingKey } from '../../core/event/ordering-key.js';
-import { runIsolated } from '../../core/support/runtime/detached.js';
-import { type Dead, held, outcomeOfThrown, type PublishOutcome } from '../../core/transport/publish-outcome.js';
-import type { OutgoingEvent } from '../../core/transport/transport.js';
+import { orderingKey } from '../core/event/ordering-key.js';
+import { runIsolated } from '../core/support/background.js';
+import { type Dead, held, outcomeOfThrown, type PublishOutcome } from '../core/transport/publish-outcome.js';
+import type { OutgoingEvent } from '../core/transport/transport.js';
 import { isDead } from './cloud-event-message.js';
 
 export interface EncodedEvent<M> {

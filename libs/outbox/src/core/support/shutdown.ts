@@ -1,8 +1,27 @@
 import { Inject, Logger, Module, type OnModuleDestroy, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
-import { describeError } from '../errors/describe-error.js';
-import { logLine } from './log-line.js';
-import { ShutdownOrder } from './shutdown-order.js';
+import { runDetached } from './background.js';
+import { describeError, logLine } from './log-text.js';
+
+/** Stops the background work of one application. It is called before any other module is destroyed. */
+export class ShutdownOrder {
+  private readonly stops: (() => Promise<void>)[] = [];
+  private stopped: Promise<unknown> | undefined;
+
+  /** @param onFault receives the error of a stop, which must not keep the application from closing. */
+  constructor(private readonly onFault: (error: unknown) => void) {}
+
+  /** @param stop must start nothing more from the moment that it is called, and resolve within its own deadline. */
+  stopFirst(stop: () => Promise<void>): void {
+    this.stops.push(stop);
+  }
+
+  /** Runs all stops together, once. Never rejects. */
+  async stopAll(): Promise<void> {
+    this.stopped ??= Promise.all(this.stops.map((stop) => runDetached(stop).catch(this.onFault)));
+    await this.stopped;
+  }
+}
 
 // Nest destroys modules in the order of their distance from the root: version 10 starts with the farthest, and later versions
 // with the nearest. An imported module is never certain to be first, and a global one is last. So an otherwise empty module
